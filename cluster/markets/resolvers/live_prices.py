@@ -1,6 +1,6 @@
 """Reads the current value of each series' source, so that traders see it beside the price to beat.
 
-Results never depend on it. It has its own readers and its own connection to the database.
+It has its own readers and its own connection to the database, so it delays no result.
 """
 
 import asyncio
@@ -12,33 +12,30 @@ from typing import Final
 
 import structlog
 
-from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.catalogue.live_prices import LivePrice, read_live_prices, write_live_price
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.resolvers.cases import Case
-from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError, number_text
+from quorumbook.cluster.markets.resolvers.reading import NotYetError, number_text
 from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls, live_price_ns
 from quorumbook.cluster.markets.series import Series
 from quorumbook.cluster.markets.source import Chainlink, Simulated, Source, source_in_use
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
-_JSON_READINGS: Final = 60
-"""In a period. An address may have a quota, which the readings for results need."""
-_JSON_LEAST_NS: Final = 2 * SECOND_NS
 _CHAINLINK_NS: Final = 10 * SECOND_NS
 _LONGEST_PAUSE: Final = 32
 """In usual pauses. Each failure doubles the pause."""
 _log = structlog.get_logger()
 
 
-def usual_pause_ns(source: Source, period_ns: int) -> int:
-    """Return the time between two readings, unless the file names it."""
+def usual_pause_ns(source: Source) -> int:
+    """Return the time between two readings if the file names none; 0 for no readings.
+
+    An address may have a quota, which the readings for results need. Only its operator knows.
+    """
     if isinstance(source, Simulated):
         return SECOND_NS
-    if isinstance(source, Chainlink):
-        return _CHAINLINK_NS
-    return max(_JSON_LEAST_NS, period_ns // _JSON_READINGS)
+    return _CHAINLINK_NS if isinstance(source, Chainlink) else 0
 
 
 class LivePrices:
@@ -50,11 +47,11 @@ class LivePrices:
         self._catalogue = catalogue
 
     async def follow(self, series: Series, every_ns: int | None, runs: Callable[[], bool]) -> None:
-        """Read the source of a series while one of its periods `runs`, until cancelled."""
+        """Read the source of a series while one of its periods `runs`, if it is to be read."""
         assert series.source is not None
         source = source_in_use(series.source)
-        pause_ns, failures = every_ns or usual_pause_ns(source, series.period_ns), 0
-        while True:
+        pause_ns, failures = every_ns or usual_pause_ns(source), 0
+        while pause_ns:
             if not runs():
                 await asyncio.sleep(1)
                 continue
@@ -62,7 +59,7 @@ class LivePrices:
                 await self.refresh(series.name, source, pause_ns, time.time_ns())
             except NotYetError:
                 pass
-            except (SourceFailedError, DatabaseError, ValueError) as error:
+            except Exception as error:  # noqa: BLE001 - no fault here may stop the resolver
                 if not failures:
                     _log.warning("live_price_missing", series=series.name, reason=str(error))
                 failures += 1

@@ -80,7 +80,7 @@ def live_price_ns(table: Mapping[str, object]) -> int | None:
     Raises MarketsFileError.
     """
     value = table.get("live_price")
-    if value is None or value is True:
+    if value is None:
         return None
     if value is False or value == "off":
         return 0

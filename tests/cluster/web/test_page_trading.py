@@ -94,12 +94,17 @@ def test_worst_price_follows_the_market_until_it_is_edited(phone: Visitor) -> No
     expect(worst).to_have_value("62¢")
     expect(page.get_by_role("button", name="Buy YES for $30.00")).to_be_enabled()
 
+    page.route("**/preview", lambda route: route.abort())
+    offer(maker, market, "no", "0.41", "1")
+    expect(page.get_by_role("button", name="Waiting for the exchange")).to_be_disabled()
+    page.unroute("**/preview")
+
     page.get_by_role("button", name="Higher price").click()
     maker("DELETE", "/v1/orders")
     offer(maker, market, "no", "0.3")
     expect(page.locator(".sides .yes")).to_contain_text("70¢")
     expect(page.get_by_role("button", name="Nothing at this price")).to_be_disabled()
-    expect(worst).to_have_value("63¢")
+    expect(worst).to_have_value("62¢")
 
 
 @pytest.mark.parametrize(

@@ -164,6 +164,8 @@ export class OrderTicket extends View {
       })
       .catch((error) => {
         this.#trouble = reason(error);
+        // The sums on the screen must not be those of another price than the order has.
+        if (this.#isUsed && this.#preview?.price !== order.price) this.#preview = undefined;
         if ((error as Failure).status !== 'rejected') this.#asked.state = ''; // asks again
       })
       .finally(() => {

@@ -19,6 +19,7 @@ from tests.support.markets import file_of
 
 pytestmark = pytest.mark.slow
 ADDRESS = 'json = "URL/price?at={seconds}", value = "/price"'
+OFTEN = 'live_price = "2s"'
 SIMULATED = 'simulated = "BTC", around = 100'
 
 
@@ -60,10 +61,12 @@ def readings(world: World, since: float, until: float) -> int:
     return sum(since <= one < until for one in world.asked)
 
 
-@pytest.mark.parametrize("source", [ADDRESS, CHAINLINK], ids=["json", "chainlink"])
+@pytest.mark.parametrize(
+    ("source", "setting"), [(ADDRESS, OFTEN), (CHAINLINK, "")], ids=["json", "chainlink"]
+)
 @with_world
-async def test_price_follows_its_source(world: World, source: str) -> None:
-    async with showing(world, source):
+async def test_price_follows_its_source(world: World, source: str, setting: str) -> None:
+    async with showing(world, source, setting):
         await world.until(65)
         assert 145 <= shown(world) <= 166
 
@@ -71,7 +74,7 @@ async def test_price_follows_its_source(world: World, source: str) -> None:
 @with_world
 async def test_failing_source_is_asked_less_often_and_the_result_still_comes(world: World) -> None:
     world.refusal = lambda: web.Response(status=429) if 25 <= now() < 65 else None
-    async with showing(world, ADDRESS):
+    async with showing(world, ADDRESS, OFTEN):
         await world.until(64)
         assert 110 <= shown(world) <= 125
         assert readings(world, 25, 65) <= 10  # Without failures, that would be 20.
@@ -81,7 +84,12 @@ async def test_failing_source_is_asked_less_often_and_the_result_still_comes(wor
 
 @pytest.mark.parametrize(
     ("setting", "has_web", "least", "most"),
-    [('live_price = "10s"', True, 3, 8), ('live_price = "off"', True, 0, 0), ("", False, 0, 0)],
+    [
+        ('live_price = "10s"', True, 3, 8),
+        ('live_price = "off"', True, 0, 0),
+        ("", True, 0, 0),
+        (OFTEN, False, 0, 0),
+    ],
 )
 @with_world
 async def test_source_is_asked_only_as_often_as_wanted(
