@@ -94,7 +94,7 @@ def buy_the_winner(page: Page) -> None:
     outcome = "Up" if last >= first else "Down"
     card = page.locator(".card", has_text="Bitcoin")
     card.get_by_role("link", name=re.compile(rf"^(Buy )?{outcome}\b")).click()
-    bought = page.get_by_role("heading", name="✓ Bought")
+    bought = page.get_by_role("heading", name=re.compile(r"✓ Bought|Partly filled"))
     missed = page.get_by_role("heading", name="✕ Not filled")
     for _ in range(10):  # The market maker's price changes each second.
         page.get_by_role("button", name=f"Buy {outcome} with play money").click()
