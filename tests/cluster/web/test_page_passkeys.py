@@ -93,6 +93,7 @@ def test_passkey_signs_the_approval_for_a_withdrawal(visitor: Visitor) -> None:
     page.get_by_role("tab", name="Withdraw").click()
     page.get_by_label("Amount in USDC").fill("200")
     page.get_by_role("button", name="Withdraw $200.00").click()
+    page.get_by_role("button", name="Approve in your wallet").click()
     expect(page.get_by_text("$200.00 will be paid out.")).to_be_visible()
 
 

@@ -186,7 +186,7 @@ def test_passkey_signs_no_other_payment_or_approval_than_was_entered(visitor: Vi
     page.get_by_role("button", name="Deposit $100.00").click()
     page.get_by_role("button", name="Set a limit").click()
     subaccount = {"slot": 1, "ownSubaccount": True, "moveToSubaccountUsdc": "100"}
-    for forged in (change(budgetUsdc="50000"), change(**subaccount)):
+    for forged in (change(budgetUsdc="50000"), change(**subaccount), change(account=7)):
         page.route("**/v1/approvals/prepare", forged, times=1)
         with page.expect_response("**/v1/approvals/prepare"):
             page.get_by_role("button", name="Approve in your wallet").click()

@@ -4,7 +4,7 @@ import { approvals, approve, pageApproval, pageTerms, PROPOSED } from './approva
 import { openDialog } from './dialogs';
 import { currencyName, read, typed } from './numbers';
 import { View } from './view';
-import { currentWallet, isTestWallet, walletTrouble } from './wallet';
+import { currentWallet, isTestWallet, passkeyWallet, walletTrouble } from './wallet';
 
 const DAYS_MAX = 3_650;
 
@@ -96,11 +96,11 @@ export const askApproval = (): Promise<boolean> =>
 
 /**
  * Gets an approval where there is none. It is the proposed one, without the dialog, for the test wallet, and where
- * only withdrawals need it.
+ * only withdrawals need it. A passkey always gets the dialog, because it does not show what it signs.
  */
 export async function obtainApproval(): Promise<boolean> {
   const wallet = currentWallet();
-  if (!wallet || (approvals()?.required && !isTestWallet(wallet))) return askApproval();
+  if (!wallet || wallet === passkeyWallet || (approvals()?.required && !isTestWallet(wallet))) return askApproval();
   await approve(wallet, pageTerms(PROPOSED.budget, PROPOSED.days));
   return true;
 }

@@ -66,6 +66,7 @@ function checkTerms(
   terms: { budget?: string; expires_at?: number; slot?: number | 'new'; deposit?: string },
 ): void {
   const isWithin =
+    message.account === 0 &&
     (terms.slot === 'new' ? Number(message.slot) > 0 : message.slot === (terms.slot ?? 0)) &&
     // No budget limits what is lost of a subaccount.
     message.ownSubaccount === (terms.deposit !== undefined) &&

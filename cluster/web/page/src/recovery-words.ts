@@ -4,6 +4,7 @@ import { customElement, state } from 'lit/decorators.js';
 import { exchange } from './exchange';
 import { networkName } from './network';
 import { unlock } from './passkey';
+import { vault } from './relays';
 import { redrawNow, View } from './view';
 
 const ASKED = 3;
@@ -38,7 +39,7 @@ export class WordsDialog extends View {
   }
 
   #words(): TemplateResult {
-    const vault = exchange.status!.vault!;
+    const network = networkName(exchange.status!.vault!.chain_id);
     // A browser's translation would change the words.
     return html`<p>
         Write them on paper, in this order. They open your money if you lose the passkey, or if this site is gone.
@@ -47,7 +48,7 @@ export class WordsDialog extends View {
       <ol class="words" translate="no">
         ${this.words.map((word) => html`<li>${word}</li>`)}
       </ol>
-      <small>Also keep this: your cash is on ${networkName(vault.chain_id)}, in the vault ${vault.address}.</small>
+      <small>Also keep this: your cash is on ${network}, in the vault ${vault()}.</small>
       <button class="main" @click=${hasSavedWords(this.owner) ? this.#close : this.#ask}>
         I have written them down
       </button>`;

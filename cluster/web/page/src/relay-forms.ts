@@ -95,7 +95,8 @@ export class PasskeyDeposit extends Form {
     const tester = wallets().find(isTestWallet);
     // Money that could not be deposited would be stuck in a wallet without ETH.
     const isRefused = isBlocked(this.access ?? '');
-    return html`${relay && this.access !== undefined && !isRefused ? this.#address() : ''}
+    const canDeposit = relay && !relay.obstacle && this.access !== undefined && !isRefused;
+    return html`${canDeposit ? this.#address() : ''}
       <p>
         Your wallet holds <b>${walletView() ? held() : '…'}</b>. ${least ? `The minimum is ${dollars(least)}.` : ''}
       </p>

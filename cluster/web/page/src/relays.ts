@@ -80,7 +80,7 @@ export async function readWallet(): Promise<WalletView> {
 }
 
 /** The vault's address. A page that is served from elsewhere names it, so that no web process can change it. */
-const vault = (): string =>
+export const vault = (): string =>
   document.querySelector<HTMLMetaElement>('meta[name=vault]')?.content ?? exchange.status!.vault!.address;
 
 function check({ primaryType, message }: Prepared['typed_data'], amount: Decimal, to?: string): void {
