@@ -84,7 +84,8 @@ def without_deadlines(step: FlowStep) -> FlowStep:
     if isinstance(command, (life.MarketTimes, *RESOLVING)):
         return step._replace(command=PAUSE)
     if isinstance(command, o.Amend | o.Quote):
-        times: dict[str, Any] = {"expiry_ns": 0} if isinstance(command, o.Replace) else {}
+        may_expire = isinstance(command, o.Replace | o.AmendWithExpiry)
+        times: dict[str, Any] = {"expiry_ns": 0} if may_expire else {}
         return step._replace(command=replace(command, accept_by_ns=0, **times))
     if not isinstance(command, c.PlaceWithTerms):
         return step
