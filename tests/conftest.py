@@ -15,6 +15,7 @@ from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, settings
+from hypothesis.internal.conjecture import providers
 
 from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.support.example_counts import BRIEF, QUICK
@@ -45,6 +46,10 @@ settings.register_profile(
     suppress_health_check=[HealthCheck.too_slow],
 )
 settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE", "dev"))
+if settings().derandomize:
+    # Hypothesis also draws the constants of all imported modules, and has no setting against it.
+    # The examples would then change with any edit, and with the tests that a worker ran before.
+    providers._get_local_constants = lambda: providers._local_constants
 
 
 def pytest_configure() -> None:
