@@ -29,7 +29,7 @@ _LEFT_OUT: Final = {
     "output.log",
     "__pycache__",
 }
-_LAST_LINES: Final = 5
+_LAST_LINES: Final = 20
 _PORT: Final = re.compile(r"(port = |127\.0\.0\.1:)(\d+)")
 
 
