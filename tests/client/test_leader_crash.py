@@ -21,6 +21,8 @@ pytestmark = pytest.mark.integration
 
 KILLS = 5
 WORKERS = 20
+ORDERS = 100
+"""For each worker and kill. With no bound, a fast machine reaches the limit of open orders."""
 ADDRESS = bytes(range(20))
 PATIENT = ClientTiming(reply=120)
 """A machine that runs other tests may need long to elect a leader that lasts."""
@@ -39,15 +41,10 @@ def deployment(tmp_path: Path) -> Iterator[Deployment]:
         stop_all(made)
 
 
-def kill_and_restart_leader(deployment: Deployment) -> None:
-    """Kill the leader with SIGKILL, and restart it."""
-    leader = await_leader(deployment).node
-    process = deployment.running(leader)
-    assert process is not None
-    os.kill(process, signal.SIGKILL)
-    await_stopped(deployment, [leader])
-    start_node(deployment, leader)
-    await_leader(deployment)
+def restart(deployment: Deployment, node: int) -> None:
+    """Start a killed node again, once its process has ended."""
+    await_stopped(deployment, [node])
+    start_node(deployment, node)
 
 
 def test_orders_and_events_arrive_exactly_once_while_leaders_are_killed(
@@ -63,27 +60,27 @@ def test_orders_and_events_arrive_exactly_once_while_leaders_are_killed(
             executions = await venue.market_data.executions(account)
             feed = await venue.market_data.book(market)
             placed: list[int] = []
-            stopping = False
 
             async def place(worker: int) -> None:
-                while not stopping:
+                for _ in range(ORDERS):
                     reply = await venue.orders.place(
                         market, Intent.BUY_YES, 4_000 + worker, 1, account=account
                     )
                     placed.append(reply.result)
 
-            workers = [asyncio.ensure_future(place(number)) for number in range(WORKERS)]
             for _ in range(KILLS):
-                await asyncio.to_thread(kill_and_restart_leader, deployment)
+                leader = (await asyncio.to_thread(await_leader, deployment)).node
+                process = deployment.running(leader)
+                assert process is not None
                 reached = len(placed) + 100
-                while len(placed) < reached:
-                    for worker in workers:
-                        assert not worker.done(), worker.exception()
-                    await asyncio.sleep(0.01)
-            stopping = True
-            await asyncio.gather(*workers)
+                workers = asyncio.gather(*(place(number) for number in range(WORKERS)))
+                while len(placed) < reached and not workers.done():
+                    await asyncio.sleep(0.001)
+                os.kill(process, signal.SIGKILL)
+                assert not workers.done(), workers.exception()
+                await asyncio.gather(workers, asyncio.to_thread(restart, deployment, leader))
 
-            assert len(placed) == len(set(placed))
+            assert len(placed) == len(set(placed)) == KILLS * WORKERS * ORDERS
             received = []
             async for one in executions:
                 assert isinstance(one, OrderRested)
