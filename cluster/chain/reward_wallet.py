@@ -171,7 +171,10 @@ class RewardWallet:
                 raise BadNodeError(f"does not tell the transaction 0x{event.transaction.hex()}")
             payment = _payment(event)
             is_direct = (transaction["to"] or "").lower() == self._vault.lower()
-            if is_direct and bytes.fromhex(transaction["input"][2:]).endswith(MARK):
+            # Only `deposit` takes the sender's money. Anybody can put the mark behind an owner's
+            # own signed deposit.
+            marked = _calldata(payment.owner, payment.amount)
+            if is_direct and bytes.fromhex(transaction["input"][2:]) == marked:
                 payments.append(payment)
         return payments, events[-1].number, events[-1].number < count
 

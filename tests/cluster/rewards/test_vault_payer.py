@@ -18,18 +18,19 @@ from quorumbook.cluster.catalogue import reward_tables, reward_terms
 from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day, total_due
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.chain.http_provider import HttpProvider
-from quorumbook.cluster.chain.reward_wallet import RewardWallet
+from quorumbook.cluster.chain.reward_wallet import MARK, RewardWallet
 from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.rewards import dues, vault_payer
 from quorumbook.cluster.rewards.status import PayerStatus
 from quorumbook.cluster.rewards.vault_payer import VaultPayer
 from quorumbook.contracts.devchain.accounts import development_keys
+from tests.cluster.settlement.test_web3_chain import authorised
 from tests.support.rewarded_exchange import DAY, FIRST_DAY, USDC
 from tests.support.settlement.development_chain import Development
 from tests.support.settlement.rpc_provider import Provider, refused
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
-FIRST, SECOND, POOR, OWNER, GUARDIAN = 4, 5, 6, 7, 8
+SIGNER, FIRST, SECOND, POOR, OWNER, GUARDIAN = 3, 4, 5, 6, 7, 8
 """Development accounts."""
 _PLENTY: Final = 10**6 * USDC
 
@@ -262,6 +263,22 @@ def test_own_deposit_is_no_payment_and_an_owner_who_leaves_holds_nobody_up(
     assert rewards.credited(others) == others
     with rewards.database.transaction() as transaction:
         assert total_due(transaction) == (1, 5 * USDC)
+
+
+def test_mark_behind_an_owners_signed_deposit_is_no_payment(rewards: Rewards) -> None:
+    chain, relayer = rewards.chain, rewards.chain.accounts[0]
+    owner = {bytes.fromhex(chain.accounts[SIGNER].address[2:]): 5 * USDC}
+    chain.give(SIGNER, 5 * USDC)
+    nonce = chain.web3.eth.get_transaction_count(relayer.address)
+    deposit = authorised(chain, SIGNER, 5 * USDC).build_transaction(
+        {"from": relayer.address, "nonce": nonce, "gas": 500_000}
+    )
+    signed = relayer.sign_transaction(deposit | {"data": deposit["data"] + MARK.hex()})
+    sent = chain.web3.eth.send_raw_transaction(signed.raw_transaction)
+    assert chain.web3.eth.wait_for_transaction_receipt(sent, poll_latency=0.01)["status"] == 1
+    rewards.earn(owner)
+    asyncio.run(rewards.pay())
+    assert list(rewards.credited(owner).values()) == [10 * USDC]
 
 
 def test_payer_says_why_it_cannot_pay_and_pays_later(rewards: Rewards) -> None:
