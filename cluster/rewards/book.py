@@ -87,6 +87,10 @@ class Book(Struct):
         scopes = (terms.PAUSE_VENUE, 0), (terms.PAUSE_EVENT, event), (terms.PAUSE_MARKET, market)
         return not self.pauses.isdisjoint(scopes)
 
+    def clear(self) -> None:
+        """Forget all that missing events may have ended."""
+        self.orders, self.groups, self.fills, self.pauses = {}, {}, {}, set()
+
     def _change(self, order_id: int, lots: int, price: int = 0) -> None:
         order = self.orders.pop(order_id, None)
         if order is not None and lots:

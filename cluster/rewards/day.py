@@ -67,6 +67,12 @@ def recorded_until(transaction: Transaction) -> int:
     return int(max([0, *times, *(row or ())]) // MINUTE_NS * MINUTE_NS)  # Rounds down.
 
 
+def removed_before(transaction: Transaction) -> int:
+    """Return the time before which `history remove` has removed the events; 0 if it never ran."""
+    row = transaction.row("SELECT before_ns FROM history_removed")
+    return int(row[0]) if row else 0
+
+
 class Day:
     """Follows the history through one day. Its work grows with the day's events and orders."""
 
@@ -103,6 +109,8 @@ class Day:
         """Take the events and samples before a time. After an error, make a new `Day`."""
         book = self.book
         assert book.until_ns <= until_ns <= self.end_ns
+        if book.until_ns < removed_before(transaction):
+            book.clear()  # An order whose end was removed would earn forever.
         self._read_markets(transaction, until_ns, stopped)
         counts_fees = self._referrals.is_on
         events = _events(transaction, EXECUTIONS, book.private_index, until_ns, stopped)
@@ -221,11 +229,13 @@ class Day:
 def calculate_again(transaction: Transaction, statement: Statement) -> Statement:
     """Return what the log gives for a statement's terms, from its first event on.
 
-    Raises DatabaseError if the history does not have the whole day.
+    Raises DatabaseError if the history lacks any event until the day's end.
     """
     day = Day(statement.terms, Book(), lambda _, friend: statement.referrals.get(friend.hex()))
     if recorded_until(transaction) < day.end_ns:
         raise DatabaseError("the history ends before that day does")
+    if removed_before(transaction):
+        raise DatabaseError("old events were removed from this history: use one that has them all")
     day.advance(transaction, day.end_ns)
     return day.statement()
 

@@ -6,14 +6,17 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
+import msgspec
 import pytest
 
-from quorumbook.client.history.database import Database, open_database
+from quorumbook.client.history.database import Database, DatabaseError, open_database
 from quorumbook.cluster.backups.web_tables import copy_tables, load_tables
 from quorumbook.cluster.catalogue.reward_earnings import statement_of, totals_of
 from quorumbook.cluster.catalogue.reward_terms import Pool, ReferralTerms, read_settings
 from quorumbook.cluster.catalogue.store import Store
+from quorumbook.cluster.history.retention import remove_before
 from quorumbook.cluster.rewards.calculator import Calculator
+from quorumbook.cluster.rewards.day import Statement, calculate_again
 from quorumbook.cluster.rewards.liquidity import moments
 from quorumbook.node.domain.terms import SAME_ACCOUNT, Intent, PauseLevel, PauseScope
 from tests.support.commands import basic as c
@@ -164,6 +167,26 @@ def test_day_is_not_final_before_the_history_has_all_of_it(exchange: RewardedExc
         assert totals_of(transaction, address_of(1)).earned == 0
         assert statement_of(transaction, FIRST_DAY) == b""
     assert exchange.earned() == {(1, "liquidity", 1): 90 * USDC * 1_439 // 1_440}
+
+
+def test_order_whose_end_was_removed_from_the_history_earns_no_more(
+    exchange: RewardedExchange,
+) -> None:
+    november = 28
+    exchange.quote(1, 4_900, 5_100, 100)
+    exchange.set(Pool(1, FIRST_DAY + DAY, 0, 1, 1))
+    assert liquidity(exchange) == {1: 90}
+    exchange.do(c.CancelAll(1))
+    exchange.now_ns = FIRST_DAY + november * DAY
+    exchange.set(msgspec.structs.replace(POOL, since_ns=exchange.now_ns))
+    exchange.quote(2, 4_900, 5_100, 100)
+    exchange.record()
+    remove_before(exchange.database, exchange.now_ns)
+    assert exchange.end_day(november) == {(2, "liquidity", 1): 90 * USDC}
+    with exchange.database.transaction() as transaction:
+        statement = msgspec.json.decode(statement_of(transaction, FIRST_DAY), type=Statement)
+        with pytest.raises(DatabaseError, match="old events were removed"):
+            calculate_again(transaction, statement)
 
 
 def test_each_day_has_other_moments_and_one_in_each_minute(exchange: RewardedExchange) -> None:
