@@ -14,7 +14,7 @@ from quorumbook.cluster.commands.options.placement_options import (
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.deploy.programs import MAKER
+from quorumbook.cluster.deploy.programs import MAKER, PAYER
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
     Deployment,
@@ -131,6 +131,8 @@ def _about_machines(folders: Folders, placement: Placement) -> Result:
     lines += [f"send ETH for the gas of settler {number} to {one}" for number, one in gas.items()]
     for kind in (one for one in placement.others if one.name in folders.wallets):
         lines.append(f"send ETH for the gas of the {kind.name} to {folders.wallets[kind.name]}")
+    if payer := folders.wallets.get(PAYER.name):
+        lines.append(f"send USDC for a few days' rewards to {payer}")
     if markets := placement.markets:
         lines += _about_markets(markets, folders, has_vault=placement.vault is not None)
         if shared := sorted({*placement.web} & {markets.maker, *markets.resolvers}):

@@ -329,7 +329,7 @@ MAKER: Final = ProgramKind(
     job="quorumbook-maker",
     unit="""
 # QUORUMBOOK_MAKER_VAULT, if the cluster's folder has no record of the vault.
-# With `follow`, also the variables of the sources, as for a resolver.
+# With `follow` or matches, also the variables of the sources, as for a resolver.
 EnvironmentFile=-/etc/quorumbook/maker.env
 ReadWritePaths=-/var/lib/quorumbook/maker""",
 )

@@ -227,14 +227,15 @@ class Folders:
 
     def _markets(self, markets: MarketsPlacement) -> None:
         if markets.scheduler:
-            self._add(SCHEDULER, markets.scheduler)
+            self._add(SCHEDULER, markets.scheduler, 1, **markets.match_variables)
             for place, picture in pictures_of_series(markets.file).items():
                 self._write(self.folder(markets.scheduler) / "markets" / place, picture)
         for number, host in enumerate(markets.resolvers, 1):
             self._add(RESOLVER, host, number, **markets.variables)
         if markets.maker:
             follows = maker_settings(markets.file.maker).follow
-            self._add(MAKER, markets.maker, 1, **(markets.variables if follows else {}))
+            variables = markets.variables if follows else markets.match_variables
+            self._add(MAKER, markets.maker, 1, **variables)
             owner = self.wallets.get(MAKER.name, "").lower()
             payers = [host for kind, host in self._placement.others.items() if kind is PAYER]
             # The revenue page shows the maker's result, and the payer gives it no rewards.

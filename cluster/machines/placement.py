@@ -38,6 +38,12 @@ class MarketsPlacement:
     variables: Mapping[str, str]
     """What resolvers need to read their sources."""
 
+    @property
+    def match_variables(self) -> dict[str, str]:
+        """Those of `variables` that the providers of matches need."""
+        names = {name for table in self.file.matches for name in table.provider.variables}
+        return {name: value for name, value in self.variables.items() if name in names}
+
 
 @dataclass(frozen=True, slots=True)
 class Placement:

@@ -30,6 +30,7 @@ from quorumbook.config.settler import load_settler
 from quorumbook.node.wallet.signature import address_of
 from tests.support.paths import ROOT
 from tests.support.series_file import SERIES
+from tests.support.sports import EXAMPLES
 from tests.support.terminal import Terminal
 
 NODES: Final = "--host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3"
@@ -233,6 +234,31 @@ def test_markets_file_claimer_and_audit_get_units_keys_and_jobs(
     web = load_settings(machines / "10.0.0.5/data/web-2/web.toml")
     assert web.chain is not None
     assert web.chain.claimed_from == 1
+
+
+@pytest.mark.parametrize(("example", "name"), [("football", "FOOTBALL"), ("esports", "PANDASCORE")])
+def test_all_programs_that_ask_a_provider_of_matches_get_its_token(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, example: str, name: str
+) -> None:
+    monkeypatch.setenv(f"QUORUMBOOK_FEED_{name}", "token")
+    monkeypatch.setenv("QUORUMBOOK_FEED_OTHER", "other")
+    root = create(tmp_path / "new", f"{EVERYTHING} --markets {EXAMPLES / example}.toml")
+
+    def holders(line: str) -> set[str]:
+        files = root.glob("machines/*/env/*.env")
+        return {one.stem for one in files if line in one.read_text().splitlines()}
+
+    resolvers = {"resolver-1", "resolver-2", "resolver-3"}
+    assert holders(f"QUORUMBOOK_FEED_{name}=token") == {"scheduler", "maker", *resolvers}
+    assert holders("QUORUMBOOK_FEED_OTHER=other") == resolvers
+
+
+def test_operator_is_told_that_the_payer_needs_usdc(tmp_path: Path) -> None:
+    words = f"create {EVERYTHING} --payer 10.0.1.1 --data {tmp_path / 'new'}"
+    output = CliRunner().invoke(app, words.split(), env=VARIABLES).output
+
+    (wallet,) = re.findall(r"send ETH for the gas of the payer to (\w+)", output)
+    assert f"send USDC for a few days' rewards to {wallet}" in output
 
 
 def test_new_row_is_deployed_with_its_key_wallet_variables_and_job(tmp_path: Path) -> None:
