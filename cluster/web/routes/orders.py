@@ -45,6 +45,7 @@ from quorumbook.cluster.web.views.order_views import (
     previewed,
     read_id,
     require_change,
+    with_uuid,
 )
 from quorumbook.node.domain.codes import Code
 
@@ -107,12 +108,13 @@ async def create_order(call: Call, body: OrderRequest) -> Placed:
     else:
         await _use_first_key(call, [body])
         order = body.read(_client_order_id(call))
-    return await place_order(
+    answer = await place_order(
         call,
         order,
         may_repeat=bool(call.idempotency_key),
         is_own_id=bool(body.client_order_id),
     )
+    return with_uuid(answer, body.client_order_id)
 
 
 @operations.post("/v1/orders/preview", Access.PUBLIC, Weight.READ, knows_caller=True)
@@ -148,8 +150,9 @@ async def list_orders(call: Call, query: OrdersQuery) -> Page[OpenOrder]:
 @operations.get("/v1/orders/by-client-id/{client_order_id}", Access.READ)
 async def get_order_by_client_id(call: Call) -> OpenOrder:
     """Get an open order by the id that you gave it."""
-    number = client_id_in_path(call.path["client_order_id"])
-    return _shown(await _queries(call).order_by_client_id(number, call.account))
+    name = call.path["client_order_id"]
+    found = await _queries(call).order_by_client_id(client_id_in_path(name), call.account)
+    return with_uuid(_shown(found), name)
 
 
 @operations.get("/v1/orders/{order_id:int}", Access.READ)
@@ -221,7 +224,13 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
         [bool(one.client_order_id) for one in body.orders],
         bool(call.idempotency_key),
     )
-    return BatchPlaced([*await placing.place_orders(call, orders, own_ids, may_repeat=may_repeat)])
+    answers = await placing.place_orders(call, orders, own_ids, may_repeat=may_repeat)
+    return BatchPlaced(
+        [
+            with_uuid(answer, one.client_order_id) if isinstance(answer, Placed) else answer
+            for one, answer in zip(body.orders, answers, strict=True)
+        ]
+    )
 
 
 @operations.post("/v1/orders/batch-cancel", weight=Weight.CANCEL)

@@ -21,6 +21,7 @@ from quorumbook.cluster.web.views.order_views import (
     Side,
     average_text,
     read_client_id,
+    with_uuid,
 )
 
 operations: Final = Operations("History")
@@ -88,8 +89,10 @@ async def get_past_order_by_client_id(call: Call) -> RecordedOrder:
 
     It finds the newest order with this id among the account's last 50,000.
     """
-    number = read_client_id(call.path["client_order_id"])
-    return await _current(call, lambda history: history.order_by_client_id(call.account, number))
+    name = call.path["client_order_id"]
+    number = read_client_id(name)
+    found = await _current(call, lambda history: history.order_by_client_id(call.account, number))
+    return with_uuid(found, name)
 
 
 @operations.get("/v1/past-orders/{order_id:int}", Access.READ)

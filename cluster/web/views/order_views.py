@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from enum import Enum
 from fractions import Fraction
 from functools import lru_cache
-from typing import Annotated, Final, NamedTuple
+from typing import Annotated, Final, NamedTuple, TypeVar
 
 import msgspec
 from msgspec import Meta
@@ -46,6 +46,7 @@ Number = Annotated[int, Meta(ge=1, le=_NUMBER_MAX)]
 OrderId = Annotated[str, Meta(pattern="^[0-9]{1,19}$", examples=["17"])]
 _UUID: Final = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"
 ClientOrderId = Annotated[str, Meta(pattern=f"^([0-9]{{1,19}}|{_UUID})$", examples=["17"])]
+_View = TypeVar("_View", bound=msgspec.Struct)
 
 
 class _Choice(Enum):
@@ -276,6 +277,16 @@ def client_id_in_path(text: str) -> int:
     if re.fullmatch(_UUID, text):
         return read_client_id(text)
     raise not_found("order")
+
+
+def with_uuid(view: _View, sent: str | None) -> _View:
+    """Return an order with the client order id of the request, if that is a UUID.
+
+    The exchange keeps only the number, so other answers cannot show it.
+    """
+    if sent and "-" in sent:
+        return msgspec.structs.replace(view, client_order_id=sent)
+    return view
 
 
 def average_text(value: int, lots: int) -> str | None:

@@ -72,14 +72,24 @@ def test_uuid_names_an_order_in_any_letter_case(venue: Venue) -> None:
 
     placed = buy(alice, venue.market, "0.01", "1", client_order_id=name.upper())
 
-    assert placed["client_order_id"] == str(documented)
+    assert placed["client_order_id"] == name.upper()
+    assert alice("GET", "/v1/orders").json["data"][0]["client_order_id"] == str(documented)
     again = buy(alice, venue.market, "0.01", "1", client_order_id=name)
     assert again["code"] == "client_order_id_in_use"
     path = f"/v1/orders/by-client-id/{name}"
-    assert alice("GET", path).json["order_id"] == placed["order_id"]
+    found = alice("GET", path).json
+    assert (found["order_id"], found["client_order_id"]) == (placed["order_id"], name)
     assert alice("DELETE", path).status == 200
     assert alice("GET", path).status == 404
     assert alice("DELETE", path[:-1]).json["code"] == "not_found"
+    past = f"/v1/past-orders/by-client-id/{name}"
+    settle(lambda: alice("GET", past).json.get("client_order_id") == name)
+
+    order = {"market": venue.market, "side": "buy", "outcome": "yes", "price": "0.01"}
+    names = [str(uuid.uuid4()), "8"]
+    orders = [order | {"shares": "1", "client_order_id": one} for one in names]
+    results = alice("POST", "/v1/orders/batch", {"orders": orders}).json["results"]
+    assert [one["client_order_id"] for one in results] == names
 
 
 def test_group_fills_up_to_its_limit_and_takes_orders_again_after_a_reset(venue: Venue) -> None:
