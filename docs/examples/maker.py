@@ -31,7 +31,7 @@ async def quote(client: Client) -> None:
 async def main() -> None:
     """Quote now, and again after each fill."""
     async with Client.local(key="alice") as client:
-        await client.accounts.cancel_on_disconnect(Scope.ACCOUNT)
+        await client.accounts.cancel_on_disconnect(Scope.KEY)
         events = await client.market_data.executions()
         await quote(client)
         async for event in events:

@@ -1,12 +1,16 @@
-"""The page for bot authors, run as shown up to the move to another exchange."""
+"""The page for bot authors, run as shown."""
 
+import json
 import re
+import shlex
+import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 
+from quorumbook.client.local_cluster import find_cluster
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import holds_cluster, open_deployment
 from quorumbook.cluster.local.processes import stop_all
@@ -33,6 +37,43 @@ def test_bot_prints_what_the_page_shows(tmp_path: Path, monkeypatch: pytest.Monk
                 assert bot.stdout is not None
                 printed = [bot.stdout.readline()]
                 type_in(trade, 0)
+                printed.append(bot.stdout.readline())
+            finally:
+                bot.kill()
+        assert printed == blocks("text")
+    finally:
+        if holds_cluster(DATA):
+            stop_all(open_deployment(DATA))
+
+
+def test_bot_moves_to_an_exchange_with_a_vault_and_a_key_with_a_budget(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    start = blocks("sh")[0].replace("--detach", "--detach --chain dev --client-tls")
+    (authorize,), (connect,) = blocks("bash"), blocks("python")
+    try:
+        type_in(start, free_base_port())
+        shutil.copy(DATA / "chain" / "alice.key", "wallet.key")
+        shutil.copy(DATA / "authority" / "authorities.pem", ".")
+        vault = json.loads((DATA / "chain" / "vault.json").read_text())
+        authorize = authorize.replace("CHAIN_ID ADDRESS", f"{vault['chain_id']} {vault['vault']}")
+        for number, (host, port) in enumerate(find_cluster(DATA).addresses, 1):
+            authorize = authorize.replace(f"node-{number}.example:7410", f"{host}:{port}")
+            connect = connect.replace(f'("node-{number}.example", 7410)', repr((host, port)))
+        assert ".example" not in authorize + connect
+
+        _, program, *words = shlex.split(authorize.replace("\\\n", ""))
+        for _ in range(2):  # The second run renews the keys.
+            subprocess.run([sys.executable, ROOT / program, *words], check=True)
+        maker = (ROOT / "docs" / "examples" / "maker.py").read_text()
+        maker = maker.replace('Client.local(key="alice")', connect.strip())
+        command = [sys.executable, "-c", f"from quorumbook import load_key\n{maker}"]
+        with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as bot:
+            try:
+                assert bot.stdout is not None
+                printed = [bot.stdout.readline()]
+                type_in(blocks("sh")[2], 0)
                 printed.append(bot.stdout.readline())
             finally:
                 bot.kill()
