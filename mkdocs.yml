@@ -15,7 +15,6 @@ not_in_nav: |
   /operations.md
   /security.md
   /settlement.md
-  /agents.md
   /web.md
 
 theme:
