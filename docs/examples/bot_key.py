@@ -29,7 +29,7 @@ def key_in(name: str) -> SigningKey:
 
 
 async def main(options: argparse.Namespace) -> None:
-    """The wallet authorizes the owner's key, and that key gives the bot its budget."""
+    """Register the owner's key with the wallet, and give the bot its budget with that key."""
     nodes = [(host, int(port)) for host, port in (one.rsplit(":", 1) for one in options.nodes)]
     vault = int(options.vault[0]), bytes.fromhex(options.vault[1].removeprefix("0x"))
     wallet = Wallet.load(options.wallet)
