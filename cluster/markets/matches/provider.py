@@ -51,6 +51,12 @@ class Provider:
         ]
         return ", ".join([*named, *(f"scores {home} {away}" for home, away in self.scores)])
 
+    @property
+    def variables(self) -> set[str]:
+        """The names of the environment variables with its secrets."""
+        in_addresses = VARIABLE.findall(f"{self.list_url} {self.by_id_url}")
+        return {*in_addresses, *(variable for _, variable in self.headers)}
+
     def list_address(self, now_ns: int, ahead_ns: int, page: int) -> JsonAddress:
         """Return a page of the matches from yesterday until `ahead_ns` from now."""
         begins, ends = now_ns // HOUR_NS * HOUR_NS - _DAY_NS, now_ns + ahead_ns
