@@ -7,7 +7,7 @@ from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.contracts import deploy
 
 _CHECK: Final = "vault"
-_MOVE: Final = "move to a new vault: docs/exchange/vault-versions.md"
+_MOVE: Final = "move to a new vault: docs/exchange/vault-deployment.md#move-to-another-vault"
 _LIMITS: Final = {
     deploy.Code(3, 1): (
         (
