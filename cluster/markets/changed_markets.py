@@ -1,7 +1,8 @@
 """Finds the markets of a series that differ from their file in a way that can cost traders money.
 
-Until a market opens, one creator's or operator's key may change it. With a later close, that key's
-thief trades when the result is known. With other fees, the thief collects them as rebates.
+One creator's or operator's key may create a market before the scheduler does, or change it before
+it has its times; under rules 3, until it opens. With a later close, that key's thief trades when
+the result is known. With other fees, the thief collects them as rebates.
 """
 
 from typing import Final, NamedTuple
@@ -95,12 +96,15 @@ async def _weaker_terms(client: Client, market: MarketRecord, plan: MarketPlan) 
 
 
 async def _hold_back(client: Client, market: MarketRecord, plan: MarketPlan) -> bool:
-    """Delete a market's opening time and restore its close; return False if it has opened."""
+    """Delete a market's opening time and undo a later close; return False if it has opened."""
     if market.state != MarketState.CREATED:
         return False
     now_ns = (await client.queries.status(linearizable=True)).stamp_ns
+    closes_ns = max(plan.closes_ns, now_ns + _MARGIN_NS)
+    times = await client.queries.market_times(market.number)
+    if times is not None and times.closes_at_ns:
+        closes_ns = min(closes_ns, times.closes_at_ns)  # One key may not set a later one.
     try:
-        closes_ns = max(plan.closes_ns, now_ns + _MARGIN_NS)
         await client.admin.set_market_times(market.number, closes_at_ns=closes_ns)
     except RejectedError:
         found = await client.queries.market(market.number)

@@ -43,13 +43,31 @@ def check_limited(state: State, sender: Key, kind: i64, frame: bytes, offset: i6
         return state.no_market(number, Code.MARKET_STATE_INVALID)
     if market.state == terms.CREATED:
         is_weaker = kind == layout.MARKET_TERMS and has_weaker_terms(state, frame, offset)
-        return Code.TERMS_TOO_WEAK if is_weaker else Code.OK
+        return Code.TERMS_TOO_WEAK if is_weaker else check_plan(state, market, kind, frame, offset)
     # Nobody may change a closed market or open an open one, so that needs no votes either.
     if not market.is_alive or (kind == layout.MARKET_OPEN and market.state == terms.OPEN):
         return Code.MARKET_STATE_INVALID
     if kind == layout.MARKET_TIMES and state.rules_version >= 4:
         return check_move(state, market, frame, offset)
     return Code.NOT_PERMITTED
+
+
+def check_plan(state: State, market: Market, kind: i64, frame: bytes, offset: i64) -> Code:
+    """Check that a market with a key and a closing time keeps its fees and terms, and closes.
+
+    Programs create such markets from a file, and set the times last. They cannot undo a change,
+    because the same key may open the market at once.
+    """
+    times, own = market.times, market.terms
+    if state.rules_version < 4 or own is None or own.key == 0:
+        return Code.OK
+    if times is None or times.closes_at == 0:
+        return Code.OK
+    if kind == layout.MARKET_TIMES:
+        closes_at = read_i64_le(frame, offset + layout.TIMES_CLOSES_AT)
+        return Code.OK if 0 < closes_at <= times.closes_at else Code.NOT_PERMITTED
+    is_fixed = kind == layout.SCHEDULE_ASSIGN or kind == layout.MARKET_TERMS
+    return Code.NOT_PERMITTED if is_fixed else Code.OK
 
 
 def check_move(state: State, market: Market, frame: bytes, offset: i64) -> Code:

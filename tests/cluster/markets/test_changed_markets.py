@@ -6,6 +6,7 @@ from typing import Final
 from unittest.mock import patch
 
 import pytest
+from nacl.signing import SigningKey
 from structlog.testing import capture_logs
 
 from quorumbook.client import Client
@@ -14,7 +15,7 @@ from quorumbook.cluster.markets import scheduler as scheduling
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.scheduler import Scheduler
 from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.node.domain.terms import FeeShape, MarketState
+from quorumbook.node.domain.terms import FeeShape, MarketState, Role
 from tests.support.markets import Exchange, file_of, with_exchange
 
 pytestmark = pytest.mark.integration
@@ -109,6 +110,21 @@ async def test_market_that_was_created_first_with_other_fees_is_not_opened(
     assert market.state == MarketState.CREATED
     assert await times_of(client, 1) == (0, start * SECOND_NS + HOUR_NS)
     assert alerts(scheduler)
+
+
+@with_exchange
+async def test_creators_key_holds_back_a_market_that_closes_too_early(exchange: Exchange) -> None:
+    start, key = int(time.time()) + 3_600, SigningKey.generate()
+    await exchange.operator.admin.grant_key(Role.CREATOR, bytes(key.verify_key))
+    client, opens_ns = exchange.client(key), start * SECOND_NS
+    await client.open()
+    await scheduler_of(hourly(start), client).round(client)
+    await client.admin.set_market_times(1, opens_at_ns=opens_ns, closes_at_ns=opens_ns + 1)
+    scheduler = scheduler_of(hourly(start), client)
+    await scheduler.round(client)
+
+    assert scheduler.trouble().startswith("changed market 1 does not open")
+    assert await times_of(client, 1) == (0, opens_ns + 1)
 
 
 @with_exchange
