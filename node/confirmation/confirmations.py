@@ -309,6 +309,8 @@ class Confirmations:
         stated = self._saved.point
         if stated.log_index > history.vouched.log_index or stated == _UNKNOWN:
             stated = NOWHERE  # The administrator has accepted another history.
+        if not history.continues:
+            stated = NOWHERE  # Clients would take this node's answers for those of that history.
         refused, waiting, reason = self.snapshots.refused, history.doubt or NOWHERE, ""
         if refused is not None and refused.log_index > history.tip.log_index:
             waiting, reason = refused, "snapshot"
