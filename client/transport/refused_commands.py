@@ -40,6 +40,8 @@ class RefusedCommands:
         self._refused_at = 0
         self._refused_writes = 0
         self._reasons: dict[int, refusals.Refusal] = {}
+        self.unchecked = 0
+        """The highest sequence whose command was taken out on a node's word alone."""
 
     def take_cut(
         self, queue: ResendQueue, refused: RefusedMessage, cluster_id: bytes, *, signs: bool = False
@@ -59,6 +61,8 @@ class RefusedCommands:
             return True
         if signs and not _may_be_refused(queue.frame(suspect), suspect, cluster_id):
             return False
+        if not signs:
+            self.unchecked = max(self.unchecked, suspect)
         nothing = CommandFrames(suspect)
         nothing.cancel(0, 0, 0, 0)
         self._reasons[suspect] = refused.refusal

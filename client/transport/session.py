@@ -192,6 +192,10 @@ class TradeSession:
             # Who used it is gone again, but our next commands would get the outcomes of theirs.
             connection.abort()
             raise LoginRefusedError(Refusal.SESSION_TAKEN_OVER, accepted.session)
+        if accepted.signs and self._refused.unchecked >= self.queue.base:
+            # A node could hide the switch, have a cancel taken out, and get the rest signed.
+            connection.abort()
+            raise LoginRefusedError(Refusal.SIGNATURE_REQUIRED, 0)
         if accepted.signs and self.before_signing is not None:
             try:
                 await self.before_signing()

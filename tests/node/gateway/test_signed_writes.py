@@ -16,6 +16,7 @@ from quorumbook.client.errors import CommandRefusedError, NotConnectedError, Ses
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.gateway.command_queue import Backlog, CommandQueue
+from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.encoding import encode_heartbeat, encode_key_register
 from quorumbook.node.protocol.framing import FrameScanner
@@ -277,6 +278,29 @@ async def test_client_signs_nothing_else_in_the_place_of_a_valid_command(
         )
         with pytest.raises(SessionLostError, match="FRAME_SIZE_MISMATCH"):
             await client.orders.cancel_all()
+
+
+@in_loop
+async def test_node_that_hides_the_switch_for_a_while_gets_no_cancel_left_out(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    async with exchange() as one:
+        gateway, cuts = one.node.gateway, []
+
+        def cut(*_: object) -> None:
+            cuts.append(gateway._services.replies.taker(client.session.number))
+            if len(cuts) == 3:  # The client now believes that the cancel is malformed.
+                monkeypatch.undo()
+            cuts[-1].refuse(refusals.FRAME_SIZE_MISMATCH)  # type: ignore[union-attr]
+
+        monkeypatch.setattr(VenueReads, "requires_signatures", False)
+        monkeypatch.setattr(gateway.command_queue, "add", cut)
+        async with one.client() as client:
+            cancel = client.orders.cancel_all()
+            results = await asyncio.gather(cancel, buy(client), return_exceptions=True)
+
+        assert (len(cuts), one.orders) == (3, 0)
+        assert [type(result) for result in results] == [SessionLostError] * 2
 
 
 @in_loop
