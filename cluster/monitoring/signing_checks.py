@@ -55,7 +55,11 @@ def _confirmations(found: Signing) -> Iterator[Finding]:
         advice = "grant one replica key for each node, and revoke all others"
         yield Finding(_CHECK, "warning", problem, advice)
     for one in found.statuses:
-        if one.confirmation.is_required and not one.confirmation.has_key:
+        if not one.confirmation.is_required:
+            problem = f"node {one.node} does not know that commands are signed"
+            advice = "stop its settler, which believes any leader, until the node has caught up"
+            yield Finding(_CHECK, "error", problem, advice)
+        elif not one.confirmation.has_key:
             advice = f"put a granted replica key into settler-{one.node}/settler.key on its machine"
             yield Finding(_CHECK, "error", f"node {one.node} can confirm nothing", advice)
         elif one.confirmation.waits_for:

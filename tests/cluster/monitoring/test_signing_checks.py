@@ -5,6 +5,7 @@ from typing import Final
 
 import pytest
 
+from quorumbook.cluster.local.status import Build, Checkpoint, NodeStatus, Venue
 from quorumbook.cluster.monitoring.signing_checks import Signing, check_signing
 from quorumbook.node.confirmation.replica_keys import FILE, encode_replica_keys
 
@@ -68,6 +69,15 @@ def test_replica_key_without_a_node_is_reported(tmp_path: Path) -> None:
     (problem,) = problems(tmp_path, SIGNED._replace(replicas=KEYS))
 
     assert "6 replica keys count, and 5 nodes vote" in problem
+
+
+def test_node_that_has_missed_the_switch_is_an_error(root: Path) -> None:
+    parts = (Build("", ""), Checkpoint(0, "", ""), Venue(0, 0, 0, 0, 0, 0, {}))
+    status = NodeStatus("", 4, "follower", True, 1, 1, 9, 9, 9, "", *parts)
+
+    (problem,) = problems(root, SIGNED._replace(statuses=[status]))
+
+    assert problem.startswith("error: node 4 does not know that commands are signed")
 
 
 def test_server_key_beside_the_operators_key_is_reported(root: Path) -> None:
