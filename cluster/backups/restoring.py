@@ -34,6 +34,7 @@ from quorumbook.cluster.output.times import at_text
 from quorumbook.node.audit.archive import is_running
 from quorumbook.node.audit.past_state import PastState, stamp_of
 from quorumbook.node.confirmation import replica_keys
+from quorumbook.node.confirmation.statement import Point
 
 OPERATOR_KEY: Final = "operator.key"
 _GENESIS: Final = "genesis.bin"
@@ -92,22 +93,17 @@ def replay_confirmed(
     store: Store, scratch: Path, tell: Tell, warn: Tell, confirmed: ConfirmedLog
 ) -> Reached:
     """Return the state at the last entry that enough replicas have stated. Raises StoreError."""
-    _find_confirmed(store, scratch, tell, warn, confirmed)
-    index, digest = confirmed.last
-    if not index:
-        raise StoreError(
-            f"the replica keys confirm no entry in {store.address}. Either they are not those of "
-            "that time, or the backups are FORGED"
-        )
+    index, digest = last_confirmed(store, scratch, tell, warn, confirmed)
     reached = replay_to(store, scratch, tell, warn, index=index, time_ns=None, confirmed=confirmed)
     if reached.state.chain_digest != digest:
         raise StoreError(f"{store.address} has changed meanwhile: somebody still writes there")
     return reached
 
 
-def _find_confirmed(
+def last_confirmed(
     store: Store, scratch: Path, tell: Tell, warn: Tell, confirmed: ConfirmedLog
-) -> None:
+) -> Point:
+    """Return the last entry that enough replicas have stated. Raises StoreError without one."""
     before = None
     while start := newest_start(
         store, scratch, tell, warn, index=before, time_ns=None, is_stated=confirmed.begin
@@ -120,8 +116,14 @@ def _find_confirmed(
         except LogGapError as error:  # The end of the log may be a thief's.
             warn(str(error))
         if confirmed.last.log_index or not first:
-            return
+            break
         before = first - 1
+    if not confirmed.last.log_index:
+        raise StoreError(
+            f"the replica keys confirm no entry in {store.address}. Either they are not those of "
+            "that time, or the backups are FORGED"
+        )
+    return confirmed.last
 
 
 def _start(

@@ -1,12 +1,13 @@
 """Tries the newest backup of a store as a restore would use it, in a scratch folder."""
 
 import shutil
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
 from quorumbook.client.history.database import open_database
+from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
 from quorumbook.cluster.backups.contents import TABLES_FILE
 from quorumbook.cluster.backups.database_restore import restore_tables
 from quorumbook.cluster.backups.files import StoreError
@@ -18,6 +19,7 @@ from quorumbook.cluster.backups.replaying import (
     newest_start,
     start_at,
 )
+from quorumbook.cluster.backups.restoring import last_confirmed
 from quorumbook.cluster.backups.store import (
     DAMAGE,
     TRIALS,
@@ -45,10 +47,18 @@ class Trial(NamedTuple):
     """Valid API keys; None without a database."""
     is_recorded: bool
     """Whether the store knows of it."""
+    confirmed_index: int | None = None
+    """The last entry that enough replicas have stated; None if commands are not signed."""
 
 
-def try_newest(store: Store, scratch: Path, tell: Tell, warn: Tell) -> Trial:
-    """Restore the newest point, and record that in the store. Raises at the first fault."""
+def try_newest(
+    store: Store, scratch: Path, tell: Tell, warn: Tell, replicas: Collection[bytes] = ()
+) -> Trial:
+    """Restore the newest point, and record that in the store. Raises at the first fault.
+
+    Without `replicas`, the backup's own replica keys count. That finds lost statements, but no
+    forgery.
+    """
     backup = store.required_backups()[-1]
     tell(f"reading {store.place_of(backup)}")
     manifest = store.fetch_backup(backup, scratch / "newest")
@@ -58,6 +68,14 @@ def try_newest(store: Store, scratch: Path, tell: Tell, warn: Tell) -> Trial:
     start = start_at(store, backup, scratch)
     for entry in entries_after(store, start, tell, _fail):
         start.state.apply(entry)
+    if not replicas and start.state.requires_signatures:
+        replicas = [one.public_key for one in start.state.replica_keys]
+    confirmed_index = None
+    if replicas:
+        confirmed = ConfirmedLog(store, replicas, warn)
+        confirmed_index = last_confirmed(store, scratch, tell, warn, confirmed).log_index
+        if confirmed_index < backup.snapshot_index:
+            warn(f"the replicas confirm the log only up to index {confirmed_index}")
     tell("writing a node's folder")
     digests = start.state.write_nodes([scratch / "node"], scratch)
     keys = None
@@ -65,7 +83,8 @@ def try_newest(store: Store, scratch: Path, tell: Tell, warn: Tell) -> Trial:
         with closing(open_database(scratch / "restored.db")) as database:
             keys = restore_tables(store, database, None, scratch, _fail).keys.valid
     is_recorded = bool(backup.folder) and _record(store, backup, warn)
-    return Trial(backup, compared_from, digests, start.state.stamp_ns, keys, is_recorded)
+    stamp_ns = start.state.stamp_ns
+    return Trial(backup, compared_from, digests, stamp_ns, keys, is_recorded, confirmed_index)
 
 
 def _record(store: Store, backup: Backup, warn: Tell) -> bool:

@@ -25,6 +25,7 @@ from quorumbook.cluster.commands.options.backup_options import (
     warn,
 )
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.replica_options import replica_keys
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
@@ -171,16 +172,29 @@ def list_backups(store: str, *, key: Path | None, unverified: bool, data: Path) 
 @click.command("try", short_help="restore the newest backup in a scratch folder, compare digests")
 @store_argument
 @scratch_option
+@click.option(
+    "--replicas",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help="The public replica keys, whose statements verify STORE. Default: replicas.txt of --data.",
+)
 @key_options
 @prints_result
 def try_backup(
-    store: str, *, scratch: Path | None, key: Path | None, unverified: bool, data: Path
+    store: str,
+    *,
+    scratch: Path | None,
+    key: Path | None,
+    unverified: bool,
+    data: Path,
+    replicas: Path | None = None,
 ) -> Result:
     """Restore the newest backup of STORE, the log after it and the database in a scratch folder.
 
     It also replays the log from the backup before, and compares the digests with those that the
     node computed. Exits with code 1 and names the fault if anything differs, is missing or is
     forged. Credentials that may only read are enough.
+
+    If commands are signed, the replicas' statements must confirm the log.
 
     Example: quorumbook backup try s3://backups/exchange
     """
@@ -189,7 +203,10 @@ def try_backup(
     with backup_failures_explained(), scratch_folder(scratch) as folder, Progress() as progress:
         opened, is_verified = KeyChoice(key, unverified, data).open(store)
         keep_owner_of_store(Path(store))
-        trial = try_newest(opened, folder, progress, warn)
+        keys = replica_keys(replicas, None if unverified else data)
+        trial = try_newest(opened, folder, progress, warn, keys)
+    confirmed = f"the replicas confirm the log up to index {trial.confirmed_index}"
+    confirmed += ", by the backup's own keys: --replicas also finds forgeries" * (not keys)
     compared = (
         "no earlier snapshot leads to it, so only its own digests were checked"
         if trial.compared_from is None
@@ -206,10 +223,12 @@ def try_backup(
             "api_keys": trial.keys,
             "recorded": trial.is_recorded,
             "verified": is_verified,
+            "confirmed_index": trial.confirmed_index,
         },
         f"{opened.place_of(trial.backup)}: passed; {compared}",
         f"restored to log index {trial.digests.index} of {at_text(trial.stamp_ns)}, "
         + ("without a database" if trial.keys is None else f"with {trial.keys:,} API keys"),
+        *[confirmed] * (trial.confirmed_index is not None),
     )
 
 

@@ -155,3 +155,17 @@ def test_node_without_statements_adds_nothing(node: GrowingNode, tmp_path: Path)
     copy = StatementCopy(node.folder, store)
     copy.copy(10)
     assert (copy.confirmed_index, statement_files(store)) == (None, [])
+
+
+def test_trial_says_how_far_the_log_is_confirmed_and_fails_without_statements(folder: Path) -> None:
+    words = ("try", folder / "store", "--data", folder)
+    assert backup_command(*words)["confirmed_index"] == 25
+
+    shutil.rmtree(folder / "store" / "statements")
+    assert "FORGED" in backup_command(*words, code=1)
+
+
+def test_trial_fails_if_other_keys_have_stated_the_log(folder: Path) -> None:
+    (folder / "other.txt").write_bytes(encode_replica_keys([PUBLIC[0], b"x" * 32, b"y" * 32]))
+    words = ("try", folder / "store", "--replicas", folder / "other.txt")
+    assert "FORGED" in backup_command(*words, code=1)
