@@ -36,7 +36,7 @@ from quorumbook.node.machine import DivergenceAlarm, Machine, Stop, fail_stop
 from quorumbook.node.members_view import MembersView
 from quorumbook.node.membership.member_list import Address, Membership
 from quorumbook.node.proposer import LeadershipView, Proposer
-from quorumbook.node.rules_build import rules_build
+from quorumbook.node.rules_build import own_build
 from quorumbook.node.storage.checkpointer import Checkpointer
 from quorumbook.node.storage.data_directory import genesis_hash
 from quorumbook.node.storage.errors import (
@@ -158,7 +158,7 @@ class Assembly:
         self.replica.journal.disk.make_room()
         self._leadership.replica = self.replica
         self.replica.guard.rules.own = NEWEST_RULES
-        self.replica.guard.rules.build = rules_build()
+        self.replica.guard.rules.build = own_build()
         self.replica.guard.rules.required = lambda: self.machine.venue.rules_version
         self._proposer.take = self.gateway.take
         self._proposer.stamp = self.replica.clock.next_stamp_ns

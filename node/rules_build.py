@@ -4,6 +4,7 @@ Released rules never change. Those of a version that is not released yet may: a 
 safe only if all nodes run the same build of the core.
 """
 
+from functools import cache
 from pathlib import Path
 from typing import Final
 
@@ -28,3 +29,9 @@ def rules_build(newest: int = NEWEST_RULES, folder: Path = Path(__file__).parent
             name = path.relative_to(folder).as_posix().encode()
             digest.update(b"%d %d " % (len(name), len(source)) + name + source)
     return max(1, int.from_bytes(digest.digest()[:2], "little"))
+
+
+@cache
+def own_build() -> int:
+    """Return that number for this process. A simulation starts thousands of nodes in one."""
+    return rules_build()
