@@ -77,7 +77,7 @@ class GranterStatus:
         return self.failure
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         waited = max(0, now_ms() - self.waits_since) / 1_000 if self.waits_since else 0
         yield GaugeMetricFamily(f"{PREFIX}_ready", "1 while it can grant", value=not self.failure)
         yield GaugeMetricFamily(

@@ -25,16 +25,20 @@ class BackupMetrics(Collector):
         return self._schedule.trouble()
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now = self._schedule
         gauges = (
             ("ready", "1 while all parts are copied in time", not now.trouble()),
-            ("newest_timestamp_seconds", "When the newest backup was made", now.newest_backup_at),
+            (
+                "newest_timestamp_seconds",
+                "When the last backup was made, or 0",
+                now.newest_backup_at,
+            ),
             ("untried_seconds", "Since a backup last passed a trial", now.untried_seconds),
             ("period_seconds", "The time between two backups", now.periods.backup),
             ("expiry_failing", "1 while old backups cannot be deleted", now.is_expiry_failing),
             ("log_index", "The last log index in the store", now.log.last_index),
-            ("held_bytes", "Segments that are kept for the store", now.log.held_bytes),
+            ("held_bytes", "Journal that is kept until the store has it", now.log.held_bytes),
         )
         for name, text, value in gauges:
             yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
@@ -42,7 +46,11 @@ class BackupMetrics(Collector):
         if math.isfinite(now.backup_age_seconds):
             age.add_metric([], now.backup_age_seconds)
         yield age
-        yield CounterMetricFamily(f"{PREFIX}_log_gaps", "Gaps in the log", value=now.log.gaps)
+        yield CounterMetricFamily(
+            f"{PREFIX}_log_gaps",
+            "Parts of the log that never reached the store",
+            value=now.log.gaps,
+        )
         failures = CounterMetricFamily(f"{PREFIX}_failures", "Failed attempts", labels=["part"])
         for job in now.jobs:
             failures.add_metric([job.name], job.failures)

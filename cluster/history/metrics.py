@@ -34,14 +34,14 @@ class RecorderMetrics(Collector):
         )
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now = self._progress
         gauges = (
             ("recording", "1 while this process records, 0 while it waits", now.is_recording),
             ("applied_index", "Last log index of the exchange", now.applied_index),
             ("recorded_index", "Up to here, everything is in the database", now.recorded_index),
-            ("lag_seconds", "How long the exchange has been ahead", now.lag_seconds),
-            ("delay_seconds", "From the log's time to the database", now.delay_seconds),
+            ("lag_seconds", "How long the database has been behind", now.lag_seconds),
+            ("delay_seconds", "How late the newest event was recorded", now.delay_seconds),
         )
         for name, text, value in gauges:
             yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
@@ -71,7 +71,7 @@ class PublisherMetrics(Collector):
         return self._progress.trouble or _lateness(self._progress.lag_seconds)
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now = self._progress
         yield GaugeMetricFamily(
             f"{PREFIX}_publisher_lag_seconds",

@@ -341,7 +341,7 @@ class Scheduler(Collector):
         return "; ".join([*changes, *self._troubles.copy().values(), *matches]) or late
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         yield GaugeMetricFamily(f"{PREFIX}_healthy", "0 while anything fails", not self.trouble())
         ahead = GaugeMetricFamily(
             f"{PREFIX}_ahead_seconds", "For how long a series has its markets", labels=["series"]

@@ -40,11 +40,11 @@ class PayerStatus:
         return failure or (late if self.behind_seconds > LATE_SECONDS else "")
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         for name, text, value in (
             ("ready", "1 while it calculates and can pay", not self.trouble()),
             ("behind_seconds", "Age of the newest earnings", self.behind_seconds),
-            ("due_usdc", "What waits to be paid", self.due / MICRO_USDC_PER_USDC),
+            ("due_usdc", "Rewards that wait to be paid", self.due / MICRO_USDC_PER_USDC),
             ("wallet_usdc", "USDC in its wallet", self.usdc / MICRO_USDC_PER_USDC),
             ("wallet_eth", "ETH in its wallet", self.wei / 1e18),
         ):

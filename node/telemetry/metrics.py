@@ -86,7 +86,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_commit_index",
         _GAUGE,
-        "Last index known committed",
+        "Last log index that is known to be committed",
         "",
         lambda now: now.standing.commit_index,
     ),
@@ -107,7 +107,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_checkpoint_index",
         _GAUGE,
-        "Index of the last durable checkpoint",
+        "Log index of the last snapshot on disk",
         "",
         lambda now: now.checkpoint.index,
     ),
@@ -121,7 +121,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_members",
         _GAUGE,
-        "Nodes in the member list",
+        "Nodes in the member list, as voters or learners",
         "role",
         lambda now: {"voter": len(now.members.voters), "learner": len(now.members.learners)},
     ),
@@ -149,14 +149,14 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_clock_offset_seconds",
         _GAUGE,
-        "How far the node's wall clock is ahead of the quorum's",
+        "How far the node's clock is ahead of the clocks of a majority",
         "",
         lambda now: now.consensus.clock_offset_ns / 1e9,
     ),
     Scalar(
         "quorumbook_log_time_offset_seconds",
         _GAUGE,
-        "How far log time is ahead of the node's wall clock",
+        "How far the exchange's time is ahead of the node's clock",
         "",
         lambda now: now.consensus.log_time_offset_ns / 1e9,
     ),
@@ -170,7 +170,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_groups_proposed",
         _COUNTER,
-        "Groups this node has proposed",
+        "Log entries that this node has proposed as the leader",
         "",
         lambda now: now.consensus.groups_proposed,
     ),
@@ -184,7 +184,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_event_journal_bytes",
         _GAUGE,
-        "Bytes of the event journal",
+        "Bytes of the newest events in memory, for clients that resume a stream",
         "",
         lambda now: now.event_journal_bytes,
     ),
@@ -240,7 +240,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_sessions",
         _GAUGE,
-        "Sessions in replicated state",
+        "Sessions, also those without a connected client",
         "",
         lambda now: now.venue.sessions,
     ),
@@ -248,7 +248,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_events",
         _GAUGE,
-        "Events that are not archived",
+        "Events (groups of markets) that are not archived",
         "",
         lambda now: now.venue.events,
     ),
@@ -272,7 +272,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_limit_used",
         _GAUGE,
-        "How much of each is in use",
+        "How much of each limit is in use",
         "limit",
         lambda now: {name: used for name, (used, _) in now.venue.limits.items()},
     ),
@@ -321,7 +321,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_handshakes_failed",
         _COUNTER,
-        "TLS handshakes of clients that came to nothing",
+        "TLS handshakes of clients that failed",
         "",
         lambda now: now.gateway.handshakes_failed,
     ),
@@ -342,7 +342,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_pending_bytes",
         _GAUGE,
-        "Bytes of commands that wait for a group",
+        "Bytes of commands that wait for a log entry",
         "",
         lambda now: now.gateway.pending_bytes,
     ),
@@ -356,7 +356,7 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_checkpoint_pause_seconds_max",
         _GAUGE,
-        "Longest slice of a checkpoint since the start",
+        "Longest pause for a part of a snapshot since the start",
         "",
         lambda now: now.pause_ns_max * _SECONDS,
     ),
@@ -365,7 +365,7 @@ SCALARS: Final = (
 DISTRIBUTIONS: Final = (
     Distribution(
         "quorumbook_stage_seconds",
-        "Where a group's time goes on the leader",
+        "Time that a log entry spends in each stage on the leader",
         "stage",
         _SECONDS,
         range(10, 34),
@@ -373,7 +373,7 @@ DISTRIBUTIONS: Final = (
     ),
     Distribution(
         "quorumbook_group_commands",
-        "Commands in an applied group",
+        "Commands in an applied log entry",
         "",
         1,
         range(18),
@@ -381,7 +381,7 @@ DISTRIBUTIONS: Final = (
     ),
     Distribution(
         "quorumbook_group_bytes",
-        "Bytes of an applied group",
+        "Bytes of an applied log entry",
         "",
         1,
         range(5, 24),
@@ -397,7 +397,7 @@ DISTRIBUTIONS: Final = (
     ),
     Distribution(
         "quorumbook_checkpoint_seconds",
-        "From freezing a checkpoint to its durable commit",
+        "How long a snapshot takes until it is on disk",
         "",
         _SECONDS,
         range(20, 42),
@@ -405,7 +405,7 @@ DISTRIBUTIONS: Final = (
     ),
     Distribution(
         "quorumbook_checkpoint_pause_seconds",
-        "Slices of checkpoints, during which the node does nothing else",
+        "Pauses in which the node writes a part of a snapshot and does nothing else",
         "",
         _SECONDS,
         range(13, 34),
@@ -414,6 +414,13 @@ DISTRIBUTIONS: Final = (
 )
 
 BUILD_INFO: Final = "quorumbook_build_info"
+
+
+def build_info() -> GaugeMetricFamily:
+    """Return the metric that names the build, without a series."""
+    return GaugeMetricFamily(
+        BUILD_INFO, "Version and form of the core; always 1", labels=["version", "form", CLUSTER]
+    )
 
 
 def metric_names() -> list[str]:
@@ -441,9 +448,7 @@ class NodeCollector(Collector):
         """Yield every metric in the table."""
         now = self._read()
         cluster = now.standing.cluster_id
-        build = GaugeMetricFamily(
-            BUILD_INFO, "Version and form of the core", labels=["version", "form", CLUSTER]
-        )
+        build = build_info()
         build.add_metric([now.build.version, now.build.form, cluster], 1)
         yield build
         # Formatting all of them takes some milliseconds and holds the interpreter's lock. The event

@@ -11,15 +11,7 @@ from quorumbook.cluster.local.status import fetch
 from quorumbook.cluster.web.settings import load_settings
 from tests.cluster.monitoring.test_dashboards import queries
 from tests.support.monitoring.alert_stack import Notice, alert_stack
-from tests.support.monitoring.exposition import (
-    Series,
-    audit_series,
-    history_series,
-    parse,
-    program_series,
-    settler_series,
-    unmatched,
-)
+from tests.support.monitoring.exposition import Series, parse, program_series, unmatched
 from tests.support.monitoring.rule_file import read_rules
 from tests.support.terminal import Terminal, running_cluster, settle
 
@@ -49,16 +41,15 @@ def web_series(cluster: Terminal) -> list[Series]:
 
 
 def test_every_alert_rule_uses_metrics_that_exist(cluster: Terminal, tmp_path: Path) -> None:
-    exposed = [*node_series(cluster), *settler_series(), *history_series(), *web_series(cluster)]
-    exposed += [*audit_series(), *program_series(tmp_path)]
+    exposed = [*node_series(cluster), *web_series(cluster), *program_series(tmp_path)]
     missing = {rule.alert: unmatched(rule.expr, exposed) for rule in read_rules()}
 
     assert {alert: selectors for alert, selectors in missing.items() if selectors} == {}
     assert unmatched('quorumbook_settler_batch{step="no such"}', exposed)
 
 
-def test_every_dashboard_uses_metrics_that_exist(cluster: Terminal) -> None:
-    exposed = [*node_series(cluster), *settler_series(), *history_series()]
+def test_every_dashboard_uses_metrics_that_exist(cluster: Terminal, tmp_path: Path) -> None:
+    exposed = [*node_series(cluster), *program_series(tmp_path)]
 
     assert [one for query in queries() for one in unmatched(query, exposed)] == []
 

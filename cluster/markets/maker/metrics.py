@@ -34,12 +34,16 @@ class MakerMetrics:
         return now.trouble or stop or next(reasons, "") or next(sources, "")
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now = self._status
         gauges = (
             ("ready", "1 while the maker can trade", not now.trouble and not now.is_stopped),
             ("markets", "Markets that should have a ladder now", now.quoted),
-            ("hindered_markets", "Those where cash or a limit is lacking", now.hindered.total()),
+            (
+                "hindered_markets",
+                "Those where it lacks cash, or a limit stops it",
+                now.hindered.total(),
+            ),
             ("free_micro_usdc", "Free cash of the maker's account", now.cash_free),
             ("locked_micro_usdc", "Cash that its orders lock", now.cash_locked),
             ("failing_sources", "Sources that give no fair value", len(now.failing_sources)),

@@ -29,7 +29,7 @@ class ResolverMetrics:
         return self._status.trouble or next(failures, "") or self._unpublished()
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now, now_ns = self._status, time.time_ns()
         cases = list(now.cases.values())
         waiting = (one for one in cases if not one.is_proposed and not one.is_loser)

@@ -30,16 +30,20 @@ class ClaimerMetrics:
         return self._status.trouble or (self._relayer.status.trouble if self._relayer else "")
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/on-call/metrics.md has the same list."""
+        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now, budget = self._status, self._budget
         gauges = (
             ("ready", "1 while the claimer can claim", not self.trouble()),
             ("balance_eth", "ETH of the account that pays the gas", now.balance / _WEI),
             ("budget_eth", "ETH that it may spend in a day", budget.daily / _WEI),
             ("spent_eth", "ETH spent since 00:00 UTC", budget.spent(time.time()) / _WEI),
-            ("claims_left", "Claims that budget and balance still pay today", now.claims_left),
+            ("claims_left", "Claims of 100,000 gas that it can still pay today", now.claims_left),
             ("claims_open", "Withdrawals that it is to claim", now.claims_open),
-            ("late_seconds", "How long the oldest withdrawal has been due", now.late_seconds),
+            (
+                "late_seconds",
+                "How long the oldest claimable withdrawal has been due",
+                now.late_seconds,
+            ),
         )
         for name, text, value in gauges:
             yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
@@ -63,7 +67,7 @@ def _of_relayer(relayer: Relayer) -> Iterator[Metric]:
     spent, left = relayer.budget.spent(time.time()) / _WEI, relayer.status.relays_left
     gauges = (
         ("relay_spent_eth", "ETH spent on relayed payments since 00:00 UTC", spent),
-        ("relays_left", "Deposits that their budget and the balance still pay today", left),
+        ("relays_left", "Deposits of 200,000 gas that it can still relay today", left),
     )
     for name, text, value in gauges:
         yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)

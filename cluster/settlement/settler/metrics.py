@@ -1,4 +1,4 @@
-"""What a settler tells Prometheus; docs/on-call/metrics.md says which figures mean trouble."""
+"""What a settler tells Prometheus."""
 
 from collections.abc import Callable, Iterator
 from typing import Final, NamedTuple
@@ -58,7 +58,7 @@ class SettlerMetrics(Collector):
     def _figures(self) -> Iterator[Metric]:
         settler = self._settler
         alarms = GaugeMetricFamily(
-            f"{PREFIX}_alarm", "1 while an alarm is up: somebody has to look", labels=["alarm"]
+            f"{PREFIX}_alarm", "1 while an alarm is active", labels=["alarm"]
         )
         up = {alarm.name for alarm in settler.alarms.values()}
         for name in dict.fromkeys(kind.name for kind in Alarm.__subclasses__()):
@@ -73,7 +73,10 @@ class SettlerMetrics(Collector):
             troubles.add_metric([duty], count)
         yield troubles
         batches = GaugeMetricFamily(
-            f"{PREFIX}_batch", "Last batch that has come so far", labels=["step"]
+            f"{PREFIX}_batch",
+            "Last batch that was judged (checked by this settler), signed, posted, proven (the "
+            "vault has accepted sample proofs), safe or final",
+            labels=["step"],
         )
         posted, safe, final = settler.watcher.progress
         steps = {
@@ -97,7 +100,7 @@ class SettlerMetrics(Collector):
         )
         yield GaugeMetricFamily(
             f"{PREFIX}_owed_micro_usdc",
-            "Cash of all accounts behind the last batch that was judged",
+            "Cash of all accounts after the last batch that was judged",
             value=settler.verifier.owed,
         )
         yield from self._delays()

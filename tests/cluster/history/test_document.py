@@ -14,7 +14,7 @@ from tests.support.history.exchange import Exchange
 from tests.support.paths import ROOT
 
 DOCUMENT = (ROOT / "docs" / "traders" / "history.md").read_text()
-METRICS = (ROOT / "docs" / "on-call" / "metrics.md").read_text()
+METRICS = (ROOT / "docs" / "reference" / "metrics.md").read_text()
 
 
 def test_history_docs_example_prints_fills_and_profit(

@@ -178,8 +178,9 @@ def test_latency_bucket_has_its_last_trace_as_an_exemplar() -> None:
 
 
 def test_metrics_page_documents_exactly_the_exported_metrics() -> None:
-    text = (ROOT / "docs" / "on-call" / "metrics.md").read_text().partition("\n## ")[0]
-    documented = set(re.findall(r"^\| `(quorumbook_[a-z_]+)`", text, re.MULTILINE))
+    text = (ROOT / "docs" / "reference" / "metrics.md").read_text()
+    section = text.split("\n## ")[1]
+    documented = set(re.findall(r"^\| `(quorumbook_[a-z_]+)`", section, re.MULTILINE))
 
     assert documented == set(metric_names())
 

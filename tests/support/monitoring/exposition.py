@@ -4,9 +4,8 @@ import re
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from prometheus_client import CollectorRegistry, generate_latest
+from prometheus_client import generate_latest
 from prometheus_client.parser import text_string_to_metric_families
-from prometheus_client.registry import Collector
 
 from quorumbook.client.agent.exchange import Exchange
 from quorumbook.client.agent.http_server import Readings
@@ -57,54 +56,37 @@ def parse(text: str) -> list[Series]:
     ]
 
 
-def settler_series() -> list[Series]:
-    """Return what a settler exposes."""
-    registry = CollectorRegistry()
-    collector: Collector = SettlerMetrics(SettlementWorld().settlers[0], "c1")
-    registry.register(collector)
-    return parse(generate_latest(registry).decode())
-
-
-def audit_series() -> list[Series]:
-    """Return what the audit of a vault exposes before it has asked its chain."""
-    registry = CollectorRegistry()
-    registry.register(
-        Follower(
-            Audit(Web3Chain(Settings(urls=("http://127.0.0.1:1",), chain_id=1, vault=bytes(20))))
-        )
-    )
-    return parse(generate_latest(registry).decode())
-
-
-def history_series() -> list[Series]:
-    """Return what a recorder and a publisher of the history expose."""
-    series: list[Series] = []
-    for collector in (RecorderMetrics(Progress()), PublisherMetrics(PublisherProgress())):
-        registry = CollectorRegistry()
-        registry.register(collector)
-        series += parse(generate_latest(registry).decode())
-    return series
-
-
-def program_series(folder: Path) -> list[Series]:
-    """Return what the other long-running programs expose as they start."""
+def collectors(folder: Path) -> dict[str, list[Any]]:
+    """Return the collectors of all programs but nodes and web processes, as they start."""
     unused: Any = None
     markets = read_markets_file(ROOT / "config" / "examples" / "markets.toml")
     schedule = Schedule(folder, folder, unused, None, Periods())
     schedule._backup_age.look([("first", 0)])  # Without a backup, there is no age to expose.
     budget = Budget(folder / "budget.json", 1)
-    counts = RelayCounts(folder / "counts.json", Limits(1, 1, 1))
-    collectors: list[Any] = [
-        Scheduler(markets, unused, unused),
-        ResolverMetrics(ResolverStatus()),
-        MakerMetrics(MakerStatus()),
-        ClaimerMetrics(ClaimerStatus(), budget, Relayer(b"\x07" * 32, budget, counts)),
-        GranterStatus(),
-        PayerStatus(),
-        BackupMetrics(schedule),
-        Readings(AgentServer(Exchange(unused, None)), is_ready=False),
-    ]
-    return [one for found in collectors for one in parse(generate_latest(found).decode())]
+    relayer = Relayer(b"\x07" * 32, budget, RelayCounts(folder / "counts.json", Limits(1, 1, 1)))
+    chain = Web3Chain(Settings(urls=("http://127.0.0.1:1",), chain_id=1, vault=bytes(20)))
+    return {
+        "Settlers": [SettlerMetrics(SettlementWorld().settlers[0], "c1")],
+        "The audit of the vault": [Follower(Audit(chain))],
+        "Recorders and publishers": [
+            RecorderMetrics(Progress()),
+            PublisherMetrics(PublisherProgress()),
+        ],
+        "Schedulers": [Scheduler(markets, unused, unused)],
+        "Resolvers": [ResolverMetrics(ResolverStatus())],
+        "The market maker": [MakerMetrics(MakerStatus())],
+        "The claimer": [ClaimerMetrics(ClaimerStatus(), budget, relayer)],
+        "The granter": [GranterStatus()],
+        "The payer": [PayerStatus()],
+        "Backups": [BackupMetrics(schedule)],
+        "The server for agents": [Readings(AgentServer(Exchange(unused, None)), is_ready=False)],
+    }
+
+
+def program_series(folder: Path) -> list[Series]:
+    """Return what the `collectors` expose."""
+    found = [one for program in collectors(folder).values() for one in program]
+    return [series for one in found for series in parse(generate_latest(one).decode())]
 
 
 def unmatched(expression: str, exposed: list[Series]) -> list[str]:
