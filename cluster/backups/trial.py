@@ -70,19 +70,25 @@ def try_newest(
         start.state.apply(entry)
     if not replicas and start.state.requires_signatures:
         replicas = [one.public_key for one in start.state.replica_keys]
-    confirmed_index = None
+    confirmed_index, counts = None, bool(backup.folder)
     if replicas:
         confirmed = ConfirmedLog(store, replicas, warn)
         confirmed_index = last_confirmed(store, scratch, tell, warn, confirmed).log_index
         if confirmed_index < backup.snapshot_index:
-            warn(f"the replicas confirm the log only up to index {confirmed_index}")
+            # No failure: the statements about a new snapshot may be on their way.
+            counts = False
+            warn(
+                f"the replicas confirm the log only up to index {confirmed_index}, so this trial "
+                "does not count for alerts and expiry. If that stays, a node confirms nothing, "
+                "statements are lost, or the newest backup is FORGED"
+            )
     tell("writing a node's folder")
     digests = start.state.write_nodes([scratch / "node"], scratch)
     keys = None
     if any(file.path == TABLES_FILE for file in manifest.files) or store.tables_copies():
         with closing(open_database(scratch / "restored.db")) as database:
             keys = restore_tables(store, database, None, scratch, _fail).keys.valid
-    is_recorded = bool(backup.folder) and _record(store, backup, warn)
+    is_recorded = counts and _record(store, backup, warn)
     stamp_ns = start.state.stamp_ns
     return Trial(backup, compared_from, digests, stamp_ns, keys, is_recorded, confirmed_index)
 

@@ -159,7 +159,8 @@ def test_node_without_statements_adds_nothing(node: GrowingNode, tmp_path: Path)
 
 def test_trial_says_how_far_the_log_is_confirmed_and_fails_without_statements(folder: Path) -> None:
     words = ("try", folder / "store", "--data", folder)
-    assert backup_command(*words)["confirmed_index"] == 25
+    result = backup_command(*words)
+    assert (result["confirmed_index"], result["recorded"]) == (25, True)
 
     shutil.rmtree(folder / "store" / "statements")
     assert "FORGED" in backup_command(*words, code=1)
@@ -169,3 +170,20 @@ def test_trial_fails_if_other_keys_have_stated_the_log(folder: Path) -> None:
     (folder / "other.txt").write_bytes(encode_replica_keys([PUBLIC[0], b"x" * 32, b"y" * 32]))
     words = ("try", folder / "store", "--replicas", folder / "other.txt")
     assert "FORGED" in backup_command(*words, code=1)
+
+
+def test_trial_of_a_backup_that_the_replicas_have_not_confirmed_does_not_count(
+    folder: Path, node: GrowingNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(backups, "LOG", log_of(forged_from=36))
+    store = open_store(str(folder / "store"))
+    node.grow(50)
+    node.schedule(store).log.copy()
+    state(node, 50, 50, 50, snapshots=(take_snapshot(node),))  # They have another entry there.
+    back_up(node)
+    assert store.backups()[-1].snapshot_index == 50
+
+    result = backup_command("try", folder / "store", "--data", folder)
+
+    assert (result["confirmed_index"], result["recorded"]) == (25, False)
+    assert not store.trials()
