@@ -26,6 +26,8 @@ from quorumbook.config import Endpoint
 from quorumbook.node.domain.replies import REPLY_SEQUENCE, REPLY_SIZE
 
 WINDOW: Final = 8_192
+_SESSION_WINDOW_LEAST: Final = 16
+"""Nodes refuse very small windows. `Delivery` keeps to the smaller one."""
 _PACE_SECONDS: Final = 0.001
 _TIMING: Final = ClientTiming()
 
@@ -49,7 +51,7 @@ class BulkSession:
         self._session = TradeSession(
             addresses,
             key,
-            window=window,
+            window=max(window, _SESSION_WINDOW_LEAST),
             timing=_TIMING,
             random=random,
             on_replies=self._take_replies,

@@ -52,6 +52,8 @@ class Delivery:
         self.done: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._departures: deque[tuple[int, int]] = deque()
         self._durations: list[tuple[int, int]] = []
+        self._arrivals: list[tuple[int, int, int]] = []
+        """With a rate: the first command of each run of replies, its end, and when it came."""
         self._replies: list[bytes] = []
         self._last_reply_ns = 0
         self._resumed = False
@@ -100,9 +102,8 @@ class Delivery:
 
     def _measure(self, begin: int, end: int, now_ns: int) -> None:
         if self.rate:
-            late = now_ns - self.started_ns
-            for number in range(begin, end):
-                self._durations.append((late - number * 1_000_000_000 // self.rate, 1))
+            # Work for each command would take the nodes' processor time, so it comes afterwards.
+            self._arrivals.append((begin, end, now_ns - self.started_ns))
             return
         departures = self._departures
         while begin < end:
@@ -132,7 +133,13 @@ class Delivery:
     @property
     def durations(self) -> list[tuple[int, int]]:
         """Return (nanoseconds, number of commands that took so long)."""
-        return self._durations
+        if not self.rate:
+            return self._durations
+        return [
+            (arrived_ns - number * 1_000_000_000 // self.rate, 1)
+            for begin, end, arrived_ns in self._arrivals
+            for number in range(begin, end)
+        ]
 
     def code_numbers(self) -> list[int]:
         """Return the number of each command's code, in order."""

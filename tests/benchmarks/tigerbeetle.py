@@ -14,7 +14,7 @@ CLIENTS_MAX: Final = 64
 """It admits no more."""
 _REPLICAS: Final = 3
 _ACCOUNTS: Final = 1_000
-_SECONDS_MAX: Final = 600
+_SECONDS_MAX: Final = 120
 
 
 class Figures(NamedTuple):
