@@ -1,5 +1,6 @@
 """What the leader proposes, and who the gateway is told leads."""
 
+import asyncio
 from collections.abc import Callable
 from typing import Final
 
@@ -63,9 +64,14 @@ class Proposer:
         stamp_ns = self.stamp()
         self._machine.stages.proposed(stamp_ns, since or self._now_ns())
         venue = self._machine.venue
-        return build_group(
+        group = build_group(
             *taken, stamp_ns, shard=venue.genesis.shard, rules_version=venue.rules_version
         )
+        verification = self._machine.verification
+        if verification is not None and venue.requires_signatures:
+            # After this pass, which sends the entry and begins to sync it.
+            asyncio.get_running_loop().call_soon(verification.proposed, venue, group)
+        return group
 
     def has_group(self) -> bool:
         """Return whether `take_group` would return one."""
