@@ -8,7 +8,7 @@ JSON.
 import json
 import os
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 from statistics import median
@@ -24,13 +24,16 @@ from quorumbook.cluster.load.replaying import LoadOptions, ReplayResult, replay_
 from quorumbook.cluster.output.console import print_table
 from tests.benchmarks.by_turns import Ratio, ratios_of, take_turns
 from tests.benchmarks.latency_chart import Line, chart
-from tests.benchmarks.tigerbeetle import CLIENTS_MAX, Replicas, replicas
+from tests.benchmarks.tigerbeetle import Replicas, replicas
 
 PIPELINED: Final = LOADS[1].pace
 PIPELINED_REQUESTS: Final = 400_000
-SINGLE_REQUESTS: Final = {1: 2_000, 32: 10_000, 256: 20_000}
+SINGLE_REQUESTS: Final = {1: 1_000, 32: 5_000, 256: 10_000}
 """By the number of clients that send one request at a time."""
 PEER_CLIENTS: Final = (1, 2, 3, 4, 8)
+PEER_SINGLE_CLIENTS: Final = (1, 2, 4, 32)
+"""It admits fewer than 256, and can be slower with 32 than with a few. Its best number counts."""
+PEER_SINGLE_REQUESTS: Final = 1_000
 PEER_BATCHES: Final = (32, 256, 1_024, 4_096)
 """Its benchmark cannot send at a fixed rate. Smaller batches give it lower rates."""
 SHARES_OF_CAPACITY: Final = (0.1, 0.5, 0.8)
@@ -54,14 +57,17 @@ def main(program: Path) -> None:
     rounds = max(2, int(os.environ.get("ROUNDS") or 8))
     flow = generate_flow(2 * PIPELINED_REQUESTS)
     with replicas(program) as peer:
-        clients = best_clients(peer)
+        clients = best_clients(peer, PEER_CLIENTS, PIPELINED_REQUESTS)
         ratios = [_fresh(flow, partial(_pipelined, peer, clients, rounds))]
         ratios += [_fresh(flow, partial(_at_rate, peer, clients, rounds, int(ratios[0].other)))]
-        ratios += [_fresh(flow, partial(_single, peer, one, rounds)) for one in SINGLE_REQUESTS]
         points = [
             *(_our_point(flow, int(share * ratios[0].this)) for share in SHARES_OF_CAPACITY),
             *(_peer_point(peer, clients, batch) for batch in PEER_BATCHES),
         ]
+    with replicas(program) as peer:  # New ones, which have no large tables to compact.
+        best = best_clients(peer, PEER_SINGLE_CLIENTS, PEER_SINGLE_REQUESTS, batch=1)
+        for ours in SINGLE_REQUESTS:
+            ratios.append(_fresh(flow, partial(_single, peer, min(ours, best), ours, rounds)))
     _print(ratios, points)
     if file := os.environ.get("CHART"):
         Path(file).write_text(chart(_lines(points)))
@@ -69,11 +75,13 @@ def main(program: Path) -> None:
     print(json.dumps({"ratios": [one._asdict() for one in ratios], "latencies": latencies}))
 
 
-def best_clients(peer: Replicas) -> int:
+def best_clients(
+    peer: Replicas, choices: Sequence[int], transfers: int, batch: int | None = None
+) -> int:
     """Return the number of clients with which the peer is fastest."""
-    rates: dict[int, list[int]] = {one: [] for one in PEER_CLIENTS}
-    for clients in PEER_CLIENTS * 3:
-        rates[clients].append(peer.run(PIPELINED_REQUESTS, clients).per_second)
+    rates: dict[int, list[int]] = {one: [] for one in choices}
+    for clients in [*choices] * 3:
+        rates[clients].append(peer.run(transfers, clients, batch).per_second)
     _say(f"TigerBeetle's transfers a second, by its clients: {rates}")
     return max(rates, key=lambda one: median(rates[one]))
 
@@ -113,13 +121,12 @@ def _at_rate(peer: Replicas, clients: int, rounds: int, rate: int, replay: Repla
     )
 
 
-def _single(peer: Replicas, clients: int, rounds: int, replay: Replay) -> Ratio:
-    requests, theirs = SINGLE_REQUESTS[clients], min(clients, CLIENTS_MAX)
-    note = "" if theirs == clients else f" (the peer admits {theirs})"
+def _single(peer: Replicas, theirs: int, clients: int, rounds: int, replay: Replay) -> Ratio:
+    note = "" if theirs == clients else f" (the peer's clients: {theirs})"
     return _ratio(
         f"clients with one request at a time: {clients}{note}, a second",
-        lambda: peer.run(requests, theirs, 1).per_second,
-        lambda: replay(requests, LoadOptions(clients, window=1)).per_second,
+        lambda: peer.run(PEER_SINGLE_REQUESTS, theirs, 1).per_second,
+        lambda: replay(SINGLE_REQUESTS[clients], LoadOptions(clients, window=1)).per_second,
         rounds,
     )
 
@@ -137,7 +144,7 @@ def _our_point(flow: Flow, rate: int) -> Point:
 
 
 def _peer_point(peer: Replicas, clients: int, batch: int) -> Point:
-    runs = [peer.run(min(batch * 1_000, PIPELINED_REQUESTS), clients, batch) for _ in range(3)]
+    runs = [peer.run(min(batch * 500, PIPELINED_REQUESTS), clients, batch) for _ in range(3)]
     rate, p50, p99 = (median(one) for one in zip(*runs, strict=True))
     return Point("TigerBeetle", rate, p50, p99, None)
 

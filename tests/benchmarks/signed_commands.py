@@ -1,7 +1,7 @@
 """What signed commands cost: two protected clusters take turns, and one requires signatures.
 
 Arguments: the loads, of `lone`, `pipelined`, `32` and `256`; by default all. `ROUNDS=2` sets the
-pairs of rounds of each start, and `STARTS=1` how often both clusters are started.
+pairs of rounds of each start, and `STARTS=3` how often both clusters are started.
 The last line is everything as JSON.
 """
 
@@ -38,9 +38,9 @@ from tests.benchmarks.by_turns import Figures, Ratio, ratios_of, take_turns
 NAMES: Final = tuple(f"trader-{number}" for number in range(8))
 MARKET: Final = 1
 LONE_ORDERS: Final = 200
-PIPELINED_PAIRS: Final = 10_000
+PIPELINED_PAIRS: Final = 5_000
 """Of an order and its cancel, for each connection."""
-CROWD_ORDERS: Final = 5_120
+CROWD_ORDERS: Final = 2_048
 
 
 class Stage:
@@ -142,7 +142,7 @@ async def pipelined(stage: Stage) -> Figures:
 
 LOADS: Final[dict[str, tuple[Callable[[Stage], Awaitable[Figures]], int]]] = {
     "lone": (lone, 40),
-    "pipelined": (pipelined, 10),
+    "pipelined": (pipelined, 30),
     "32": (partial(crowd, 32), 10),
     "256": (partial(crowd, 256), 10),
 }
@@ -170,7 +170,7 @@ def main(names: Sequence[str]) -> None:
     if unknown := [name for name in names if name not in LOADS]:
         sys.exit(f"no load is called {unknown[0]!r}; there are {', '.join(LOADS)}")
     pairs: dict[str, list[tuple[Figures, Figures]]] = {name: [] for name in names or LOADS}
-    for start in range(int(os.environ.get("STARTS") or 3)):
+    for start in range(int(os.environ.get("STARTS") or 1)):
         with staged(signs=False) as plain, staged(signs=True) as signed:
             for name in pairs:
                 rounds = max(2, int(os.environ.get("ROUNDS") or LOADS[name][1]))

@@ -10,8 +10,6 @@ from typing import Final, NamedTuple
 
 from tests.support.free_ports import free_ports
 
-CLIENTS_MAX: Final = 64
-"""It admits no more."""
 _REPLICAS: Final = 3
 _ACCOUNTS: Final = 1_000
 _SECONDS_MAX: Final = 120
