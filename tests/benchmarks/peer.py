@@ -5,13 +5,13 @@ the pairs of rounds, and `CHART=file.svg` draws latency against load. The last l
 JSON.
 """
 
+import gc
 import json
 import os
 import sys
-from collections.abc import Callable, Sequence
-from functools import partial
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
-from statistics import median
 from typing import Final, NamedTuple
 
 import uvloop
@@ -22,20 +22,22 @@ from quorumbook.cluster.load.flow import Flow
 from quorumbook.cluster.load.flow_generator import generate_flow
 from quorumbook.cluster.load.replaying import LoadOptions, ReplayResult, replay_flow
 from quorumbook.cluster.output.console import print_table
-from tests.benchmarks.by_turns import Ratio, ratios_of, take_turns
+from tests.benchmarks import tigerbeetle
+from tests.benchmarks.by_turns import Figures, Ratio, ratios_of, take_turns
 from tests.benchmarks.latency_chart import Line, chart
 from tests.benchmarks.tigerbeetle import Replicas, replicas
 
 PIPELINED: Final = LOADS[1].pace
 PIPELINED_REQUESTS: Final = 400_000
-SINGLE_REQUESTS: Final = {1: 1_000, 32: 5_000, 256: 10_000}
+SINGLE_REQUESTS: Final = {1: 1_000, 32: 4_000, 256: 8_000}
 """By the number of clients that send one request at a time."""
-PEER_CLIENTS: Final = (1, 2, 3, 4, 8)
+PEER_CLIENTS: Final = (1, 2, 4)
 PEER_SINGLE_CLIENTS: Final = (1, 2, 4, 32)
 """It admits fewer than 256, and can be slower with 32 than with a few. Its best number counts."""
 PEER_SINGLE_REQUESTS: Final = 1_000
 PEER_BATCHES: Final = (32, 256, 1_024, 4_096)
 """Its benchmark cannot send at a fixed rate. Smaller batches give it lower rates."""
+PEER_REQUESTS_A_POINT: Final = 200
 SHARES_OF_CAPACITY: Final = (0.1, 0.5, 0.8)
 OPEN_LOOP_SECONDS: Final = 2
 _NS_PER_MS: Final = 1_000_000
@@ -54,20 +56,20 @@ class Point(NamedTuple):
 
 def main(program: Path) -> None:
     """Compare, and print the ratios and the latencies."""
-    rounds = max(2, int(os.environ.get("ROUNDS") or 8))
-    flow = generate_flow(2 * PIPELINED_REQUESTS)
+    rounds = max(2, int(os.environ.get("ROUNDS") or 6))
+    flow = generate_flow(PIPELINED_REQUESTS)
+    gc.freeze()  # A scan of the flow would stop the load generator, and count as latency.
+    rates = {one: _new_peer(program, one).per_second for one in PEER_CLIENTS}
+    clients = _best(rates)
+    ratios = ratios_of([_pipelined(program, clients, flow) for _ in range(rounds)])
+    with _new_cluster(flow) as replay:
+        points = [_our_point(replay, int(one * ratios[0].this)) for one in SHARES_OF_CAPACITY]
     with replicas(program) as peer:
-        clients = best_clients(peer, PEER_CLIENTS, PIPELINED_REQUESTS)
-        ratios = [_fresh(flow, partial(_pipelined, peer, clients, rounds))]
-        ratios += [_fresh(flow, partial(_at_rate, peer, clients, rounds, int(ratios[0].other)))]
-        points = [
-            *(_our_point(flow, int(share * ratios[0].this)) for share in SHARES_OF_CAPACITY),
-            *(_peer_point(peer, clients, batch) for batch in PEER_BATCHES),
-        ]
-    with replicas(program) as peer:  # New ones, which have no large tables to compact.
-        best = best_clients(peer, PEER_SINGLE_CLIENTS, PEER_SINGLE_REQUESTS, batch=1)
-        for ours in SINGLE_REQUESTS:
-            ratios.append(_fresh(flow, partial(_single, peer, min(ours, best), ours, rounds)))
+        points += [_peer_point(peer, clients, batch) for batch in PEER_BATCHES]
+    with replicas(program) as peer, _new_cluster(flow) as replay:
+        peer.run(PEER_SINGLE_REQUESTS, 1, 1)  # The first run after a start is slower.
+        best = _best({one: _single_peer(peer, one) for one in PEER_SINGLE_CLIENTS})
+        ratios += [_single(peer, min(one, best), replay, one, rounds) for one in SINGLE_REQUESTS]
     _print(ratios, points)
     if file := os.environ.get("CHART"):
         Path(file).write_text(chart(_lines(points)))
@@ -75,78 +77,63 @@ def main(program: Path) -> None:
     print(json.dumps({"ratios": [one._asdict() for one in ratios], "latencies": latencies}))
 
 
-def best_clients(
-    peer: Replicas, choices: Sequence[int], transfers: int, batch: int | None = None
-) -> int:
-    """Return the number of clients with which the peer is fastest."""
-    rates: dict[int, list[int]] = {one: [] for one in choices}
-    for clients in [*choices] * 3:
-        rates[clients].append(peer.run(transfers, clients, batch).per_second)
+def _best(rates: dict[int, int]) -> int:
     _say(f"TigerBeetle's transfers a second, by its clients: {rates}")
-    return max(rates, key=lambda one: median(rates[one]))
+    return max(rates, key=rates.__getitem__)
 
 
-def _fresh(flow: Flow, measure: Callable[[Replay], Ratio]) -> Ratio:
+def _new_peer(program: Path, clients: int) -> tigerbeetle.Figures:
+    """Measure new replicas. Once they compact their tables, they can be three times slower."""
+    with replicas(program) as peer:
+        return peer.run(PIPELINED_REQUESTS, clients)
+
+
+@contextmanager
+def _new_cluster(flow: Flow) -> Iterator[Replay]:
     with temporary_cluster() as deployment:
-        found = measure(
-            lambda rows, pace: uvloop.run(replay_flow(deployment, _first(flow, rows), pace))
+        yield lambda rows, pace: uvloop.run(
+            replay_flow(deployment, Flow(flow.name, flow.runners, flow.rows[:rows]), pace)
         )
-    _say(f"{found.figure}: {found.ratio:.2f}")
-    return found
 
 
-def _first(flow: Flow, rows: int) -> Flow:
-    return Flow(flow.name, flow.runners, flow.rows[:rows])
+def _pipelined(program: Path, clients: int, flow: Flow) -> tuple[Figures, Figures]:
+    """Return the peer's figures and ours, of one round."""
+    theirs = _new_peer(program, clients)
+    with _new_cluster(flow) as replay:
+        per_second = replay(PIPELINED_REQUESTS, PIPELINED).per_second
+        p50_ms = _our_point(replay, theirs.per_second).p50
+    _say(f"pipelined, a second: TigerBeetle {theirs.per_second:,}, Quorumbook {per_second:,}")
+    rate = f"pipelined, a second (the peer's clients: {clients})"
+    p50 = "p50 at the peer's pipelined rate, ms"
+    return {rate: theirs.per_second, p50: theirs.p50_ms}, {rate: per_second, p50: p50_ms}
 
 
-def _ratio(name: str, theirs: Callable[[], float], ours: Callable[[], float], rounds: int) -> Ratio:
-    return ratios_of(take_turns(lambda: {name: theirs()}, lambda: {name: ours()}, rounds))[0]
+def _single_peer(peer: Replicas, clients: int) -> int:
+    return peer.run(PEER_SINGLE_REQUESTS, clients, 1).per_second
 
 
-def _pipelined(peer: Replicas, clients: int, rounds: int, replay: Replay) -> Ratio:
-    return _ratio(
-        f"pipelined, a second (the peer's clients: {clients})",
-        lambda: peer.run(PIPELINED_REQUESTS, clients).per_second,
-        lambda: replay(PIPELINED_REQUESTS, PIPELINED).per_second,
+def _single(peer: Replicas, theirs: int, replay: Replay, ours: int, rounds: int) -> Ratio:
+    note = "" if theirs == ours else f" (the peer's clients: {theirs})"
+    name = f"clients with one request at a time: {ours}{note}, a second"
+    _say(name)
+    pairs = take_turns(
+        lambda: {name: _single_peer(peer, theirs)},
+        lambda: {name: replay(SINGLE_REQUESTS[ours], LoadOptions(ours, window=1)).per_second},
         rounds,
     )
+    return ratios_of(pairs)[0]
 
 
-def _at_rate(peer: Replicas, clients: int, rounds: int, rate: int, replay: Replay) -> Ratio:
-    return _ratio(
-        "p50 at the peer's pipelined rate, ms",
-        lambda: peer.run(PIPELINED_REQUESTS, clients).p50_ms,
-        lambda: replay(PIPELINED_REQUESTS, _open_loop(rate)).latency.p50_ns / _NS_PER_MS,
-        rounds,
-    )
-
-
-def _single(peer: Replicas, theirs: int, clients: int, rounds: int, replay: Replay) -> Ratio:
-    note = "" if theirs == clients else f" (the peer's clients: {theirs})"
-    return _ratio(
-        f"clients with one request at a time: {clients}{note}, a second",
-        lambda: peer.run(PEER_SINGLE_REQUESTS, theirs, 1).per_second,
-        lambda: replay(SINGLE_REQUESTS[clients], LoadOptions(clients, window=1)).per_second,
-        rounds,
-    )
-
-
-def _open_loop(rate: int) -> LoadOptions:
-    return LoadOptions(PIPELINED.connections, rate, PIPELINED.window)
-
-
-def _our_point(flow: Flow, rate: int) -> Point:
-    sent = _first(flow, rate * OPEN_LOOP_SECONDS)
-    with temporary_cluster() as deployment:
-        runs = [uvloop.run(replay_flow(deployment, sent, _open_loop(rate))) for _ in range(3)]
-    figures = [(one.latency.p50_ns, one.latency.p99_ns, one.latency.p999_ns) for one in runs]
-    return Point("Quorumbook", rate, *(median(n) / _NS_PER_MS for n in zip(*figures, strict=True)))
+def _our_point(replay: Replay, rate: int) -> Point:
+    pace = LoadOptions(PIPELINED.connections, rate, PIPELINED.window)
+    found = replay(rate * OPEN_LOOP_SECONDS, pace).latency
+    percentiles = (found.p50_ns, found.p99_ns, found.p999_ns)
+    return Point("Quorumbook", rate, *(one / _NS_PER_MS for one in percentiles))
 
 
 def _peer_point(peer: Replicas, clients: int, batch: int) -> Point:
-    runs = [peer.run(min(batch * 500, PIPELINED_REQUESTS), clients, batch) for _ in range(3)]
-    rate, p50, p99 = (median(one) for one in zip(*runs, strict=True))
-    return Point("TigerBeetle", rate, p50, p99, None)
+    found = peer.run(min(batch * PEER_REQUESTS_A_POINT, PIPELINED_REQUESTS), clients, batch)
+    return Point("TigerBeetle", *found, None)
 
 
 def _lines(points: list[Point]) -> list[Line]:
