@@ -14,7 +14,6 @@ import structlog
 
 from quorumbook.node.domain.genesis import newer_rules
 from quorumbook.node.domain.groups import GROUP_COUNT, GROUP_STAMP
-from quorumbook.node.early_verification import EarlyVerification
 from quorumbook.node.engine.snapshot.checkpoint import Checkpoint
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.garbage_collection import COMMANDS_A_COLLECTION
@@ -23,6 +22,7 @@ from quorumbook.node.storage.errors import NewerVersionError
 from quorumbook.node.storage.event_journal import EventJournal
 from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.telemetry.stages import StageClock
+from quorumbook.node.verifier_threads import VerifierThreads
 
 EXIT_FAILED: Final = 70
 DIGESTS_KEPT: Final = 8_192
@@ -78,7 +78,7 @@ class Machine:
         self.reload: Callable[[], Venue] | None = None
         # A node's process sets these. Programs that only embed a machine keep their collector, and
         # get no threads.
-        self.verification: EarlyVerification | None = None
+        self.verifier_threads: VerifierThreads | None = None
         self.keeping_new_objects: Callable[[], AbstractContextManager[None]] = nullcontext
         self.replacing_state: Callable[[], AbstractContextManager[None]] = nullcontext
         self._uncollected_commands = 0
@@ -100,8 +100,8 @@ class Machine:
         stamp_ns = int.from_bytes(group[GROUP_STAMP : GROUP_STAMP + 8], "little")
         count = int.from_bytes(group[GROUP_COUNT : GROUP_COUNT + 4], "little")
         stages.committed(stamp_ns, count, len(group))
-        if self.verification is not None and venue.requires_signatures:
-            self.verification.committed(venue, group)
+        if self.verifier_threads is not None and venue.requires_signatures:
+            self.verifier_threads.prepare(venue, group)
         self._uncollected_commands += count
         if self._uncollected_commands < COMMANDS_A_COLLECTION:
             venue.apply(index, group)

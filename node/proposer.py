@@ -1,6 +1,5 @@
 """What the leader proposes, and who the gateway is told leads."""
 
-import asyncio
 from collections.abc import Callable
 from typing import Final
 
@@ -64,14 +63,9 @@ class Proposer:
         stamp_ns = self.stamp()
         self._machine.stages.proposed(stamp_ns, since or self._now_ns())
         venue = self._machine.venue
-        group = build_group(
+        return build_group(
             *taken, stamp_ns, shard=venue.genesis.shard, rules_version=venue.rules_version
         )
-        verification = self._machine.verification
-        if verification is not None and venue.requires_signatures:
-            # After this pass, which sends the entry and begins to sync it.
-            asyncio.get_running_loop().call_soon(verification.proposed, venue, group)
-        return group
 
     def has_group(self) -> bool:
         """Return whether `take_group` would return one."""

@@ -20,7 +20,6 @@ from quorumbook.node.consensus.journal.file_system import FileSystem
 from quorumbook.node.consensus.journal.kernel_disk import open_disk
 from quorumbook.node.consensus.peers.peer_handshake import ClusterKeys
 from quorumbook.node.consensus.replica import Replica
-from quorumbook.node.early_verification import EarlyVerification
 from quorumbook.node.environment import Environment
 from quorumbook.node.garbage_collection import (
     collect_only_young_objects,
@@ -54,6 +53,7 @@ from quorumbook.node.telemetry.trace_senders import is_tracing_on
 from quorumbook.node.tls.credentials import Credentials
 from quorumbook.node.tls.current import Current
 from quorumbook.node.tls.expiry_watch import ExpiryWatch
+from quorumbook.node.verifier_threads import VerifierThreads
 
 log = structlog.get_logger("runtime")
 
@@ -113,7 +113,7 @@ class Runtime:
             consensus_timing(config),
             recovering=recovering,
         )
-        self.machine.verification = EarlyVerification()
+        self.machine.verifier_threads = VerifierThreads()
         self.machine.keeping_new_objects = keeping_new_objects
         self.machine.replacing_state = replacing_state
         note_started(self.directory)
