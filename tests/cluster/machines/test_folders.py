@@ -253,7 +253,7 @@ def test_all_programs_that_ask_a_provider_of_matches_get_its_token(
     assert holders("QUORUMBOOK_FEED_OTHER=other") == resolvers
 
 
-def test_operator_is_told_that_the_payer_needs_usdc(tmp_path: Path) -> None:
+def test_create_says_that_the_payer_needs_usdc(tmp_path: Path) -> None:
     words = f"create {EVERYTHING} --payer 10.0.1.1 --data {tmp_path / 'new'}"
     output = CliRunner().invoke(app, words.split(), env=VARIABLES).output
 
