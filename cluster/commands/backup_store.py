@@ -206,7 +206,8 @@ def try_backup(
         keys = replica_keys(replicas, None if unverified else data)
         trial = try_newest(opened, folder, progress, warn, keys)
     confirmed = f"the replicas confirm the log up to index {trial.confirmed_index}"
-    confirmed += ", by the backup's own keys: --replicas also finds forgeries" * (not keys)
+    if not keys:
+        confirmed += ", by the backup's own keys: --replicas also finds forgeries"
     compared = (
         "no earlier snapshot leads to it, so only its own digests were checked"
         if trial.compared_from is None
@@ -228,7 +229,7 @@ def try_backup(
         f"{opened.place_of(trial.backup)}: passed; {compared}",
         f"restored to log index {trial.digests.index} of {at_text(trial.stamp_ns)}, "
         + ("without a database" if trial.keys is None else f"with {trial.keys:,} API keys"),
-        *[confirmed] * (trial.confirmed_index is not None),
+        *([] if trial.confirmed_index is None else [confirmed]),
     )
 
 

@@ -83,7 +83,7 @@ def _best(rates: dict[int, int]) -> int:
 
 
 def _new_peer(program: Path, clients: int) -> tigerbeetle.Figures:
-    """Measure new replicas. Once they compact their tables, they can be three times slower."""
+    """Measure new replicas, because they get slower as their tables grow."""
     with replicas(program) as peer:
         return peer.run(PIPELINED_REQUESTS, clients)
 
