@@ -66,7 +66,7 @@ class StoreBinding:
         if identity.genesis != genesis:
             raise StoreError(f"{store.address} has the backups of another cluster")
         for point in map(read_point, (self._node, self._node.parent)):
-            if point is not None and point.store_id == identity.id:
+            if point is not None and point.store_id in {identity.id, *store.ids()}:
                 raise StoreError(
                     f"this cluster was restored from {store.address}: {NEW_STORE_ADVICE}"
                 )
@@ -93,6 +93,9 @@ class StoreBinding:
             if own == identity.id or (own is not None and own == self._created_id):
                 return
             ids = {one: known for one, known in ids.items() if known != identity.id}
+            if ids and (identity.signed is None or identity.signed.scope == self._new_scope()):
+                earlier = self._store.ids()
+                ids = {one: known for one, known in ids.items() if known not in earlier}
         elif (self._records / _UNKNOWN).exists() and Path(self._place).is_dir():
             ids[self._records / _UNKNOWN] = ""
         if ids:

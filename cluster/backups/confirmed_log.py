@@ -35,6 +35,9 @@ class ConfirmedLog:
         self._warn: Final = warn
         self._read: set[tuple[bytes, str]] = set()
         self._points: dict[Point, set[bytes]] = defaultdict(set)
+        self._digests: dict[int, set[bytes]] = defaultdict(set)
+        self.contradicted: dict[bytes, int] = {}
+        """The first entry of the replay for which each key has stated another digest."""
         self._snapshots: dict[bytes, set[bytes]] = defaultdict(set)
         self._reached: dict[bytes, int] = {}
         """The last entry of the replay that each key has stated."""
@@ -44,7 +47,7 @@ class ConfirmedLog:
     def begin(self, state: PastState) -> bool:
         """Begin a replay; return False if too few replicas have stated its snapshot."""
         self._load(blake3(state.genesis.encode()).digest(), state.index)
-        self._reached, self._counting = {}, []
+        self._reached, self._counting, self.contradicted = {}, [], {}
         if state.snapshot_hash and len(self._snapshots[state.snapshot_hash]) < WITNESSES:
             return False
         self.applied(state)
@@ -60,6 +63,7 @@ class ConfirmedLog:
         for signed in found:
             if (statement := read_statement(signed, genesis_hash, self.keys)) is not None:
                 self._points[statement.point].add(statement.replica)
+                self._digests[statement.point.log_index].add(statement.point.digest)
                 for snapshot in statement.snapshots:
                     self._snapshots[snapshot].add(statement.replica)
 
@@ -77,6 +81,28 @@ class ConfirmedLog:
             self._reached.update(dict.fromkeys(keys, state.index))
             counting = {one.public_key for one in state.replica_keys if one.counts}
             self._counting.append((point, counting))
+        for digest in self._digests.get(state.index, set()) - {point.digest}:
+            for key in self._points[Point(state.index, digest)]:
+                self.contradicted.setdefault(key, state.index)
+
+    def has_witnesses(self, index: int) -> bool:
+        """Return whether two keys, and so an honest one, have stated the replay up to an index."""
+        return sum(reached >= index for reached in self._reached.values()) >= WITNESSES
+
+    @property
+    def is_contradicted(self) -> bool:
+        """Whether two keys have stated another log. One alone may be the thief's."""
+        return len(self.contradicted) >= WITNESSES
+
+    @property
+    def contradiction(self) -> str:
+        """What the statements say against the replay; "" if nothing."""
+        if not self.contradicted:
+            return ""
+        return (
+            f"{len(self.contradicted)} of the replica keys stated another log than "
+            f"{self._store.address} has, by index {min(self.contradicted.values())}"
+        )
 
     @property
     def last(self) -> Point:

@@ -98,7 +98,8 @@ class FolderFiles(Files):
             for entry in entries:
                 name = f"{folder}/{entry.name}"
                 with suppress(FileNotFoundError):  # Another node's program has deleted it.
-                    if entry.is_dir():
+                    # Through a link, the expiry of a backup would delete files anywhere.
+                    if entry.is_dir(follow_symlinks=False):
                         found += self.below(name)
                     else:
                         found.append(

@@ -1,6 +1,7 @@
 """The files of a store, and their names.
 
     store.json                    a random id, and the cluster's genesis
+    ids/ID                        empty: a program has created the store with that id
     backups/TIME-INDEX/           what `backup create` writes; it counts once it has its manifest
     log/FIRST-LAST                committed entries, which are the same on every node
     statements/INDEX-HASH         what the replicas have signed about the log up to INDEX
@@ -23,6 +24,7 @@ from quorumbook.cluster.parsing.written_times import moment_of, nanoseconds_of
 from quorumbook.node.audit.archive import MANIFEST_NAME
 
 BACKUPS: Final = "backups"
+IDS: Final = "ids"
 LOG: Final = "log"
 STATEMENTS: Final = "statements"
 DATABASE: Final = "database"

@@ -19,6 +19,7 @@ from quorumbook.cluster.backups.replaying import (
     newest_start,
 )
 from quorumbook.cluster.backups.restore_point import RestorePoint, write_point
+from quorumbook.cluster.backups.statements import statement_files
 from quorumbook.cluster.backups.store import DAMAGE, Store
 from quorumbook.cluster.local.deployment import (
     CLUSTER_KEY,
@@ -87,6 +88,37 @@ def replay_to(
             f"{at_text(state.stamp_ns)}; --latest restores up to there"
         )
     return Reached(state, time_ns or 0)
+
+
+def refuse_contradicted(
+    store: Store, scratch: Path, tell: Tell, warn: Tell, confirmed: ConfirmedLog, state: PastState
+) -> None:
+    """Raise StoreError if the replicas have stated another log than the one that led to `state`.
+
+    `confirmed` has followed that replay. The first statements about it may be of later entries.
+    """
+    index = state.index
+
+    def is_decided() -> bool:
+        return confirmed.has_witnesses(index) or confirmed.is_contradicted
+
+    if not is_decided() and any(stated > index for stated, _ in statement_files(store)):
+        start = _start(store, scratch, tell, lambda _: None, index, None, confirmed)
+        with suppress(LogGapError):
+            for entry in entries_after(store, start, tell):
+                start.state.apply(entry)
+                confirmed.applied(start.state)
+                if entry.index == index and start.state.chain_digest != state.chain_digest:
+                    raise StoreError(f"{store.address} has changed: somebody still writes there")
+                if is_decided():
+                    break
+    if confirmed.is_contradicted and not confirmed.has_witnesses(index):
+        raise StoreError(
+            f"{confirmed.contradiction}, so it is FORGED. --confirmed restores the part that they "
+            "confirm"
+        )
+    if confirmed.contradiction:
+        warn(f"{confirmed.contradiction}: a node or the store is false")
 
 
 def replay_confirmed(

@@ -35,6 +35,7 @@ from quorumbook.cluster.backups.layout import (
     BACKUPS,
     DATABASE,
     FOLDER_NAME,
+    IDS,
     LOG,
     SEGMENT_NAME,
     TABLES_NAME,
@@ -114,8 +115,15 @@ class Store:
         for backup in self.backups()[-1:]:  # The store has lost its identity.
             if self.manifest(backup).genesis_hash != blake3(genesis).hexdigest():
                 raise StoreError(f"{self.address} has the backups of another cluster")
+        # Not every server can refuse a second write, so another program may replace the identity.
+        with suppress(LockedFileError):
+            self._plain.write(f"{IDS}/{identity.id}", b"")
         self._plain.write(IDENTITY, msgspec.json.encode(identity))
         return identity
+
+    def ids(self) -> set[str]:
+        """Return the ids that programs have given this store. Anybody who can write may add one."""
+        return {file.name.removeprefix(f"{IDS}/") for file in self.files.below(IDS)}
 
     def keep_to(self, identity: Identity) -> None:
         """Sign and accept only files of the store with this identity from now on."""

@@ -74,7 +74,10 @@ def try_newest(
     if replicas:
         confirmed = ConfirmedLog(store, replicas, warn)
         confirmed_index = last_confirmed(store, scratch, tell, warn, confirmed).log_index
-        if confirmed_index < backup.snapshot_index:
+        if confirmed.is_contradicted:
+            counts = False
+            warn(f"{confirmed.contradiction}, so it is FORGED, and this trial does not count")
+        elif confirmed_index < backup.snapshot_index:
             # No failure: the statements about a new snapshot may be on their way.
             counts = False
             warn(

@@ -209,6 +209,10 @@ def _restore_cluster(
                 store, folder, progress, warn, index=index, time_ns=time_ns, confirmed=confirmed
             )
             confirmed_index = confirmed.last.log_index if confirmed else None
+            if confirmed is not None:
+                restoring.refuse_contradicted(
+                    store, folder, progress, warn, confirmed, reached.state
+                )
         progress("writing the nodes' folders")
         point = restoring.give_state(
             target, nodes, store, reached, folder, keys, halted=halted, is_verified=is_verified

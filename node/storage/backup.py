@@ -337,6 +337,11 @@ def _read_manifest(backup: Path) -> BackupManifest:
     return decode_manifest(backup, content)
 
 
+def _is_inside(path: object) -> bool:
+    """Return whether a path is relative and plain. Whoever wrote the manifest has chosen it."""
+    return isinstance(path, str) and path.isprintable() and not {"", ".", ".."} & {*path.split("/")}
+
+
 def decode_manifest(backup: Path, content: bytes) -> BackupManifest:
     """Return the manifest of `backup`. Raises BackupDamagedError, or NewerVersionError."""
     text, _, checksum = content.removesuffix(b"\n").rpartition(b"\n")
@@ -349,7 +354,7 @@ def decode_manifest(backup: Path, content: bytes) -> BackupManifest:
             "install a newer version of Quorumbook"
         )
     files = tuple(BackupFile(**file) for file in body["files"])
-    outside = [one.path for one in files if {"/", ".."} & set(Path(one.path).parts)]
+    outside = [one.path for one in files if not _is_inside(one.path)]
     if outside:
         raise BackupDamagedError(backup, [f"{path} is outside of the backup" for path in outside])
     return BackupManifest(

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.cluster.backups import mounts
+from quorumbook.cluster.backups.binding import StoreBinding
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.backups.store import Store, open_store, ranges_of
 from quorumbook.cluster.output.failure import DeploymentError
@@ -194,3 +195,14 @@ def test_node_of_an_earlier_version_goes_on_after_a_gap(node: GrowingNode, store
     copy.copy()
 
     assert ranges_of(store.segments()) == [(1, 10), (copy.first_index, 110)]
+
+
+def test_late_creation_by_a_third_program_stops_nobody(node: GrowingNode, tmp_path: Path) -> None:
+    store, genesis = open_store(str(tmp_path / "new")), (node.folder / "genesis.bin").read_bytes()
+    store.create(genesis)
+    binding = StoreBinding(node.folder, store, has_run=False)
+    binding.open()
+    binding.confirm()
+    store.create(genesis)
+    binding.open()
+    assert binding.is_in_place()

@@ -117,6 +117,21 @@ def test_forged_log_and_snapshot_are_left_out(
     assert (result["log_index"], result["chain_digest"]) == (35, point(35).digest.hex())
 
 
+@pytest.mark.parametrize("replicas", [1, 2])
+def test_log_that_two_replicas_contradict_is_refused(
+    folder: Path, node: GrowingNode, monkeypatch: pytest.MonkeyPatch, replicas: int
+) -> None:
+    monkeypatch.setattr(backups, "LOG", log_of(forged_from=36))
+    node.grow(50)
+    state(node, *(50, 48)[:replicas])
+    back_up(node)
+    for words in (["--latest"], ["--to-index", 40]):
+        said = restore(folder, *words, code=replicas - 1)
+        assert ("FORGED" in said) == (replicas == 2) != (folder / "new").exists()
+    assert restore(folder, "--to-index", 27)["chain_digest"] == point(27).digest.hex()
+    assert backup_command("try", folder / "store", "--data", folder)["recorded"] == (replicas == 1)
+
+
 def test_other_keys_confirm_nothing(folder: Path) -> None:
     (folder / "replicas.txt").write_bytes(encode_replica_keys([PUBLIC[0], b"x" * 32, b"y" * 32]))
     assert "FORGED" in restore(folder, "--confirmed", code=1)
