@@ -75,7 +75,7 @@ class Referral(Struct, frozen=True, forbid_unknown_fields=True):
     linked_ns: int
 
 
-class DayTerms(Struct, frozen=True, forbid_unknown_fields=True):
+class DayTerms(Struct, frozen=True, omit_defaults=True, forbid_unknown_fields=True):
     """All that decides a day's rewards, apart from the log and who referred whom."""
 
     day_ns: int
@@ -84,6 +84,8 @@ class DayTerms(Struct, frozen=True, forbid_unknown_fields=True):
     """The oldest first."""
     referral_terms: list[ReferralTerms]
     excluded: list[Hex]
+    pays_by_minute: bool = False
+    """Statements of earlier releases lack it. Their minutes with a score shared the whole pool."""
 
     def secret_hash(self) -> bytes:
         """Return what `Settings.hash_of` has given for the day."""
@@ -211,6 +213,7 @@ def terms_of_day(transaction: Transaction, settings: Settings, day_ns: int) -> D
         pools_between(transaction, day_ns, end_ns),
         referral_terms(transaction, end_ns),
         [one.hex() for one in excluded(transaction)],
+        pays_by_minute=True,
     )
 
 

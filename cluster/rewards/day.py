@@ -91,7 +91,9 @@ class Day:
         self._min_lots = {
             market: min(one.min_lots for one in pools) for market, pools in self._pools.items()
         }
-        self._markets = {market: MarketDay() for market in self._pools}
+        self._markets = {
+            market: MarketDay(pays_by_minute=terms.pays_by_minute) for market in self._pools
+        }
         self._large: dict[int, set[int]] = {market: set() for market in self._pools}
         """IDs of the orders that may score, and of some that have ended. Dust costs no sample."""
         for order_id in book.orders:

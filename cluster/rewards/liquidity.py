@@ -77,8 +77,9 @@ def scores(
 class MarketDay:
     """The samples of one market in one day."""
 
-    def __init__(self) -> None:
-        """Begin without any."""
+    def __init__(self, *, pays_by_minute: bool = True) -> None:
+        """Begin without any. `DayTerms` explains `pays_by_minute`."""
+        self._pays_by_minute = pays_by_minute
         self._dailies = 0
         self._scored = 0
         self._fractions: Counter[bytes] = Counter()
@@ -87,13 +88,16 @@ class MarketDay:
         """Add a sample at which the market traded."""
         self._dailies += pool.daily
         self._scored += bool(found)
-        total = sum(found.values())
+        total, weight = sum(found.values()), pool.daily if self._pays_by_minute else 1
         for earner, score in found.items():
             # Rounds up, or a third of 3 USDC would be less than 1.
-            self._fractions[earner] += -(-score * _WHOLE // total)
+            self._fractions[earner] += -(-weight * score * _WHOLE // total)
 
     def earnings(self, market: int) -> Iterator[Earning]:
         """Yield each owner's part of the pool. It rounds down."""
         for earner, fractions in self._fractions.items():
-            amount = self._dailies * fractions // (SAMPLES * self._scored * _WHOLE)
+            if self._pays_by_minute:
+                amount = fractions // (SAMPLES * _WHOLE)
+            else:
+                amount = self._dailies * fractions // (SAMPLES * self._scored * _WHOLE)
             yield Earning(earner, "liquidity", market, amount, self._dailies // SAMPLES)

@@ -13,6 +13,7 @@ from quorumbook.cluster.catalogue.reward_earnings import Kind
 from quorumbook.cluster.catalogue.reward_terms import ReferralTerms, day_of, day_text
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.rewards import read_code, referral_code
+from quorumbook.cluster.web.routes.money import owner_of
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, require_wallet
 from quorumbook.cluster.web.settings import origin_of
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
@@ -106,10 +107,11 @@ async def get_reward_terms(call: Call) -> RewardTerms:
 @operations.get("/v1/rewards/me", Access.READ)
 async def get_own_rewards(call: Call) -> OwnRewards:
     """Get what the wallet has earned and was paid, and its referral link."""
-    services, address = call.services, call.caller.address
+    services = call.services
     settings, _, referrals, excluded = services.rewards.terms
     if settings is None:
         return OwnRewards()
+    address = await owner_of(call)  # An API key has none of its own.
     link, account = None, await services.owners.account_of(address)
     if referrals and account and address not in excluded:
         code = referral_code(settings, account, address)

@@ -158,6 +158,19 @@ def test_wallets_that_earn_less_than_a_dollar_leave_nothing_to_pay(
         assert transaction.rows("SELECT COUNT(*) FROM web_reward_due") == [(1,)]
 
 
+def test_hour_earns_its_part_and_an_earlier_releases_day_is_checked_as_it_was_paid(
+    exchange: RewardedExchange,
+) -> None:
+    exchange.now_ns = FIRST_DAY + 23 * HOUR
+    exchange.quote(1, 4_900, 5_100, 20)
+    assert liquidity(exchange) == {1: 90 / 24}
+    with exchange.database.transaction() as transaction:
+        new = statement_of(transaction, FIRST_DAY)
+        for text, total in ((new, 90 / 24), (new.replace(b',"pays_by_minute":true', b""), 90)):
+            statement = msgspec.json.decode(text, type=Statement)
+            assert calculate_again(transaction, statement).amounts().total() == total * USDC
+
+
 def test_day_is_not_final_before_the_history_has_all_of_it(exchange: RewardedExchange) -> None:
     exchange.quote(1, 4_900, 5_100, 100)
     exchange.now_ns = FIRST_DAY + DAY + 59 * SECOND  # The recorder's clock may be ahead.

@@ -50,7 +50,6 @@ class Expected:
             begin = FIRST_DAY + day * DAY + minute * 60 * 10**9
             self.moments.append(begin + int(draw, 16) % (60 * 10**9))
         self.books: Counter[tuple[Pool, tuple[Resting, ...]]] = Counter()
-        self.pools: dict[int, Fraction] = defaultdict(Fraction)
         self.shares: dict[int, dict[int, Fraction]] = {
             one: defaultdict(Fraction) for one in MIDDLES
         }
@@ -66,7 +65,7 @@ class Expected:
 
     def score(self, pool: Pool, orders: tuple[Resting, ...], samples: int) -> None:
         market = pool.market
-        self.pools[market] += Fraction(pool.daily * samples, 1_440)
+        paid = Fraction(pool.daily * samples, 1_440)
         large = [one for one in orders if one[3] >= pool.min_lots]
         bids, asks = ([p for _, bid, p, _ in large if bid == side] for side in (True, False))
         if not bids or not asks:
@@ -85,7 +84,7 @@ class Expected:
             scores[owner] = max(min(a, b), max(a, b) / 3) if 1_000 <= middle <= 9_000 else min(a, b)
         for owner, score in scores.items():
             if score:
-                self.shares[market][owner] += samples * score / sum(scores.values())
+                self.shares[market][owner] += paid * score / sum(scores.values())
 
     def count_fees(self, applied: Applied) -> None:
         fills = [one for one in applied.facts if one.kind == "filled"]
@@ -105,9 +104,8 @@ class Expected:
         found = {key: int(amount) for key, amount in self.referrals.items()}
         totals: Counter[int] = Counter()
         for market, shares in self.shares.items():
-            whole = sum(shares.values())
             for owner, share in shares.items():
-                found[owner, "liquidity", market] = int(self.pools[market] * share / whole)
+                found[owner, "liquidity", market] = int(share)
                 totals[owner] += found[owner, "liquidity", market]
         return {
             key: amount
