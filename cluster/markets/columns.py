@@ -13,6 +13,7 @@ from zoneinfo import ZoneInfo
 
 from quorumbook.cluster.markets import cells
 from quorumbook.cluster.markets.model import HOUR_NS, Place, Terms, Texts
+from quorumbook.cluster.markets.second_source import check_second
 from quorumbook.cluster.markets.secret_addresses import without_keys
 from quorumbook.cluster.markets.source import check_source, parse_source
 from quorumbook.cluster.parsing.ambiguity import AmbiguousError
@@ -182,6 +183,7 @@ class Row:
         table = {key: value for key, value in table.items() if key not in {"name", "link"}}
         try:
             check_source(table, needs_start=needs_start)
+            check_second(table, needs_start=needs_start)
         except ValueError as error:
             raise self.place.error("source", str(error)) from error
         return table

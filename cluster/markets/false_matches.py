@@ -1,11 +1,12 @@
 """Tells the markets that the scheduler has listed for a match from those that only look like it.
 
 Whoever has a creator's key can give a market any name. The exchange creates only one event for each
-key, so there is at most one for each match, and the key of each market has a digest of its rule.
+key, so a match has at most one that is unpaid, and each market's key has a digest of its rule.
 The catalogue, which that key cannot write, shows that the scheduler has seen the match come.
 """
 
 import asyncio
+from dataclasses import replace
 
 import orjson
 
@@ -28,6 +29,11 @@ async def falsehood(client: Client, listed: Listed) -> str:
     terms = await queries.market_terms(listed.number)
     if terms is None or terms.key != key_number(market_key(plan, listed.plan)):
         return "it was listed with another `winner`, other scores or another `wait`"
+    if (match := listed.plan.match) and match.listing > 1:
+        name = replace(match, listing=match.listing - 1).event_name
+        earlier = await queries.event_by_key(event_key(replace(plan, name=name)))
+        if earlier is None or not 0 < earlier.markets == earlier.settled:
+            return "the match's earlier markets are not paid out"
     if plan.exclusive:
         names = [one.name for one in await queries.markets(event.number)]
         planned = [one.name for one in plan.markets]

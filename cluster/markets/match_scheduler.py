@@ -17,6 +17,7 @@ from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.cluster.catalogue.tables import Kind, Subjects, own_entry, write_entry
+from quorumbook.cluster.catalogue.team_names import names_digest
 from quorumbook.cluster.markets import listing as steps
 from quorumbook.cluster.markets.changed_markets import changed_terms
 from quorumbook.cluster.markets.directory import Directory, Listed
@@ -26,10 +27,14 @@ from quorumbook.cluster.markets.importing import check_terms
 from quorumbook.cluster.markets.listing import Listing
 from quorumbook.cluster.markets.match_times import follow_match
 from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.matches.table import Matches
+from quorumbook.cluster.markets.matches.left_out import LeftOut, why_not_coming
+from quorumbook.cluster.markets.matches.payouts import is_without_result
+from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
+from quorumbook.cluster.markets.matches.table import LISTINGS_MAX, Matches
 from quorumbook.cluster.markets.model import EventPlan, Match
 from quorumbook.cluster.markets.resolvers.fixtures import coming_fixtures, fixtures_by_id
 from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.error_hints import advised
@@ -44,6 +49,7 @@ _AT_ONCE: Final = 16
 _SETTLED: Final = (MarketState.RESOLVED, MarketState.VOIDED)
 _OVERTAKEN: Final = (Code.MARKET_SWEEPING, Code.MARKET_STATE_INVALID)
 """The engine is busy with other starts, or the market has just closed."""
+_CLOSED: Final = "it is still to be played, but its markets were closed"
 _log = structlog.get_logger()
 
 
@@ -81,6 +87,10 @@ class MatchScheduler:
         self._known: dict[int, _Known] = {}
         """By the number of the event."""
         self._fixtures: dict[str, Fixture] = {}
+        self._answers = BelievedFixtures()
+        self._second = SecondProvider(sources, table) if table.provider.second else None
+        self._left_out = LeftOut(table.name)
+        self._had_markets: set[str] = set()
         self._poll_at = 0.0
         self._done: dict[int | str, tuple[Fixture | None, float]] = {}
         """By event, or by the ID of a new match: what was handled, and until when that holds."""
@@ -88,7 +98,6 @@ class MatchScheduler:
         self._source_trouble = ""
         self.trouble = "the scheduler is starting"
         """What was wrong in the last round."""
-        self._is_full = False
         self.created = 0
 
     async def round(self, client: Client) -> None:
@@ -108,7 +117,7 @@ class MatchScheduler:
         self._note_trouble()
 
     def _note_trouble(self) -> None:
-        faults = (one.fault for one in self._fixtures.values())
+        faults = [*(one.fault for one in self._fixtures.values()), *self._left_out.troubles()]
         found = list(filter(None, (self._source_trouble, *self._troubles.values(), *faults)))
         trouble = found[0] + f" (and {len(found) - 1} more)" * (len(found) > 1) if found else ""
         if trouble and trouble != self.trouble:
@@ -147,28 +156,43 @@ class MatchScheduler:
         """Ask the provider; return why that has failed, if so."""
         try:
             self._fixtures = await coming_fixtures(self._sources, self.table)
+        except SourceFailedError as error:
+            return str(error)
+        try:
             trading = (one for one in self._known.values() if one.is_own and not one.is_closed)
             # Matches drop out of the list when they are moved far, or have ended long ago.
             missing = {_match(one).id for one in trading} - self._fixtures.keys()
             self._fixtures |= await fixtures_by_id(self._sources, self.table, missing)
         except SourceFailedError as error:
             return str(error)
+        finally:
+            self._answers.take(self._fixtures, time.time_ns())
+        self._left_out.keep(self._fixtures)
+        self._had_markets &= self._fixtures.keys()
         return ""
 
     def _fixture_of(self, known: _Known) -> Fixture | None:
-        fixture = self._fixtures.get(_match(known).id)
-        return None if fixture is None or fixture.fault else fixture
+        return self._answers.believed.get(_match(known).id)
 
     def _new(self) -> list[Fixture]:
         """Return the matches to list, the earliest first."""
-        own = {_match(one).id for one in self._known.values() if one.is_own}
-        coming = self.table.coming(self._fixtures.values(), time.time_ns())
-        new = [one for one in coming if one.id not in own]
-        room = max(0, self.table.most - len(own))
-        if len(new) > room and not self._is_full:
-            _log.warning("matches_not_listed", table=self.table.name, most=self.table.most)
-        self._is_full = len(new) > room
-        return new[:room]
+        own = {_match(one).id: one for one in self._known.values() if one.is_own}
+        now_ns = time.time_ns()
+        self._had_markets |= own.keys()
+        for one in self._fixtures.values():
+            if one.id not in self._had_markets and (reason := why_not_coming(one, now_ns)):
+                self._left_out.say(one, reason)
+        for one in self.table.coming(self._answers.believed.values(), now_ns):
+            if one.id in own and own[one.id].is_closed:
+                self._left_out.say(one, _CLOSED, alerts=True)
+        new, room = [], self.table.most - len(own)
+        for one in self.table.coming(self._fixtures.values(), now_ns):
+            if one.id not in own and room > 0:
+                new.append(one)
+                room -= not self._left_out.is_refused(one.id)
+            elif one.id not in own:
+                self._left_out.say(one, f"`most` allows only {self.table.most} unpaid matches")
+        return new
 
     async def _try(
         self, key: int | str, fixture: Fixture | None, work: Callable[[], Awaitable[None]]
@@ -183,7 +207,7 @@ class MatchScheduler:
             seconds = _RECHECK_SECONDS
         except RejectedError as error:
             seconds, reason = (0, "") if error.code in _OVERTAKEN else (seconds, advised(error))
-        except (DeploymentError, DatabaseError) as error:
+        except (DeploymentError, DatabaseError, SourceFailedError) as error:
             reason = str(error)
         self._done[key] = fixture, time.monotonic() + seconds
         self._troubles[key] = (
@@ -239,12 +263,12 @@ class MatchScheduler:
 
     async def _list(self, client: Client, fixture: Fixture) -> None:
         """Create the markets of a match. They open once they have their titles."""
-        plan = self.table.event(fixture)
-        if event := await client.queries.event_by_key(steps.event_key(plan)):
-            records = await client.queries.markets(event.number)
-            if records and all(one.state in {MarketState.CLOSED, *_SETTLED} for one in records):
-                return  # It was cancelled, or postponed past its deadline, and is played after all.
-            plan = self._begun(fixture, event.name, records[0].name) if records else plan
+        plan = await self._plan(client, fixture)
+        lack = await self._second.lacks(fixture) if plan and self._second else ""
+        if plan is None or lack:
+            self._left_out.say(fixture, lack or _CLOSED, alerts=True)
+            return
+        self._left_out.listed(fixture.id)
         one = await steps.survey(client, plan)
         if missing := one.missing:
             await check_terms(client, missing, await client.queries.status())
@@ -254,6 +278,24 @@ class MatchScheduler:
         await asyncio.to_thread(self._describe, one)
         await steps.finish(client, one)
         _log.info("match_listed", name=plan.name, title=plan.title)
+        if self.table.has_odds and not fixture.chances:
+            _log.warning("match_without_odds", name=plan.name, effect="the maker stays out")
+
+    async def _plan(self, client: Client, fixture: Fixture) -> EventPlan | None:
+        """Return the event to create or complete; None if the match must not be listed again."""
+        for listing in range(1, LISTINGS_MAX + 1):
+            plan = self.table.event(fixture, listing)
+            event = await client.queries.event_by_key(steps.event_key(plan))
+            records = await client.queries.markets(event.number) if event else []
+            if event is None or not records:
+                return plan
+            if any(one.state not in {MarketState.CLOSED, *_SETTLED} for one in records):
+                return self._begun(fixture, event.name, records[0].name)
+            # What an operator has voided stays so, and a match that has a winner was played.
+            paid = (one.state == MarketState.RESOLVED and one.price for one in records)
+            if not all(map(is_without_result, paid)):
+                break
+        return None
 
     def _begun(self, fixture: Fixture, event: str, market: str) -> EventPlan:
         """Return the plan of an event that has markets, if an earlier process may have made it."""
@@ -269,6 +311,9 @@ class MatchScheduler:
             raise DeploymentError(
                 "it has a market with another name, other teams or another deadline"
             )
+        names = {one.digest: one.name for one in fixture.teams}
+        if match.names_digest not in {"", names_digest(*(names[one] for one in match.teams))}:
+            raise DeploymentError("it has a market in which a team has another name")
         return self.table.event_of(match, fixture)
 
 

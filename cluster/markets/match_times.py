@@ -62,7 +62,7 @@ def _start(times: TimesRecord, fixture: Fixture, before: Fixture | None, soon_ns
         return 0
     if times.starts_at_ns:
         return min(times.starts_at_ns, soon_ns)  # It has started early.
-    if before is None or fixture.status is not Status.PLAYING or before.status is Status.PLAYING:
+    if before is None or before.status not in {Status.UPCOMING, Status.POSTPONED}:
         return 0
-    is_late = before.status is Status.POSTPONED or soon_ns - before.starts_ns > _LATE_NS
-    return soon_ns if is_late else 0
+    is_late = fixture.status is Status.PLAYING and soon_ns - before.starts_ns > _LATE_NS
+    return soon_ns if is_late or before.status is Status.POSTPONED else 0

@@ -111,6 +111,18 @@ class Match:
     rule: str
     sides: tuple[str, ...] = ()
     """The names of YES and NO, if they are the teams."""
+    names: tuple[str, ...] = field(default=(), compare=False)
+    """Of the home and the away team."""
+    names_digest: str = ""
+    chances: tuple[int, ...] = ()
+    """Of the home and the away team in percent, by the odds when it was listed."""
+    listing: int = 1
+    """A match that was paid as not played is listed again when it gets a new date."""
+
+    @property
+    def event_name(self) -> str:
+        """The name of its event in the log."""
+        return f"{self.table} #{self.id}" + f"/{self.listing}" * (self.listing > 1)
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,6 +14,7 @@ import orjson
 
 from quorumbook.client.market_rules import KeyWithDetail, key_number
 from quorumbook.cluster.markets.model import EventPlan, MarketPlan, Rule
+from quorumbook.cluster.markets.second_source import second_table
 from quorumbook.cluster.markets.source import give_up_ns, is_simulated, parse_source
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.parsing.titles import name_key
@@ -64,6 +65,13 @@ def _stated(market: MarketPlan, *, is_exclusive: bool) -> MarketPlan:
             "If the source can never have a valid value for a time that counts, or still has none "
             f"{span_words(rule.give_up_ns)} after the close, both sides pay 0.50."
         )
+    if second := second_table(rule.source):
+        otherwise = "both sides pay 0.50" if rule.give_up_ns else "the operator decides"
+        when = f" {span_words(rule.give_up_ns)} after the close" if rule.give_up_ns else ""
+        sentences.append(
+            f"A result counts only if {parse_source(second).label} gives it too, by its own "
+            f"values. If the two do not agree{when}, {otherwise}."
+        )
     rules = "\n\n".join(filter(None, (market.texts.rules, " ".join(sentences))))
     return replace(market, rule=rule, texts=replace(market.texts, rules=rules))
 
@@ -92,6 +100,9 @@ def rule_columns(rule: Rule) -> dict[str, str]:
         columns["source"] += f"{source.checks} for {span_words(give_up_ns(rule.source))}"
         if rule.above is None and not rule.is_tie_given:
             columns["ties"] += " by default"
+    if second := second_table(rule.source):
+        other = parse_source(second)
+        columns["source"] += f" and also {other.identity}{other.checks}"
     return columns
 
 

@@ -9,6 +9,7 @@ from typing import Final
 
 from quorumbook.cluster.markets.model import HOUR_NS, MarketPlan
 from quorumbook.cluster.markets.safeguards import span_words
+from quorumbook.cluster.markets.second_source import second_table
 from quorumbook.cluster.markets.source import (
     TOLERANCE_SECONDS,
     Chainlink,
@@ -29,7 +30,11 @@ def short_periods(markets: Iterable[MarketPlan]) -> Iterator[str]:
         if rule is None:
             continue
         from_ns = rule.start_ns if rule.above is None else market.opens_ns
-        least_ns, cause = _least_period(source_in_use(rule.source))
+        least_ns, cause = max(
+            _least_period(source_in_use(one))
+            for one in (rule.source, second_table(rule.source))
+            if one
+        )
         if not from_ns or rule.end_ns - from_ns >= least_ns:
             continue
         effect = "Traders can often know the result early"

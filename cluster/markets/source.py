@@ -21,10 +21,20 @@ TOLERANCE_SECONDS: Final = 59
 _ARBITRUM_ONE: Final = 42_161
 _ARBITRUM_SEQUENCER: Final = "0xfdb631f5ee196f0ed6faa767959853a9f217697d"
 _DEPTHS: Final = ("latest", "safe", "finalized")
+_SHARED_KEYS: Final = ("give_up", "repair", "second")
 _KEYS: Final = {
     "simulated": ("around",),
-    "chainlink": ("chain", "heartbeat", "sequencer", "depth", "give_up", "repair"),
-    "json": ("value", "final", "final_when", "time", "tolerance", "headers", "give_up", "repair"),
+    "chainlink": ("chain", "heartbeat", "sequencer", "depth", *_SHARED_KEYS),
+    "json": (
+        "value",
+        "final",
+        "final_when",
+        "time",
+        "tolerance",
+        "headers",
+        "stream",
+        *_SHARED_KEYS,
+    ),
 }
 _ADDRESS: Final = re.compile(r"0x[0-9a-f]{40}")
 _HEADER: Final = re.compile(r"[A-Za-z0-9-]+")
@@ -94,6 +104,17 @@ class Chainlink:
 
 
 @dataclass(frozen=True, slots=True)
+class Stream:
+    """A WebSocket that sends an address's values as they come. It decides no result."""
+
+    url: str
+    value: str
+    time: str
+    send: str = ""
+    """The message that subscribes, if one is needed."""
+
+
+@dataclass(frozen=True, slots=True)
 class JsonAddress:
     """A number in a JSON document. The URL and the pointers may have placeholders for the time."""
 
@@ -107,6 +128,7 @@ class JsonAddress:
     time: str | bool = True
     """A pointer to the time of the value; True to look for one, False to check none."""
     tolerance_s: int = TOLERANCE_SECONDS
+    stream: Stream | None = None
 
     @property
     def label(self) -> str:
@@ -173,7 +195,7 @@ def check_source(table: Mapping[str, object], *, needs_start: bool = False) -> N
 def source_in_use(table: Mapping[str, object]) -> Source:
     """Return what resolvers read: the source with the keys of its `repair`. Raises ValueError."""
     repair = table.get("repair", {})
-    if not isinstance(repair, Mapping) or repair.keys() & {"repair", "give_up", "simulated"}:
+    if not isinstance(repair, Mapping) or repair.keys() & {*_SHARED_KEYS, "simulated"}:
         raise ValueError(
             '`repair` has the keys that say what is read, as in { json = "https://…" }'
         )
@@ -186,7 +208,9 @@ def source_in_use(table: Mapping[str, object]) -> Source:
 def repair_text(table: Mapping[str, object]) -> str:
     """Return what resolvers read after a repair, for traders; "" if that is what was sold."""
     sold, used = (one.identity + one.checks for one in (parse_source(table), source_in_use(table)))
-    return "" if used == sold else used
+    second = table.get("second")
+    of_second = repair_text(second) if isinstance(second, Mapping) else ""
+    return " and ".join(filter(None, ("" if used == sold else used, of_second)))
 
 
 def give_up_ns(table: Mapping[str, object]) -> int:
@@ -260,6 +284,7 @@ def _json_address(table: Mapping[str, object]) -> JsonAddress:
         _final_words(table),
         time if isinstance(time, bool) else _pointer(table, "time"),
         _seconds(table, "tolerance") if "tolerance" in table else TOLERANCE_SECONDS,
+        _stream(table["stream"]) if "stream" in table else None,
     )
     if VARIABLE.search(f"{source.value} {final} {time}"):
         raise ValueError("only the address may have a variable; a pointer is public")
@@ -273,6 +298,19 @@ def _json_address(table: Mapping[str, object]) -> JsonAddress:
             "the address, or name with `final` the field that says that the value is final"
         )
     return source
+
+
+def _stream(table: object) -> Stream:
+    if not isinstance(table, Mapping) or table.keys() - {"send"} != {"url", "value", "time"}:
+        raise ValueError("`stream` has the keys url, value and time, and perhaps send")
+    url = _text(table, "url", '"wss://example.com/prices"')
+    if not url.startswith("wss://") and not (
+        url.startswith("ws://") and _is_loopback(urlsplit(url).hostname or "")
+    ):
+        raise ValueError("a stream's address begins with wss://, unless it is on this machine")
+    check_url(f"http{url.removeprefix('ws')}")
+    send = _text(table, "send", "'{\"subscribe\": 1}'") if "send" in table else ""
+    return Stream(url, _pointer(table, "value"), _pointer(table, "time"), send)
 
 
 def _final_words(table: Mapping[str, object]) -> tuple[str, ...]:
@@ -296,6 +334,13 @@ def check_url(url: str) -> None:
         raise ValueError("the json address is public: send a password with `headers`")
     if parts.scheme != "https" and not (parts.scheme == "http" and _is_loopback(parts.hostname)):
         raise ValueError("the json address begins with https://, unless it is on this machine")
+
+
+def server_of(url: str) -> str:
+    """Return what two addresses share if they are one source."""
+    parts = urlsplit(url)
+    host = (parts.hostname or "").rstrip(".")
+    return f"localhost:{parts.port}" if _is_loopback(host) else host
 
 
 def _is_loopback(host: str) -> bool:

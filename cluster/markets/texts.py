@@ -103,7 +103,7 @@ def planned_entry(event: EventPlan, market: MarketPlan | None) -> Entry:
         entry["resolver_rule"] = orjson.dumps(rule_columns(market.rule)).decode()
     if market and (match := market.match):
         rule = {"source": market.texts.source, "match": match.rule, "sides": match.sides}
-        entry["resolver_rule"] = orjson.dumps(rule).decode()
+        entry["resolver_rule"] = orjson.dumps(rule | {"teams": match.names}).decode()
     return entry
 
 

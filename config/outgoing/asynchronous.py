@@ -1,6 +1,7 @@
 """Sends requests from an event loop."""
 
 import asyncio
+from collections.abc import AsyncGenerator
 from contextlib import aclosing
 from typing import Final
 
@@ -8,6 +9,7 @@ import aiohttp
 
 from quorumbook.config.outgoing.certificates import tls_context
 from quorumbook.config.outgoing.messages import Answer, Failure, Request, RequestError, too_long
+from quorumbook.config.outgoing.proxies import usable_proxy_of
 from quorumbook.config.outgoing.retries import Tries, Try
 
 _FAILURES: Final = (
@@ -30,6 +32,49 @@ async def fetch(request: Request) -> Answer:
         return await connections.fetch(request)
 
 
+async def listen(request: Request) -> AsyncGenerator[bytes]:
+    """Yield the messages of a WebSocket, after sending the request's body if it has one.
+
+    It ends only with RequestError, also if no message comes within the request's time limit.
+    """
+    url = f"http{request.url.removeprefix('ws')}"
+    proxy, tracing = usable_proxy_of(url), aiohttp.TraceConfig()
+    tracing.on_request_redirect.append(_refuse_redirect)
+    has_tls = any(one.lower().startswith("https:") for one in (url, proxy or ""))
+    try:
+        async with aiohttp.ClientSession(trace_configs=[tracing]) as session:
+            async with asyncio.timeout(request.seconds):
+                socket = await session.ws_connect(
+                    url,
+                    proxy=proxy,
+                    ssl=tls_context() if has_tls else True,
+                    max_msg_size=request.bytes_max,
+                )
+                if request.body:
+                    await socket.send_str(request.body.decode())
+            while True:
+                async with asyncio.timeout(request.seconds):
+                    message = await socket.receive()  # It answers pings.
+                if message.type not in {aiohttp.WSMsgType.TEXT, aiohttp.WSMsgType.BINARY}:
+                    break
+                yield message.data.encode() if isinstance(message.data, str) else message.data
+    except RequestError:
+        raise
+    except (aiohttp.ClientError, OSError, ValueError) as error:
+        raise _explained(error) from None
+    raise RequestError(Failure.DROPPED)
+
+
+async def _refuse_redirect(*_: object) -> None:
+    raise RequestError(Failure.UNUSABLE)
+
+
+def _explained(error: Exception) -> RequestError:
+    """Return an error without the text of the original, which may have the address."""
+    found = (failure for kind, failure in _FAILURES if isinstance(error, kind))
+    return RequestError(next(found, Failure.DROPPED))
+
+
 class Connections:
     """Keeps connections open between requests."""
 
@@ -47,9 +92,7 @@ class Connections:
             except RequestError as error:
                 outcome = error
             except (aiohttp.ClientError, OSError, ValueError) as error:
-                # The error's own text may have the address.
-                found = (failure for kind, failure in _FAILURES if isinstance(error, kind))
-                outcome = RequestError(next(found, Failure.DROPPED))
+                outcome = _explained(error)
             pause = tries.pause_after(outcome)
             if pause is None:
                 break

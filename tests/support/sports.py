@@ -36,6 +36,8 @@ class State(NamedTuple):
     teams: tuple[str, ...] = ("Harbour City", "Mountain United")
     score: tuple[int, int] = (0, 0)
     extra_time: tuple[int, int] | None = None
+    fields: dict[str, object] | None = None
+    """They replace those of the answer."""
 
 
 @dataclass
@@ -128,7 +130,7 @@ class Provider:
             "homeTeam": home,
             "awayTeam": away,
             "score": score,
-        }
+        } | (state.fields or {})
 
     def _esports(self, name: int, state: State) -> dict[str, object]:
         (home, away), is_over = state.score, state.status == "finished"

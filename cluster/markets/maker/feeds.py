@@ -1,25 +1,29 @@
-"""Polls a source for the maker. A source that is slow or fails delays only its own markets."""
+"""Reads a source for the maker. A source that is slow or fails delays only its own markets."""
 
 import asyncio
 import time
-from contextlib import suppress
 from typing import Final
 
 from quorumbook.cluster.markets.maker.prices import Outlook, Prices, logarithm
+from quorumbook.cluster.markets.maker.streams import PriceStream
 from quorumbook.cluster.markets.model import Rule
+from quorumbook.cluster.markets.resolvers.late_values import LateValues
 from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError
 from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.source import Simulated, Source
+from quorumbook.cluster.markets.source import JsonAddress, Simulated, Source
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
 _FAILURES: Final = (NotYetError, SourceFailedError, ValueError)
-_RETRY_SECONDS: Final = 1.0
 _PAST_PAUSE_SECONDS: Final = 0.2
 """Between two requests for past values, for the source's rate limit."""
 _PAST_RETRY_SECONDS: Final = (5.0, 600.0)
 _PAST_FAILURES_MAX: Final = 10
 """After so many in one round, the source is down or has no older values."""
 _START_RETRY_SECONDS: Final = 5.0
+_START_LATE_NS: Final = 5 * SECOND_NS
+"""For so long, a missing value at the start is no failure."""
+_STREAM_PAUSE_SECONDS: Final = 0.2
+"""Between two prices of a stream that the maker takes. Each costs a pass in every market."""
 
 
 class Feed:
@@ -31,6 +35,9 @@ class Feed:
         self._source = source
         self._poll_ns = poll_ns
         self.prices: Final = Prices(step_ns, poll_ns)
+        stream = source.stream if isinstance(source, JsonAddress) else None
+        self._stream = PriceStream(stream) if stream else None
+        self._streamed_ns = 0
         self._failure = ""
         self._start_failure = ""
         self._starts: dict[int, float] = {}
@@ -47,6 +54,7 @@ class Feed:
         """Return why markets on this source have no fair value; "" if they have."""
         obstacle = self.prices.obstacle(now_ns)
         reason = (obstacle and (self._failure or obstacle)) or self._start_failure
+        reason = reason or (self._stream.trouble if self._stream else "")
         return f"{self._source.label}: {reason}" if reason else ""
 
     def outlook(self, rule: Rule, now_ns: int) -> Outlook | None:
@@ -74,21 +82,39 @@ class Feed:
             tasks.create_task(self._poll())
             tasks.create_task(self._read_past())
             tasks.create_task(self._read_starts())
+            if self._stream is not None:
+                tasks.create_task(self._stream.run())
+                tasks.create_task(self._follow(self._stream))
 
     async def _poll(self) -> None:
+        values = LateValues(self._sources, self._source, self._poll_ns)
         while True:
-            asked_ns = time.time_ns() // self._poll_ns * self._poll_ns
-            if asked_ns != self.prices.asked_ns:
-                try:
-                    value, updated_ns = await self._sources.current(self._source, asked_ns)
-                    self.prices.add(asked_ns, logarithm(value), updated_ns)
-                except _FAILURES as error:
-                    self._failure = str(error)
-                else:
-                    self._failure = ""
-                    self._announce()
-            seconds = (asked_ns + self._poll_ns - time.time_ns()) / SECOND_NS
-            await asyncio.sleep(min(seconds, _RETRY_SECONDS) if self._failure else seconds)
+            now_ns = time.time_ns()
+            is_streamed = now_ns - self._streamed_ns < 2 * SECOND_NS
+            # After the clock was set back, the last value is of the future.
+            after_ns = self.prices.asked_ns if self.prices.asked_ns <= now_ns + SECOND_NS else 0
+            try:
+                found = None if is_streamed else await values.newest(now_ns, after_ns)
+                if found and (not after_ns or found.asked_ns > self.prices.asked_ns):
+                    self._add(found.asked_ns, logarithm(found.value), found.updated_ns)
+            except _FAILURES as error:
+                self._failure = str(error)
+            await asyncio.sleep(
+                ((now_ns // SECOND_NS + 1) * SECOND_NS - time.time_ns()) / SECOND_NS
+            )
+
+    async def _follow(self, stream: PriceStream) -> None:
+        while True:
+            at_ns, level = await stream.next()
+            if at_ns >= self.prices.asked_ns:
+                self._streamed_ns = at_ns
+                self._add(at_ns, level, at_ns)
+                await asyncio.sleep(_STREAM_PAUSE_SECONDS)
+
+    def _add(self, asked_ns: int, level: float, updated_ns: int) -> None:
+        self.prices.add(asked_ns, level, updated_ns, time.time_ns())
+        self._failure = ""
+        self._announce()
 
     async def _read_past(self) -> None:
         least, most = _PAST_RETRY_SECONDS
@@ -117,17 +143,24 @@ class Feed:
             failure = ""
             for start_ns in sorted(self._wanted_starts):
                 try:
-                    with suppress(NotYetError):
-                        reading = await self._sources.read(self._source, start_ns)
-                        self._starts[start_ns] = logarithm(reading.value)
-                        self._wanted_starts.discard(start_ns)
-                        self._announce()
+                    await self._read_start(start_ns)
                 except _FAILURES as error:
-                    failure = f"the value at the start is missing: {error}"
+                    self._starts.pop(start_ns, None)
+                    is_due = self.prices.asked_ns > start_ns + _START_LATE_NS
+                    if is_due and not isinstance(error, NotYetError):
+                        failure = f"the value at the start is missing: {error}"
             self._start_failure = failure
             if failure:
                 await asyncio.sleep(_START_RETRY_SECONDS)
                 self._wants_start.set()
+
+    async def _read_start(self, start_ns: int) -> None:
+        if isinstance(self._source, JsonAddress):  # Its second reading takes seconds.
+            self._starts[start_ns] = logarithm(await self._sources.past(self._source, start_ns))
+            self._announce()
+        self._starts[start_ns] = logarithm((await self._sources.read(self._source, start_ns)).value)
+        self._wanted_starts.discard(start_ns)
+        self._announce()
 
     def _announce(self) -> None:
         self._news.set()

@@ -15,6 +15,7 @@ from quorumbook.client import Client
 from quorumbook.cluster.markets.directory import Listed
 from quorumbook.cluster.markets.false_matches import falsehood
 from quorumbook.cluster.markets.matches.fixture import Fixture, Status
+from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
 from quorumbook.cluster.markets.matches.table import Matches
 from quorumbook.cluster.markets.resolvers.fixtures import coming_fixtures
 from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
@@ -34,6 +35,7 @@ class MatchStarts:
         self._sources = sources
         self._tables = tables
         self._coming: dict[str, dict[str, Fixture]] = {one.name: {} for one in tables}
+        self._answers = {one.name: BelievedFixtures() for one in tables}
         self._poll_at: dict[str, float] = {}
         self.troubles: Final[dict[str, str]] = {}
         """Why the maker has left all matches of a table."""
@@ -60,7 +62,7 @@ class MatchStarts:
             self._poll_at[table.name] = time.monotonic() + table.poll_ns / NANOSECONDS_PER_SECOND
             before = self._coming[table.name]
             try:
-                found = (await coming_fixtures(self._sources, table)).values()
+                found = await coming_fixtures(self._sources, table)
             except SourceFailedError as error:
                 missed += 1
                 if missed == 1:
@@ -69,10 +71,18 @@ class MatchStarts:
                     self._coming[table.name] = {}
                     self.troubles[table.name] = f"the list of {table.name}: {error}"
             else:
-                self._coming[table.name] = {
-                    one.id: one for one in found if one.status is Status.UPCOMING
-                }
+                self._coming[table.name] = self._upcoming(table, found)
                 missed = 0
                 self.troubles.pop(table.name, None)
             differences = before.items() ^ self._coming[table.name].items()
             changed(table.name, {name for name, _ in differences})
+
+    def _upcoming(self, table: Matches, found: dict[str, Fixture]) -> dict[str, Fixture]:
+        """Return the matches to quote in. The maker leaves at once, but no old copy recalls it."""
+        answers, upcoming = self._answers[table.name], {}
+        answers.take(found, time.time_ns())
+        for name, new in found.items():
+            believed = answers.believed.get(name, new)
+            if new.status is believed.status is Status.UPCOMING:
+                upcoming[name] = new if new.teams else believed
+        return upcoming

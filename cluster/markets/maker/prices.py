@@ -67,6 +67,7 @@ class Prices:
         self._level = 0.0
         self.asked_ns = 0
         """The time for which the source last had a value."""
+        self._arrived_ns = 0
         self._changed_ns = 0
         self._known_ns = 0
         self._calm_ns = 0
@@ -74,7 +75,8 @@ class Prices:
 
     def missing(self, now_ns: int) -> list[int]:
         """Return the times whose values are still needed, the newest first."""
-        newest = (now_ns - self._poll_ns) // self._step_ns * self._step_ns
+        late_ns = self._arrived_ns - self.asked_ns
+        newest = (now_ns - late_ns - self._poll_ns) // self._step_ns * self._step_ns
         times = (newest - count * self._step_ns for count in range(STEPS))
         return [one for one in times if one not in self._past]
 
@@ -91,13 +93,14 @@ class Prices:
             kept = [one * one for one in changes if one <= most]
             self._usual = math.fsum(kept) / len(kept) * SECOND_NS / self._step_ns
 
-    def add(self, asked_ns: int, level: float, updated_ns: int) -> None:
-        """Take the answer to a poll, and the time that the source gives its value."""
+    def add(self, asked_ns: int, level: float, updated_ns: int, now_ns: int = 0) -> None:
+        """Take a value, the time that the source gives it, and the time at which it came."""
+        self._arrived_ns = max(asked_ns, now_ns // self._poll_ns * self._poll_ns)
         change = level - self._level
         if self.asked_ns and self._usual:
             span_ns = max(self._step_ns, asked_ns - self._changed_ns)
             if change * change > _JUMP**2 * self._usual * span_ns / SECOND_NS:
-                self._calm_ns = asked_ns + _POLLS_AFTER_JUMP * self._poll_ns
+                self._calm_ns = self._arrived_ns + _POLLS_AFTER_JUMP * self._poll_ns
             else:
                 self._recent.append((change * change, asked_ns - self.asked_ns))
         if change or not self.asked_ns:
@@ -109,7 +112,7 @@ class Prices:
 
     def obstacle(self, now_ns: int) -> str:
         """Return why the values give no fair value now; "" if they do."""
-        if now_ns - self.asked_ns > _POLLS_MISSED_MAX * self._poll_ns:
+        if now_ns - self._arrived_ns > _POLLS_MISSED_MAX * self._poll_ns:
             return "it has no current value"
         if not self._usual:
             return "it has too few past values that differ, so its volatility is not known"

@@ -49,6 +49,10 @@ class Fixture(NamedTuple):
     category: str = ""
     fault: str = ""
     """Why the entry cannot be understood. Then only `id` counts."""
+    doubt: str = ""
+    """Why a finished match has no result: fields are missing, or contradict each other."""
+    chances: tuple[int, ...] = ()
+    """Of the home and the away team in percent, if the provider has odds."""
 
     def has_teams(self, digests: tuple[str, str]) -> bool:
         """Return whether these two play, whichever is at home."""

@@ -24,6 +24,11 @@ def without_result(match: Match, reason: str) -> Payout:
     return Payout(_VOID[match.outcome], reason)
 
 
+def is_without_result(price: int) -> bool:
+    """Return whether a market has paid what it does for a match that does not count."""
+    return price in _VOID.values()
+
+
 def payout(match: Match, fixture: Fixture, now_ns: int) -> Payout | None:
     """Return the payout by a fixture that has the market's teams; None if that is still open."""
     if fixture.status is Status.CANCELLED:

@@ -2,22 +2,23 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from typing import Final
 from urllib.parse import quote, urlsplit
 
 from quorumbook.cluster.markets.matches.fixture import Status
 from quorumbook.cluster.markets.model import HOUR_NS
 from quorumbook.cluster.markets.secret_addresses import VARIABLE
-from quorumbook.cluster.markets.source import JsonAddress, check_url, read_headers
+from quorumbook.cluster.markets.source import JsonAddress, check_url, read_headers, server_of
 from quorumbook.cluster.output.times import at_text
 
 _DAY_NS: Final = 24 * HOUR_NS
 _NEEDED: Final = ("id", "starts", "status", "home", "away")
-_OPTIONAL: Final = ("list", "home_id", "away_id", "winner", "draw", "category")
+ODDS: Final = ("home_odds", "away_odds", "draw_odds")
+_OPTIONAL: Final = ("list", "home_id", "away_id", "winner", "draw", "category", *ODDS)
 _SCORES: Final = ("home_score", "away_score")
 _KEYS: Final = (
-    *("name", "link", "json", "by_id", "headers", "page_size"),
+    *("name", "link", "json", "headers", "page_size"),
     *(*_NEEDED, *_OPTIONAL, *_SCORES),
     *(one.value for one in Status),
 )
@@ -42,6 +43,10 @@ class Provider:
     """Pointers to the home and the away score. The first pair that a match has counts."""
     statuses: Mapping[str, Status]
     """By the provider's words, in lower case."""
+    second: "Provider | None" = None
+    """Another provider, which must have the same result."""
+    names: Mapping[str, str] = field(default_factory=dict)
+    """Of a second provider: the first one's name for each team that it calls otherwise."""
 
     @property
     def identity(self) -> str:
@@ -49,13 +54,15 @@ class Provider:
         named = [
             f"{key} {self.pointers[key]}" for key in ("winner", "draw") if key in self.pointers
         ]
-        return ", ".join([*named, *(f"scores {home} {away}" for home, away in self.scores)])
+        named += [f"scores {home} {away}" for home, away in self.scores]
+        return ", ".join([*named, f"second {self.second.identity}"] if self.second else named)
 
     @property
     def variables(self) -> set[str]:
         """The names of the environment variables with its secrets."""
         in_addresses = VARIABLE.findall(f"{self.list_url} {self.by_id_url}")
-        return {*in_addresses, *(variable for _, variable in self.headers)}
+        of_second = self.second.variables if self.second else ()
+        return {*in_addresses, *of_second, *(variable for _, variable in self.headers)}
 
     def list_address(self, now_ns: int, ahead_ns: int, page: int) -> JsonAddress:
         """Return a page of the matches from yesterday until `ahead_ns` from now."""
@@ -80,11 +87,29 @@ class Provider:
 
 def parse_provider(table: Mapping[str, object]) -> Provider:
     """Return what a source table says. Raises ValueError with the cause."""
+    first, given = _provider(table, ("by_id", "second")), table.get("second")
+    if given is None:
+        return first
+    names = given.get("names", {}) if isinstance(given, dict) else None
+    if not isinstance(given, dict) or not isinstance(names, dict):
+        raise ValueError("`second` is a table like `source`, and its `names` is a table too")  # noqa: TRY004 - a file's mistake
+    try:
+        second = _provider(given, ("names",))
+    except ValueError as error:
+        raise ValueError(f"`second`: {error}") from error
+    if server_of(second.list_url) in {server_of(first.list_url), server_of(first.by_id_url)}:
+        raise ValueError("`second` is at the same server, so it is not another source")
+    return replace(first, second=replace(second, names={key: str(names[key]) for key in names}))
+
+
+def _provider(table: Mapping[str, object], own_keys: Sequence[str]) -> Provider:
+    known = (*_KEYS, *own_keys)
     for key in table:
-        if key not in _KEYS:
-            raise ValueError(f"a source of matches has no key {key!r}, only {', '.join(_KEYS)}")
-    list_url, by_id_url = _url(table, "json", _OF_LIST), _url(table, "by_id", ("ids",))
-    if "{ids}" not in by_id_url:
+        if key not in known:
+            raise ValueError(f"a source of matches has no key {key!r}, only {', '.join(known)}")
+    list_url = _url(table, "json", _OF_LIST)
+    by_id_url = _url(table, "by_id", ("ids",)) if "by_id" in own_keys else ""
+    if by_id_url and "{ids}" not in by_id_url:
         raise ValueError("`by_id` needs {ids}, which stands for IDs with commas between them")
     page_size = table.get("page_size", 0)
     if type(page_size) is not int or page_size < 0 or bool(page_size) != ("{page}" in list_url):
@@ -93,9 +118,11 @@ def parse_provider(table: Mapping[str, object]) -> Provider:
     pointers = {key: _pointer(table.get(key), key) for key in keys}
     if ("home_id" in table) != ("away_id" in table):
         raise ValueError("give both `home_id` and `away_id`, or neither")
+    if table.keys() & ODDS and not table.keys() >= {*ODDS[:2]}:
+        raise ValueError("give both `home_odds` and `away_odds`, or no odds")
     scores = _scores(table)
-    if bool(scores) == ("winner" in table) or (scores and "draw" in table):
-        raise ValueError("give either `winner`, or `home_score` and `away_score`")
+    if "winner" not in table and (not scores or "draw" in table):
+        raise ValueError("give either `winner`, or `home_score` and `away_score`, or all three")
     name, link = str(table.get("name") or urlsplit(list_url).hostname), str(table.get("link", ""))
     if link and not link.startswith(("https://", "http://")):
         raise ValueError("its link begins with https:// or http://")

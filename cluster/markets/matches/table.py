@@ -2,7 +2,7 @@
 
 The names in the log say all that resolving needs. The event `football #537785` has the provider's
 ID. Its market `movable:home 2027-01-08T14:00:00Z 1a2b3c4d 5e6f7a8b` has the outcome, the deadline,
-and a digest of each team. The names never change, whatever becomes of the match.
+and a digest of each team's ID; `team_names.py` says what follows. The names never change.
 """
 
 import re
@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Final
 
+from quorumbook.cluster.catalogue.team_names import MATCH_MARKET, match_titles, names_digest
 from quorumbook.cluster.markets import cells
 from quorumbook.cluster.markets.columns import Row
 from quorumbook.cluster.markets.matches.fixture import AWAY, DRAW, HOME, ID_PATTERN, Fixture, Status
@@ -29,6 +30,7 @@ from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.parsing.written_times import nanoseconds_of
 from quorumbook.node.domain.identifiers import MOVABLE_PREFIX
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
+from quorumbook.node.domain.units import PRICE_SCALE
 
 BOTH: Final = "both"
 """The outcome of a market in which YES is the home team, and NO the away team."""
@@ -37,12 +39,9 @@ _DAY_NS: Final = 24 * HOUR_NS
 _MOST: Final = 100
 _MOST_MAX: Final = 2_000
 _NAME: Final = re.compile(r"[a-z0-9][a-z0-9-]{0,19}")
-_EVENT_NAME: Final = re.compile(rf"(\S+) #({ID_PATTERN})")
-_MARKET_NAME: Final = re.compile(
-    MOVABLE_PREFIX.decode()
-    + r"(both|home|draw|away) (2[01]\d\d-\d\d-\d\dT\d\d:\d\d:\d\dZ) ([0-9a-f]{8}) ([0-9a-f]{8})",
-    re.ASCII,
-)
+_EVENT_NAME: Final = re.compile(rf"(\S+) #({ID_PATTERN})(?:/([2-9]))?")
+LISTINGS_MAX: Final = 9
+_PERCENT: Final = 100
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,13 +67,23 @@ class Matches:
         """What decides a result, besides the names. The log has a digest, so its form is fixed."""
         return f"{self.provider.identity}, wait {self.wait_ns // SECOND_NS} s"
 
+    @property
+    def agree_within_ns(self) -> int:
+        """How long after the deadline two providers may differ: a match may start just before."""
+        return min(self.wait_ns, _DAY_NS)
+
+    @property
+    def has_odds(self) -> bool:
+        """Whether the maker starts at the provider's odds."""
+        return "home_odds" in self.provider.pointers
+
     def coming(self, fixtures: Iterable[Fixture], now_ns: int) -> list[Fixture]:
         """Return the matches that are due to be listed, the earliest first."""
         known = (one for one in fixtures if one.status is Status.UPCOMING and one.teams)
         due = (one for one in known if 0 < one.starts_ns - now_ns <= self.ahead_ns)
         return sorted(due, key=lambda one: one.starts_ns)
 
-    def event(self, fixture: Fixture) -> EventPlan:
+    def event(self, fixture: Fixture, listing: int = 1) -> EventPlan:
         """Return the event for a new match, whose teams and start are known."""
         home, away = (one.digest for one in fixture.teams)
         outcome, deadline_ns = (
@@ -82,35 +91,50 @@ class Matches:
             fixture.starts_ns + self.wait_ns,
         )
         match = Match(self.name, fixture.id, outcome, deadline_ns, (home, away), self.rule)
+        digest = names_digest(*(one.name for one in fixture.teams))
+        match = replace(match, names_digest=digest, chances=fixture.chances, listing=listing)
         return self.event_of(match, fixture)
 
     def event_named(self, name: str, market: str) -> EventPlan | None:
         """Return the event with these names in the log, without titles, if it is of this table."""
-        event, found = _EVENT_NAME.fullmatch(name), _MARKET_NAME.fullmatch(market)
+        event, found = _EVENT_NAME.fullmatch(name), MATCH_MARKET.fullmatch(market)
         if event is None or found is None or event[1] != self.name:
             return None
         try:
-            deadline_ns = nanoseconds_of(datetime.fromisoformat(found[2]))
+            deadline_ns = nanoseconds_of(datetime.fromisoformat(found["deadline"]))
         except ValueError:
             return None
-        teams = found[3], found[4]
-        plan = self.event_of(Match(self.name, event[2], found[1], deadline_ns, teams, self.rule))
+        match = Match(
+            self.name,
+            event[2],
+            found["outcome"],
+            deadline_ns,
+            (found["home"], found["away"]),
+            self.rule,
+            names_digest=found["names"] or "",
+            chances=divmod(int(found["odds"]), _PERCENT) if found["odds"] else (),
+            listing=int(event[3] or 1),
+        )
+        if 0 in match.chances or sum(match.chances) + (match.outcome != BOTH) > _PERCENT:
+            return None
+        plan = self.event_of(match)
         return plan if any(one.name == market for one in plan.markets) else None
 
     def event_of(self, match: Match, fixture: Fixture | None = None) -> EventPlan:
         """Return the event of which `match` is one market, with the titles from a fixture."""
         named = {one.digest: one.name for one in fixture.teams} if fixture else {}
         home, away = (named.get(one, one) for one in match.teams)
-        titles = {BOTH: f"{home} v {away}", HOME: home, DRAW: "Draw", AWAY: away}
+        titles, match = match_titles(home, away), replace(match, names=(home, away))
         category = (fixture and fixture.category) or self.texts.category
         texts = replace(self.texts, rules=self._rules(match), category=category)
         is_one = match.outcome == BOTH
-        end = f"{at_text(match.deadline_ns)} {' '.join(match.teams)}"
+        last = match.names_digest + "".join(f"{one:02}" for one in match.chances)
+        end = " ".join((at_text(match.deadline_ns), *match.teams, last)).strip()
         markets = tuple(
             MarketPlan(
                 f"{MOVABLE_PREFIX.decode()}{outcome} {end}",
                 titles[outcome],
-                self.terms,
+                self._terms(match, outcome),
                 closes_ns=match.deadline_ns,
                 starts_ns=fixture.starts_ns
                 if fixture and fixture.starts_ns < match.deadline_ns
@@ -121,7 +145,16 @@ class Matches:
             )
             for outcome in ((BOTH,) if is_one else (HOME, DRAW, AWAY))
         )
-        return EventPlan(f"{self.name} #{match.id}", titles[BOTH], not is_one, markets, texts)
+        return EventPlan(match.event_name, titles[BOTH], not is_one, markets, texts)
+
+    def _terms(self, match: Match, outcome: str) -> Terms:
+        """Return the terms with the maker's first price. It stays away if the odds are missing."""
+        if not match.chances:
+            return replace(self.terms, liquidity=0) if self.has_odds else self.terms
+        home, away = (one * PRICE_SCALE // _PERCENT for one in match.chances)
+        draw = PRICE_SCALE - home - away
+        prices = {BOTH: home + draw // 2, HOME: home, DRAW: draw, AWAY: away}
+        return replace(self.terms, price=prices[outcome])
 
     def _rules(self, match: Match) -> str:
         """Return the terms. They name no team, because providers change how they write a name."""
@@ -146,6 +179,11 @@ class Matches:
             f"correction in the last {span_words(last_reading_ns(self.poll_ns))} before the payout "
             "may be too late, and a payout is final."
         )
+        if second := self.provider.second:
+            not_played += (
+                f" A result counts only if {second.name} has it too. If the two still differ "
+                f"{span_words(self.agree_within_ns)} after the deadline, {void}."
+            )
         paragraphs = f"{result} {draw} {self.texts.rules}".strip(), times, not_played, corrections
         return "\n\n".join(paragraphs)
 
@@ -175,10 +213,13 @@ def read_matches(row: Row) -> Matches:
     if terms.challenge_ns < least_ns:
         reason = f"resolvers need {POLLS_IN_A_WINDOW} polls to see a correction"
         raise error("challenge", f"{reason}: give at least {span_words(least_ns)}")
+    has_draw_market = row.read("draws", _has_draw_market, default=False)
+    if has_draw_market and provider.pointers.keys() & {"home_odds", "draw_odds"} == {"home_odds"}:
+        raise error("source", "Draw has a market, so give `draw_odds` too")
     return Matches(
         name,
         provider,
-        row.read("draws", _has_draw_market, default=False),
+        has_draw_market,
         ahead_ns,
         wait_ns,
         poll_ns,

@@ -77,6 +77,10 @@ class Case:
     least_margin_ns: int = 0
     is_real_match: bool = False
     """Whether the scheduler has listed it, or the provider has had it with these teams."""
+    repeats: int = 0
+    """For a match: how many answers in a row have given the result that is disputed."""
+    asked: Rule | None = None
+    """The rule with the second source, if that was read last."""
 
     @property
     def is_loser(self) -> bool:
@@ -141,7 +145,7 @@ class Case:
         A resolver's own trouble says nothing about the source, and neither does one failure just
         after its start. A chain keeps its past, so there only a feed that does not exist counts.
         """
-        is_json = isinstance(source_in_use(self.rule.source), JsonAddress)
+        is_json = isinstance(source_in_use((self.asked or self.rule).source), JsonAddress)
         if isinstance(error, NoAccessError) or not (
             is_json or isinstance(error, BrokenSourceError)
         ):

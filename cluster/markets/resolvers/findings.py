@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from quorumbook.cluster.markets.matches.payouts import Payout
 from quorumbook.cluster.markets.model import Rule, evidence_hash
-from quorumbook.cluster.markets.resolvers.reading import Reading, number_text
+from quorumbook.cluster.markets.resolvers.reading import ContradictionError, Reading, number_text
 from quorumbook.cluster.markets.safeguards import HALF, pays_half_if_unmoved
 from quorumbook.cluster.markets.source import (
     JsonAddress,
@@ -61,6 +61,21 @@ def find_result(rule: Rule, end: Reading, start: Reading | None) -> Finding:
     if isinstance(source, Simulated):
         facts["simulated"] = "yes"
     return _finding(price, facts)
+
+
+def agreed_result(rule: Rule, first: Finding, second: Finding, now_ns: int) -> Finding:
+    """Return the result by two sources. Raises ContradictionError while they may still agree."""
+    own, other = json.loads(first.text), json.loads(second.text)
+    facts = own | {f"second_{name}": fact for name, fact in other.items() if name != "rule"}
+    if first.price == second.price:
+        return _finding(first.price, facts)
+    if rule.give_up_ns and now_ns >= rule.end_ns + rule.give_up_ns:
+        why = "both sides pay 0.5: the two sources do not agree"
+        return _finding(HALF, facts | {"rule": why, "result": _pays(HALF)})
+    said = (
+        f"{one['source']} has {one['value']} against {one['price_to_beat']}" for one in (own, other)
+    )
+    raise ContradictionError(f"the sources differ: {', and '.join(said)}")
 
 
 def no_result(rule: Rule, reason: str) -> Finding:

@@ -7,6 +7,8 @@ from contextlib import AsyncExitStack
 from typing import Final
 
 from quorumbook.cluster.markets.matches.fixture import Fixture
+from quorumbook.cluster.markets.matches.pairing import counterpart, not_paired
+from quorumbook.cluster.markets.matches.provider import Provider
 from quorumbook.cluster.markets.matches.table import Matches
 from quorumbook.cluster.markets.model import EventPlan
 from quorumbook.cluster.markets.resolvers.fixture_fields import read_fixtures
@@ -23,10 +25,16 @@ _GATHER_SECONDS: Final = 0.5
 
 async def coming_fixtures(sources: Sources, table: Matches) -> dict[str, Fixture]:
     """Return all pages of a provider's list, by ID. Raises SourceFailedError."""
-    provider, now_ns = table.provider, time.time_ns()
+    return await fixtures_around(sources, table.provider, time.time_ns(), table.ahead_ns)
+
+
+async def fixtures_around(
+    sources: Sources, provider: Provider, at_ns: int, ahead_ns: int
+) -> dict[str, Fixture]:
+    """Return the matches from a day before a time until `ahead_ns` after it."""
     found: dict[str, Fixture] = {}
     for page in range(1, _PAGES_MAX + 1):
-        some = await _read(sources, table, provider.list_address(now_ns, table.ahead_ns, page))
+        some = await _read(sources, provider, provider.list_address(at_ns, ahead_ns, page))
         found |= {one.id: one for one in some}
         if not provider.page_size or len(some) < provider.page_size:
             return found
@@ -41,7 +49,7 @@ async def fixtures_by_id(
     size = min(IDS_AT_ONCE, table.provider.page_size or IDS_AT_ONCE)
     for start in range(0, len(wanted), size):
         asked = wanted[start : start + size]
-        for one in await _read(sources, table, table.provider.address_of(asked)):
+        for one in await _read(sources, table.provider, table.provider.address_of(asked)):
             if one.id not in asked:  # Then a missing match would not mean that it is gone.
                 raise BrokenSourceError(f"{table.provider.name} ignores the IDs in `by_id`")
             found[one.id] = one
@@ -58,11 +66,18 @@ async def preview(tables: Iterable[Matches]) -> tuple[list[EventPlan], list[str]
         for table in tables:
             try:
                 found = (await coming_fixtures(sources, table)).values()
+                second, now_ns = table.provider.second, time.time_ns()
+                others = second and await fixtures_around(sources, second, now_ns, table.ahead_ns)
             except SourceFailedError as error:
                 raise table.place.error("source", str(error)) from error
-            coming = table.coming(found, time.time_ns())[: table.most]
+            coming = []
+            for one in table.coming(found, now_ns):
+                if second and not counterpart(one, second, (others or {}).values()):
+                    notes.append(not_paired(one, second))
+                elif len(coming) < table.most:
+                    coming.append(one)
             events += map(table.event, coming)
-            notes += [one.fault for one in found if one.fault]
+            notes += filter(None, (one.fault or one.doubt for one in found))
             notes.append(
                 f"{table.name}: {len(coming)} of {len(found)} matches would be listed; "
                 f"{sum(not one.teams and not one.fault for one in found)} have no teams yet, and "
@@ -71,11 +86,11 @@ async def preview(tables: Iterable[Matches]) -> tuple[list[EventPlan], list[str]
     return events, notes
 
 
-async def _read(sources: Sources, table: Matches, address: JsonAddress) -> list[Fixture]:
+async def _read(sources: Sources, provider: Provider, address: JsonAddress) -> list[Fixture]:
     try:
-        return read_fixtures(await sources.document(address), table.provider)
+        return read_fixtures(await sources.document(address), provider)
     except SourceFailedError as error:
-        raise type(error)(f"{table.provider.name} {error}") from error
+        raise type(error)(f"{provider.name} {error}") from error
 
 
 class FixtureRounds:

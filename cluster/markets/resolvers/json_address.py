@@ -121,11 +121,8 @@ class JsonReader:
         return reading, now - since
 
     async def _fetch(self, source: JsonAddress, at_ns: int) -> bytes:
-        url = VARIABLE.sub(
-            lambda one: quote(_secret(one[1]), safe=""), with_time(source.url, at_ns)
-        )
         request = Request(
-            url,
+            with_secrets(with_time(source.url, at_ns)),
             headers=_HEADERS | {name: _secret(variable) for name, variable in source.headers},
             seconds=self._timeout_s,
             bytes_max=BYTES_MAX,
@@ -162,6 +159,11 @@ def _refusal(source: JsonAddress, status: int, text: str) -> SourceFailedError:
     if status in _GONE or (status == HTTPStatus.UNAUTHORIZED and not has_secret):
         return BrokenSourceError(text)
     return NoAccessError(text) if status in _DENIED else SourceFailedError(text)
+
+
+def with_secrets(url: str) -> str:
+    """Return an address with the values of its variables. Raises MissingSecretError."""
+    return VARIABLE.sub(lambda one: quote(_secret(one[1]), safe=""), url)
 
 
 def _secret(variable: str) -> str:

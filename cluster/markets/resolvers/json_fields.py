@@ -48,6 +48,9 @@ _INDEX: Final = re.compile(r"0|[1-9]\d{0,8}", re.ASCII)
 _SINCE_1970: Final = re.compile(r"([1-4]\d{9})(?:\d{3}){0,3}(?:\.\d+)?", re.ASCII)
 """In seconds, or in a thousandth, millionth or billionth of one."""
 _DAY: Final = re.compile(r"\d{4}-\d\d-\d\d", re.ASCII)
+_STATUS: Final = re.compile(r"-?\d{1,3}|\d{0,2}[^\W\d_](?:[^\W\d]|[ ./-]){0,38}\d{0,2}")
+_NO_VALUE: Final = frozenset({"null", "none", "nan", "undefined"})
+_LINE_MAX: Final = 80
 _DIGITS_MAX: Final = 80
 _SHOWN_MAX: Final = 40
 _SIMILARITY_MIN: Final = 0.8
@@ -91,6 +94,39 @@ def read_value(document: object, source: JsonAddress, at_ns: int) -> tuple[Decim
 def field_at(document: object, pointer: str) -> object:
     """Return what a JSON pointer names. Raises SourceFailedError."""
     return _path(document, pointer)[-1]
+
+
+def number_at(document: object, pointer: str) -> Decimal:
+    """Return the number that a JSON pointer names. Raises SourceFailedError."""
+    return _number(field_at(document, pointer), pointer)
+
+
+def text_at(entry: object, pointer: str) -> str:
+    """Return a field as one short line; "" for null. Raises SourceFailedError."""
+    field = field_at(entry, pointer)
+    if isinstance(field, dict | list):
+        raise BrokenSourceError(f"has a table or a list at {pointer}")
+    words = "" if field is None else " ".join(str(field).split())
+    return "".join(filter(str.isprintable, words))[:_LINE_MAX].strip()
+
+
+def text_if_any(entry: object, pointer: str) -> str:
+    """Like `text_at`, for what is left out until it is known. A misspelled pointer still raises."""
+    try:
+        return text_at(entry, pointer)
+    except BrokenSourceError:
+        raise
+    except SourceFailedError:
+        return ""
+
+
+def require_status(text: str, pointer: str) -> None:
+    """Raise NoAccessError for a date or other nonsense, which nobody should give a meaning."""
+    if not _STATUS.fullmatch(text) or text.casefold() in _NO_VALUE:
+        raise NoAccessError(
+            f"has {text[:_SHOWN_MAX]!r} at {pointer}, which is no status: wait for the source to "
+            "correct it"
+        )
 
 
 def time_in(field: object) -> date | None:
@@ -142,6 +178,7 @@ def _is_final(document: object, source: JsonAddress, pointer: str) -> bool:
         return str(status).strip().casefold() in source.final_when
     word = _plain(str(status))
     if word not in FINAL_WORDS | _OPEN_WORDS:
+        require_status(str(status).strip(), pointer)
         raise NoAccessError(
             f"has {str(status)[:_SHOWN_MAX]!r} at {pointer}: name the words that mean final in "
             "`final_when`"

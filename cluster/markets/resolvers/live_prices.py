@@ -15,6 +15,7 @@ import structlog
 from quorumbook.cluster.catalogue.live_prices import LivePrice, read_live_prices, write_live_price
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.resolvers.cases import Case
+from quorumbook.cluster.markets.resolvers.late_values import LateValues
 from quorumbook.cluster.markets.resolvers.reading import NotYetError, number_text
 from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls, live_price_ns
 from quorumbook.cluster.markets.series import Series
@@ -45,6 +46,7 @@ class LivePrices:
         """Read through `sources`, and write to the database of `catalogue`."""
         self._sources = sources
         self._catalogue = catalogue
+        self._values: dict[Source, LateValues] = {}
 
     async def follow(self, series: Series, every_ns: int | None, runs: Callable[[], bool]) -> None:
         """Read the source of a series while one of its periods `runs`, if it is to be read."""
@@ -72,8 +74,10 @@ class LivePrices:
         known = await asyncio.to_thread(self._read)
         if known is None or (series in known and abs(now_ns - known[series].read_ns) < pause_ns):
             return
-        value, at_ns = await self._sources.current(source, now_ns - now_ns % SECOND_NS)
-        await asyncio.to_thread(self._write, LivePrice(series, number_text(value), at_ns, now_ns))
+        values = self._values.setdefault(source, LateValues(self._sources, source, SECOND_NS))
+        if found := await values.newest(now_ns):
+            price = LivePrice(series, number_text(found.value), found.updated_ns, now_ns)
+            await asyncio.to_thread(self._write, price)
 
     def _read(self) -> dict[str, LivePrice] | None:
         with self._catalogue.prepare().transaction(read_only=True) as transaction:

@@ -1,6 +1,7 @@
 """Finds the results of matches for a resolver."""
 
 import asyncio
+import time
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 
@@ -10,13 +11,19 @@ from quorumbook.cluster.markets.directory import Listed
 from quorumbook.cluster.markets.false_matches import falsehood, listed_rules
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.matches.payouts import payout, without_result
+from quorumbook.cluster.markets.matches.payouts import Payout, payout, without_result
+from quorumbook.cluster.markets.matches.stale_answers import REPEATS, is_overdue
 from quorumbook.cluster.markets.matches.table import last_reading_ns
 from quorumbook.cluster.markets.model import MarketsFileError, Match, Rule
 from quorumbook.cluster.markets.resolvers.cases import Case
 from quorumbook.cluster.markets.resolvers.findings import Finding, match_finding
 from quorumbook.cluster.markets.resolvers.fixtures import FixtureRounds
-from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError
+from quorumbook.cluster.markets.resolvers.reading import (
+    ContradictionError,
+    NotYetError,
+    SourceFailedError,
+)
+from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.node.domain.terms import ResolutionStage
@@ -33,6 +40,9 @@ class MatchResults:
         self._catalogue = catalogue
         self._tables = {one.name: one for one in file.matches}
         self._rounds = {one.name: FixtureRounds(sources, one) for one in file.matches}
+        self._seconds = {
+            one.name: SecondProvider(sources, one) for one in file.matches if one.provider.second
+        }
 
     async def run(self) -> None:
         """Ask the providers until cancelled."""
@@ -78,11 +88,17 @@ class MatchResults:
 
         Raises NotYetError or SourceFailedError.
         """
+        repeats, case.repeats = case.repeats, 0
         match, fixture = _match(case.listed), await self._fixture(case)
         source, is_gone = self._tables[match.table].provider.name, False
         now_ns = clock()
         if fixture is not None and fixture.has_teams(match.teams):
             found = payout(match, fixture, now_ns)
+            if found is None and fixture.doubt:
+                raise SourceFailedError(fixture.doubt)
+            void = without_result(match, "").price
+            if is_overdue(fixture, now_ns) and await self._was_played(case, resolution, void):
+                raise SourceFailedError(f"{source} shows match {match.id} as not started again")
         elif fixture is not None and fixture.teams and fixture.status is Status.FINISHED:
             found = without_result(match, "another team has played the match")
         elif fixture is not None and fixture.status is Status.CANCELLED:
@@ -93,7 +109,28 @@ class MatchResults:
                 raise SourceFailedError(f"{source} no longer has the result of match {match.id}")
         if found is None or (is_gone and now_ns < match.deadline_ns):
             raise NotYetError
+        if second := self._tables[match.table].provider.second:
+            source = f"{source} and {second.name}"
+            found = await self._confirmed(match, fixture, found, now_ns)
+        is_disputed = resolution is not None and resolution.stage == ResolutionStage.DISPUTED
+        if resolution and is_disputed and resolution.price == found.price:
+            case.repeats = repeats + 1
+            if case.repeats < REPEATS:  # It gets no new window, so one old copy could pay it.
+                raise NotYetError
         return match_finding(source, match.id, found), is_gone
+
+    async def _confirmed(
+        self, match: Match, fixture: Fixture | None, found: Payout, now_ns: int
+    ) -> Payout:
+        """Return the payout with two providers. Raises NotYetError or SourceFailedError."""
+        try:
+            if fixture is not None and fixture.teams and fixture.starts_ns <= match.deadline_ns:
+                await self._seconds[match.table].confirm(fixture)
+        except (ContradictionError, NotYetError):
+            if now_ns < match.deadline_ns + self._tables[match.table].agree_within_ns:
+                raise
+            return without_result(match, "the two sources do not agree")
+        return found
 
     async def _fixture(self, case: Case) -> Fixture | None:
         match = _match(case.listed)
@@ -102,7 +139,8 @@ class MatchResults:
             raise SourceFailedError(fixture.fault)
         if fixture is not None and fixture.has_teams(match.teams):
             case.is_real_match = True
-            case.had_end = fixture.status in {Status.PLAYING, Status.FINISHED}
+            if not is_overdue(fixture, time.time_ns()):  # That may be an old copy.
+                case.had_end = fixture.status in {Status.PLAYING, Status.FINISHED}
         if not case.is_real_match:
             source = self._tables[match.table].provider.name
             raise SourceFailedError(f"{source} has no match {match.id} with this market's teams")

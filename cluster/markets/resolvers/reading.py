@@ -27,6 +27,10 @@ class UnresolvableError(SourceFailedError):
     """The source will never have a value for that time. Every resolver finds the same message."""
 
 
+class ContradictionError(SourceFailedError):
+    """An answer contradicts itself, or another source."""
+
+
 class BrokenSourceError(SourceFailedError):
     """The source cannot work as the file describes it."""
 

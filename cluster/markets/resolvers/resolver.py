@@ -19,9 +19,15 @@ from quorumbook.cluster.markets.edited_rules import check_catalogue, refuse_edit
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.model import MarketsFileError, evidence_hash
 from quorumbook.cluster.markets.resolvers.cases import Case as Case  # noqa: PLC0414 - a released name
-from quorumbook.cluster.markets.resolvers.findings import Finding, find_result, no_result
+from quorumbook.cluster.markets.resolvers.findings import (
+    Finding,
+    agreed_result,
+    find_result,
+    no_result,
+)
 from quorumbook.cluster.markets.resolvers.match_results import MatchResults
 from quorumbook.cluster.markets.resolvers.reading import (
+    ContradictionError,
     NoAccessError,
     NoAnswerError,
     NotYetError,
@@ -34,6 +40,7 @@ from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.resolvers.trials import Trials
 from quorumbook.cluster.markets.resolvers.verdicts import Verdict, is_attested, verdict
 from quorumbook.cluster.markets.safeguards import span_words
+from quorumbook.cluster.markets.second_source import second_rule
 from quorumbook.cluster.markets.source import (
     is_simulated,
     repair_text,
@@ -345,11 +352,14 @@ class Resolver:
         """Return the result by the market's terms, and whether no value has come in time."""
         if case.listed.plan.match:
             return await self._matches.find(case, resolution, self._clock)
-        rule = case.rule
+        rule, case.asked = case.rule, None
         try:
             if rule.above is None:
                 await self._read_start_again(case)
-            return find_result(rule, await self._read(case, rule.end_ns), case.start), False
+            first = find_result(rule, await self._read(case, rule.end_ns), case.start)
+            return await self._with_second(case, first), False
+        except ContradictionError:
+            raise
         except (NotYetError, SourceFailedError) as error:
             if isinstance(error, UnresolvableError) and rule.give_up_ns:
                 return no_result(rule, str(error)), False
@@ -357,6 +367,15 @@ class Resolver:
                 raise
         reason = f"the source had no valid value {span_words(rule.give_up_ns)} after the close"
         return no_result(rule, reason), True
+
+    async def _with_second(self, case: Case, first: Finding) -> Finding:
+        case.asked = rule = second_rule(case.rule)
+        if rule is None:
+            return first
+        source = source_in_use(rule.source)
+        start = await self._sources.read(source, rule.start_ns) if rule.above is None else None
+        second = find_result(rule, await self._sources.read(source, rule.end_ns), start)
+        return agreed_result(rule, first, second, self._clock())
 
     async def _read_start_again(self, case: Case) -> None:
         """Read the start, which the source may have corrected. If it is lost, the market waits."""

@@ -17,6 +17,7 @@ from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.model import MarketsFileError
 from quorumbook.cluster.markets.resolvers.reading import Reading
 from quorumbook.cluster.markets.resolvers.simulated import simulated_price
+from quorumbook.cluster.markets.second_source import second_table
 from quorumbook.cluster.markets.source import (
     Chainlink,
     JsonAddress,
@@ -42,7 +43,8 @@ _SHARED_SECONDS: Final = 1.0
 def source_tables(file: MarketsFile) -> list[Mapping[str, object]]:
     """Return the sources of all rows and series that resolvers read."""
     rows = [one.rule.source for event in file.events for one in event.markets if one.rule]
-    return rows + [one.source for one in file.series if one.source]
+    first = rows + [one.source for one in file.series if one.source]
+    return [*first, *filter(None, map(second_table, first))]
 
 
 def check_readable(file: MarketsFile) -> None:

@@ -17,6 +17,7 @@ from quorumbook.cluster.markets.resolvers.reading import (
     UnresolvableError,
 )
 from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE, Sources, chain_urls
+from quorumbook.cluster.markets.second_source import second_rule
 from quorumbook.cluster.markets.source import Chainlink, Simulated, Source, source_in_use
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
@@ -63,7 +64,11 @@ class Trials:
         self._turns = asyncio.Semaphore(_AT_ONCE)
 
     async def of(self, rule: Rule) -> Trial:
-        """Return the last trial of a rule's source. Only the first one is waited for."""
+        """Return the last trial of a rule's worse source. Only the first one is waited for."""
+        trials = [await self._last_of(one) for one in (rule, second_rule(rule)) if one]
+        return max(trials, key=lambda one: [*map(bool, (one.broken, one.fault, *one[:2]))])
+
+    async def _last_of(self, rule: Rule) -> Trial:
         source = source_in_use(rule.source)
         trial, due_at = self._last.get(source, (None, 0.0))
         if source not in self._running and time.monotonic() >= due_at:
@@ -72,7 +77,9 @@ class Trials:
 
     async def obstacle(self, rule: Rule) -> str:
         """Return why a feed will have no valid price for a rule; "" if it may have one."""
-        trial, source = await self.of(rule), source_in_use(rule.source)
+        if (second := second_rule(rule)) and (of_second := await self.obstacle(second)):
+            return of_second
+        trial, source = await self._last_of(rule), source_in_use(rule.source)
         first_ns = rule.start_ns if rule.above is None else rule.end_ns
         if first_ns < time.time_ns() and isinstance(source, Chainlink) and not trial.error:
             reason = await self._past_outage(source, first_ns)

@@ -55,6 +55,8 @@ def test_leader_of_a_running_match_has_not_won() -> None:
         ({"winner": "Bears"}, "has the winner 'Bears', who is not one of its teams"),
         ({"winners": "Owls"}, "has nothing at /winner, but it has 'winners'"),
         ({"state": "paused"}, "has the status 'paused': add it to one of `upcoming`"),
+        ({"state": "2027-01-01 14:00:00Z"}, "which is no status: wait"),
+        ({"state": None}, "which is no status: wait"),
         ({"start": "soon"}, "has 'soon' at /start, which is not a time"),
         ({"home": {"name": "Owls"}}, "has a table or a list at /home"),
     ],
@@ -90,7 +92,9 @@ def test_error_in_an_answer_with_status_200_is_no_empty_list() -> None:
 def test_longest_names_fit_into_the_log_and_give_the_same_markets() -> None:
     (table,) = file_of(MANUAL.replace('"league"', f'"{"x" * 20}"')).matches
     teams = Team("Owls", "1"), Team("Foxes", "2")
-    event = table.event(Fixture("9" * 40, Status.UPCOMING, 1_798_812_000 * 10**9, teams))
+    event = table.event(
+        Fixture("9" * 40, Status.UPCOMING, 1_798_812_000 * 10**9, teams, chances=(5, 70)), 9
+    )
     assert max(len(event.name), *(len(one.name) for one in event.markets)) <= NAME_SIZE
     named = table.event_named(event.name, event.markets[2].name)
     assert named is not None
@@ -111,6 +115,8 @@ def test_longest_names_fit_into_the_log_and_give_the_same_markets() -> None:
         ("https://", "http://", "begins with https://"),
         ('winner = "/winner"', "", "give either `winner`, or `home_score`"),
         ('winner = "/winner"', 'winer = "/winner"', "has no key 'winer'"),
+        ('id = "/id"', 'id = "/id"\nhome_odds = "/h"', "give both `home_odds` and"),
+        ('id = "/id"', 'id = "/id"\nsecond = { by_id = "" }', "`second`: .* no key 'by_id'"),
         ('"/home"', '"home"', "`home` is a JSON pointer"),
         ('["live"]', '["over"]', "'over' is in `playing` and in `finished`"),
     ],
@@ -119,3 +125,14 @@ def test_bad_table_is_refused_with_its_cause(old: str, new: str, reason: str) ->
     assert old in MANUAL
     with pytest.raises(MarketsFileError, match=reason):
         file_of(MANUAL.replace(old, new))
+
+
+def test_maker_starts_at_the_odds_and_stays_out_without_them() -> None:
+    text = MANUAL + 'home_odds = "/odds/0"\ndraw_odds = "/odds/1"\naway_odds = "/odds/2"'
+    (table,) = file_of(text).matches
+    event = table.event(fixture(text, state="planned", odds=[1.5, 4.2, "6.5"]))
+    named = table.event_named(event.name, event.markets[0].name)
+    assert named is not None
+    assert [one.terms.price for one in named.markets] == [6_300, 2_200, 1_500]
+    event = table.event(fixture(text, state="planned", odds={"msg": "Not in your plan."}))
+    assert {one.terms.liquidity for one in event.markets} == {0}

@@ -216,11 +216,11 @@ class World:
 
 
 @asynccontextmanager
-async def running_world() -> AsyncIterator[World]:
+async def running_world(seconds: float | None = 3_600) -> AsyncIterator[World]:
     """Run a node and the server of the sources. The deadline is in skipped time."""
     async with AsyncExitStack() as ending:
         folder = ending.enter_context(TemporaryDirectory())
-        exchange = await ending.enter_async_context(running_exchange(count=1, seconds=3_600))
+        exchange = await ending.enter_async_context(running_exchange(count=1, seconds=seconds))
         world = World(exchange, str(Path(folder) / "history.db"), ending)
         runner = web.ServerRunner(
             web.Server(world.handle, handler_cancellation=True),  # type: ignore[arg-type]

@@ -1,0 +1,40 @@
+"""Finds a match at a second provider, which has other IDs and spells teams otherwise."""
+
+import re
+from collections.abc import Iterable
+from typing import Final
+from unicodedata import combining, normalize
+
+from quorumbook.cluster.markets.matches.fixture import AWAY, HOME, Fixture
+from quorumbook.cluster.markets.matches.provider import Provider
+from quorumbook.cluster.markets.model import HOUR_NS
+
+_APART_MAX_NS: Final = 12 * HOUR_NS
+_CLUB_WORDS: Final = frozenset({"fc", "afc", "cf", "sc", "and"})
+
+
+def counterpart(fixture: Fixture, second: Provider, others: Iterable[Fixture]) -> Fixture | None:
+    """Return the same teams' match with the nearest start. Its result is in `fixture`'s order."""
+    renamed = {_plain(own): _plain(first) for own, first in second.names.items()}
+    wanted, found = [_plain(one.name) for one in fixture.teams], []
+    for one in others:
+        if one.teams and abs(one.starts_ns - fixture.starts_ns) <= _APART_MAX_NS:
+            teams = [renamed.get(_plain(team.name), _plain(team.name)) for team in one.teams]
+            if teams == wanted:
+                found.append(one)
+            elif teams[::-1] == wanted:
+                result = {HOME: AWAY, AWAY: HOME}.get(one.result, one.result)
+                found.append(one._replace(teams=one.teams[::-1], result=result))
+    return min(found, key=lambda one: abs(one.starts_ns - fixture.starts_ns), default=None)
+
+
+def not_paired(fixture: Fixture, second: Provider) -> str:
+    """Return the message for a match without a counterpart."""
+    teams = " v ".join(one.name for one in fixture.teams)
+    return f"{second.name} does not list {teams}; if it calls a team otherwise, say so in `names`"
+
+
+def _plain(name: str) -> str:
+    letters = "".join(one for one in normalize("NFKD", name.casefold()) if not combining(one))
+    words = re.findall(r"\w+", letters.replace(".", ""))
+    return " ".join(one for one in words if one not in _CLUB_WORDS) or letters

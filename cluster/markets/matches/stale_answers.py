@@ -1,0 +1,64 @@
+"""Keeps a provider's old copies from moving or closing a match.
+
+Providers answer from several servers, of which some are hours behind, and no field shows that. News
+that a match has started or ended counts at once. What may be old must come several times in a row.
+"""
+
+from collections.abc import Mapping
+from typing import Final
+
+from quorumbook.cluster.markets.matches.fixture import Fixture, Status
+
+REPEATS: Final = 3
+_REPEATS_BACKWARDS: Final = 15
+"""In recordings, a match in play was shown as not started for up to ten minutes."""
+_BEGUN: Final = (Status.PLAYING, Status.FINISHED)
+_WAITING: Final = (Status.UPCOMING, Status.POSTPONED)
+
+
+class BelievedFixtures:
+    """What counts as true about each match of one provider."""
+
+    def __init__(self) -> None:
+        """Know nothing yet."""
+        self.believed: Final[dict[str, Fixture]] = {}
+        self._repeats: dict[str, tuple[object, int]] = {}
+        """What the last answers have said about each match, and how many in a row."""
+
+    def take(self, answer: Mapping[str, Fixture], now_ns: int) -> None:
+        """Take the answer to one poll."""
+        for name in answer.keys() | self._repeats.keys():
+            new = answer.get(name)
+            said = new and (new.status, new.starts_ns, _team_ids(new), bool(new.fault))
+            last, count = self._repeats.get(name, (None, 0))
+            count = count + 1 if said == last else 1
+            self._repeats[name] = said, count
+            if new is None and count >= _REPEATS_BACKWARDS:
+                del self._repeats[name]
+                self.believed.pop(name, None)
+            elif new and not new.fault and _counts(self.believed.get(name), new, count, now_ns):
+                self.believed[name] = new
+
+
+def is_overdue(fixture: Fixture, now_ns: int) -> bool:
+    """Return whether a match is shown as upcoming, although its start has passed."""
+    return fixture.status is Status.UPCOMING and fixture.starts_ns <= now_ns
+
+
+def _counts(old: Fixture | None, new: Fixture, count: int, now_ns: int) -> bool:
+    if new.status in _WAITING:
+        if old and old.status in _BEGUN:
+            return count >= _REPEATS_BACKWARDS and not is_overdue(new, now_ns)
+        if old is None and 0 < new.starts_ns <= now_ns:  # It may have begun before this process.
+            return count >= _REPEATS_BACKWARDS
+    if count >= REPEATS:
+        return True
+    if old and old.teams and _team_ids(old) != _team_ids(new):
+        return False
+    if old and new.status is Status.UPCOMING:
+        return new.starts_ns >= max(old.starts_ns, now_ns)
+    return new.status in _BEGUN
+
+
+def _team_ids(fixture: Fixture) -> set[str]:
+    return {one.id for one in fixture.teams}

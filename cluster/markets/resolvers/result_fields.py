@@ -1,0 +1,92 @@
+"""Finds the result of a finished match, if the provider's entry agrees with itself.
+
+The pointers are part of the terms that were sold. So the formats of football-data.org and
+PandaScore are recognised by them, and get their further checks without an edit of the file.
+"""
+
+import re
+from typing import Final
+
+from quorumbook.cluster.markets.matches.fixture import AWAY, DRAW, HOME, Team
+from quorumbook.cluster.markets.matches.provider import Provider
+from quorumbook.cluster.markets.resolvers.football_scores import FootballScores, Score
+from quorumbook.cluster.markets.resolvers.json_fields import field_at, text_at, text_if_any
+from quorumbook.cluster.markets.resolvers.reading import ContradictionError, SourceFailedError
+
+_FOOTBALL: Final = re.compile(r"(.*/score)/(regularTime/home|fullTime/home|winner)")
+_RESULT_WORDS: Final = {
+    **dict.fromkeys(("home", "home_team"), HOME),
+    **dict.fromkeys(("away", "away_team"), AWAY),
+    **dict.fromkeys(("draw", "tie"), DRAW),
+}
+
+
+def read_result(entry: object, provider: Provider, teams: tuple[Team, ...]) -> str:
+    """Return HOME, DRAW or AWAY.
+
+    Raises ContradictionError while there is no clear result, and SourceFailedError.
+    """
+    found: dict[str, str] = {}
+    """What each field says."""
+    pointer = provider.scores[0][0] if provider.scores else provider.pointers["winner"]
+    football = _FOOTBALL.fullmatch(pointer)
+    fields = field_at(entry, football[1]) if football else None
+    if football and isinstance(fields, dict) and fields.keys() & {"fullTime", "regularTime"}:
+        if football[2] == "regularTime/home":
+            return FootballScores(fields).after_regular_time().result
+        found[f"{football[1]}/fullTime"] = FootballScores(fields).at_the_end().result
+    elif provider.scores:
+        found |= _by_scores(entry, provider)
+    if "winner" in provider.pointers:
+        found |= _by_winner(entry, provider, teams)
+    if pointer == "/winner_id":
+        found |= _by_maps(entry, teams)
+    result, *others = set(found.values())
+    if others or not result:
+        said = ", ".join(f"{name} says {one or 'nothing'}" for name, one in found.items())
+        raise ContradictionError(f"has fields that give no clear result: {said}")
+    return result
+
+
+def _by_scores(entry: object, provider: Provider) -> dict[str, str]:
+    for pair in provider.scores:
+        try:
+            scores = [text_at(entry, pointer) for pointer in pair]
+        except SourceFailedError:
+            if pair is provider.scores[-1]:
+                raise
+        else:
+            break  # Also if it is null: the next pair is another score, as after extra time.
+    if all(scores) and not all(one.isdecimal() for one in scores):
+        raise SourceFailedError(f"has no whole numbers at {' and '.join(pair)}")
+    return {" with ".join(pair): Score(*map(int, scores)).result if all(scores) else ""}
+
+
+def _by_winner(entry: object, provider: Provider, teams: tuple[Team, ...]) -> dict[str, str]:
+    pointers = provider.pointers
+    winner = text_if_any(entry, pointers["winner"])
+    named = [
+        side
+        for side, team in zip((HOME, AWAY), teams, strict=True)
+        if winner.casefold() in {team.name.casefold(), team.id.casefold()}
+    ]
+    result = named[0] if len(named) == 1 else _RESULT_WORDS.get(winner.casefold(), "")
+    if "draw" in pointers and text_at(entry, pointers["draw"]).casefold() in {"true", "1"}:
+        return {pointers["draw"]: DRAW, pointers["winner"]: result or DRAW}
+    if winner and not result:
+        raise SourceFailedError(f"has the winner {winner!r}, who is not one of its teams")
+    return {pointers["winner"]: result}
+
+
+def _by_maps(entry: object, teams: tuple[Team, ...]) -> dict[str, str]:
+    """Return what PandaScore's `results` say. After a forfeit, or at 0:0, they say nothing."""
+    rows = entry.get("results") if isinstance(entry, dict) and not entry.get("forfeit") else None
+    won = {
+        str(one.get("team_id") or one.get("player_id")): str(one.get("score"))
+        for one in (rows if isinstance(rows, list) else ())
+        if isinstance(one, dict)
+    }
+    maps = [won.get(one.id, "") for one in teams]
+    if maps == ["0", "0"] or not all(re.fullmatch(r"\d{1,9}", one) for one in maps):
+        return {}
+    return {"/results": Score(*map(int, maps)).result}

@@ -1,0 +1,77 @@
+"""Asks the second provider of a table: once in a poll for each day that has a match in question."""
+
+import asyncio
+import time
+from typing import Final
+
+from quorumbook.cluster.markets.matches.fixture import Fixture, Status
+from quorumbook.cluster.markets.matches.pairing import counterpart, not_paired
+from quorumbook.cluster.markets.matches.table import Matches
+from quorumbook.cluster.markets.model import HOUR_NS
+from quorumbook.cluster.markets.resolvers.fixtures import fixtures_around
+from quorumbook.cluster.markets.resolvers.reading import (
+    ContradictionError,
+    NotYetError,
+    SourceFailedError,
+)
+from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+_DAY_NS: Final = 24 * HOUR_NS
+
+
+class SecondProvider:
+    """Its methods raise SourceFailedError if the provider fails."""
+
+    def __init__(self, sources: Sources, table: Matches) -> None:
+        """Serve a table that has a second provider."""
+        assert table.provider.second is not None
+        self._sources = sources
+        self._first, self._second = table.provider, table.provider.second
+        self._kept_s = 0.9 * table.poll_ns / NANOSECONDS_PER_SECOND  # The next poll asks again.
+        self._days: dict[int, tuple[float, list[Fixture] | str]] = {}
+        """When each day was asked for, and its matches or the failure."""
+        self._turn = asyncio.Lock()
+
+    async def lacks(self, fixture: Fixture) -> str:
+        """Return why this provider could not confirm a match; "" if it lists it."""
+        others = await self._around(fixture)
+        if counterpart(fixture, self._second, others):
+            return ""
+        faults = [one.fault for one in others if one.fault]
+        return "; ".join([not_paired(fixture, self._second), *faults[:1]])
+
+    async def confirm(self, fixture: Fixture) -> None:
+        """Raise ContradictionError or NotYetError unless both have the same result, or none."""
+        other = counterpart(fixture, self._second, await self._around(fixture))
+        if other is None:
+            if fixture.result:
+                raise ContradictionError(await self.lacks(fixture))
+        elif other.doubt:
+            raise ContradictionError(other.doubt)
+        elif other.status in {Status.UPCOMING, Status.PLAYING}:
+            raise NotYetError
+        elif other.result != fixture.result:
+            raise ContradictionError(
+                f"the sources differ on match {fixture.id}: {self._first.name} says "
+                f"{fixture.result or fixture.status.value}, and {self._second.name} says "
+                f"{other.result or other.status.value}"
+            )
+
+    async def _around(self, fixture: Fixture) -> list[Fixture]:
+        day_ns = fixture.starts_ns // _DAY_NS * _DAY_NS
+        async with self._turn:
+            now = time.monotonic()
+            self._days = {
+                day: one for day, one in self._days.items() if now - one[0] < self._kept_s
+            }
+            if day_ns not in self._days:
+                try:
+                    listed = await fixtures_around(self._sources, self._second, day_ns, 2 * _DAY_NS)
+                    self._days[day_ns] = now, list(listed.values())
+                except SourceFailedError as error:
+                    self._days[day_ns] = time.monotonic(), str(error)
+            _, found = self._days[day_ns]
+        if isinstance(found, str):
+            raise SourceFailedError(found)
+        return found

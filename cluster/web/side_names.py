@@ -1,0 +1,29 @@
+"""Checks the database's names for YES and NO against the market's name in the log.
+
+Several programs may write the catalogue. None of them must be able to swap two buttons.
+"""
+
+from collections.abc import Mapping
+from typing import Final
+
+from quorumbook.cluster.catalogue.team_names import MATCH_MARKET, match_titles, names_digest
+
+_ANSWERS: Final = frozenset({"yes", "no", "up", "down"})
+_UNNAMED: Final = match_titles("Home team", "Away team")
+
+
+def checked_names(name: str, title: str, rule: Mapping[str, object]) -> tuple[tuple[str, ...], str]:
+    """Return the teams that YES and NO stand for, if any, and the title that was sold."""
+    found = MATCH_MARKET.fullmatch(name)
+    if found is None:
+        return (), title
+    outcome, given = found["outcome"], rule.get("teams" if found["names"] else "sides")
+    teams = tuple(map(str, given)) if isinstance(given, list) and len(given) == 2 else ()
+    if not found["names"]:  # An earlier release has listed it. Only the title can confirm them.
+        are_teams = teams and not _ANSWERS & {one.strip().casefold() for one in teams}
+        return teams if are_teams and outcome == "both" and " v ".join(
+            teams
+        ) == title else (), title
+    if not teams or names_digest(*teams) != found["names"]:
+        return (), _UNNAMED[outcome]
+    return teams if outcome == "both" else (), match_titles(*teams)[outcome]

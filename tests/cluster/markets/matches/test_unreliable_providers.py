@@ -1,0 +1,159 @@
+"""Providers that go backwards, change their mind or contradict each other, in skipped time."""
+
+from pathlib import Path
+
+import orjson
+import pytest
+from aiohttp import web
+from structlog.testing import capture_logs
+
+from quorumbook.cluster.markets.scheduler import Scheduler
+from quorumbook.node.domain.terms import Intent, MarketState
+from tests.benchmarks.recorded_matches import read_recording, replay
+from tests.cluster.markets.matches.test_matches import (  # noqa: F401 - `_tokens` is a fixture
+    AWAY,
+    FOOTBALL,
+    HOME,
+    THIRDS,
+    Season,
+    _tokens,
+)
+from tests.cluster.markets.matches.test_results import football
+from tests.cluster.markets.resolvers.fast_time import BEGINS
+from tests.cluster.markets.resolvers.world import World, at, now, with_world
+from tests.support.markets import USDC, serving
+from tests.support.sports import Game, State, settings
+
+pytestmark = pytest.mark.slow
+OLD_COPIES: list[dict[str, object]] = [
+    {"status": "upcoming", "starts": -2_400},
+    {"status": "upcoming", "starts": 140},
+    {"status": "postponed"},
+    {"status": "cancelled"},
+    {"status": "deleted"},
+    {"status": "2027-01-01 14:00:00Z"},
+    {"teams": ("Harbour City", "Stand-ins")},
+]
+
+
+@pytest.mark.parametrize("restarts", [False, True])
+@pytest.mark.parametrize("true", [State(120), State(-2_400, "playing")], ids=["before", "in play"])
+@with_world
+async def test_old_copy_cancels_no_order(world: World, true: State, *, restarts: bool) -> None:
+    games = [
+        Game(5_001 + place, State(120)).then(8, **true._asdict()).then(27, **old)
+        for place, old in enumerate(OLD_COPIES[: -1 if restarts else None])
+    ]
+    season = await Season(world, *(one.then(36, **true._asdict()) for one in games)).start(0)
+    trader = await world.exchange.trader(100 * USDC)
+    await world.until(22)
+    for market in await world.queries.markets():
+        await trader.orders.place(market.number, Intent.BUY_YES, 4_000, 1_000)
+    await world.until(28)
+    if restarts:
+        await world.exchange.stop(season.task)
+        world.scheduler(season.file)
+    await world.until(60)
+    assert [one.orders for one in await world.queries.markets()] == [1] * len(games)
+
+
+@with_world
+async def test_match_that_is_postponed_until_its_start_still_cancels_orders(world: World) -> None:
+    game = Game(5_001, State(40)).then(12, status="postponed").then(42, status="upcoming")
+    season = await Season(world, game.then(65, status="playing")).start(0)
+    await (await world.exchange.trader(100 * USDC)).orders.place(1, Intent.BUY_YES, 4_000, 1_000)
+    assert [await season.has_orders(one) for one in (41, 74)] == [True, False]
+
+
+@with_world
+async def test_contradiction_is_named_and_a_withdrawn_result_that_returns_once_is_not_paid(
+    world: World,
+) -> None:
+    unclear = {"score": football("AWAY_TEAM REGULAR 1:0")["score"]}
+    game = FOOTBALL.played(10, 20, (1, 0)).then(50, fields=unclear).then(110, fields=None)
+    season = await Season(world, game.then(117, score=(0, 1))).start()
+    await world.until(105)
+    assert "winner 'AWAY_TEAM', fullTime '1:0'" in season.resolvers[0].status.cases[1].failure
+    assert await season.paid(1) == AWAY
+
+
+@with_world
+async def test_cancelled_match_with_a_new_date_is_named_and_then_listed_again(world: World) -> None:
+    game = FOOTBALL.then(6, status="cancelled").then(100, status="upcoming", starts=130)
+    early = Game(2, State(170)).then(6, status="cancelled").then(30, status="upcoming")
+    season = await Season(world, game.played(130, 140, (1, 0)), early).start()
+    await world.until(50)
+    assert "match 2, Harbour City v Mountain United, is not listed" in season.scheduler.trouble()
+    await world.until(125)
+    assert await season.paid(1) == THIRDS
+    again = await world.queries.event_by_key("football #1/2")
+    assert again is not None
+    markets = await world.queries.markets(again.number)
+    assert {one.state for one in markets} == {MarketState.OPEN}
+    assert [await world.paid(260, one.number) for one in markets] == HOME
+
+
+@with_world
+async def test_each_match_without_a_market_is_logged_once(world: World) -> None:
+    states = State(50), State(60), State(-5), State(-5, "playing"), State(50, teams=())
+    with capture_logs() as lines:
+        await Season(world, *(Game(*one) for one in enumerate(states)), most=1).start(0)
+        await world.until(15)
+    left_out = [one["match"] for one in lines if one["event"] == "match_not_listed"]
+    assert sorted(left_out) == ["1", "2", "3", "4"]
+
+
+SECOND = """
+[matches.source.second]
+name = "Other"
+json = "OTHER/?from={from}"
+names = { "Utd" = "Mountain United" }
+id = "/0"
+starts = "/1"
+status = "/2"
+home = "/3"
+away = "/4"
+winner = "/5"
+upcoming = "planned"
+finished = "over"
+"""
+
+
+@with_world
+async def test_two_providers_pay_only_where_they_agree(world: World) -> None:
+    async def other(_: web.Request) -> web.Response:
+        status = "over" if now() > 45 else "planned"
+        winners = {1: "away", 2: "home", 3: "away" if now() > 110 else "draw"}
+        rows = [
+            [90 + n, at(60), status, "Utd", f"Köln {n} F.C.", won] for n, won in winners.items()
+        ]
+        return web.json_response(rows)
+
+    games = [Game(n, State(30, teams=(f"Koln {n}", "Mountain United"))) for n in (1, 2, 3, 4)]
+    async with serving(other) as url:
+        season = Season(world, *(one.played(30, 40, (1, 0)) for one in games))
+        text = settings("football", "URL", poll="5s", challenge="50s", wait="60s")
+        season.file = world.file(text + SECOND.replace("OTHER", url))
+        season.scheduler = Scheduler(season.file, season.creator, world.catalogue)
+        await season.start()
+        assert "Other does not list Koln 4 v Mountain United" in season.scheduler.trouble()
+        assert "A result counts only if Other has it too" in (await world.entry())["rules"]
+        await world.until(100)
+        failures = str([one.failure for one in season.resolvers[0].status.cases.values()])
+        assert "match 2: football-data.org says home, and Other says away" in failures
+        assert [await season.paid(one) for one in (1, 2, 3, 4)] == [HOME, THIRDS, HOME, []]
+
+
+def test_recording_is_replayed_to_its_payout(tmp_path: Path) -> None:
+    answers = {
+        -100: football("- REGULAR -", "TIMED"),
+        10: football("DRAW REGULAR 0:0", "IN_PLAY"),
+        700: football("- REGULAR -", "TIMED"),
+        820: football("DRAW REGULAR 0:0", "IN_PLAY"),
+        1_000: football("HOME_TEAM REGULAR 3:0 0:0 0:0 0:0"),
+    }
+    lines = (orjson.dumps({"seen": BEGINS + seen, "match": one}) for seen, one in answers.items())
+    (tmp_path / "answers.jsonl").write_bytes(b"\n".join(lines))
+    matches = read_recording(tmp_path / "answers.jsonl", 100)
+    assert replay(matches) == []
+    assert (matches[1].paid, matches[1].has_order) == ("home", True)

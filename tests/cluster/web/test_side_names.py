@@ -1,0 +1,35 @@
+"""No row of the catalogue gives YES the name of NO."""
+
+from collections import defaultdict
+
+import orjson
+import pytest
+
+from quorumbook.cluster.catalogue.team_names import names_digest
+from quorumbook.cluster.web.catalogue import _about
+
+EARLIER = "movable:both 2027-01-08T14:00:00Z 1a2b3c4d 5e6f7a8b"
+MATCH = f"{EARLIER} {names_digest('Owls', 'Foxes')}"
+HOME = MATCH.replace("both", "home")
+
+
+@pytest.mark.parametrize(
+    ("name", "title", "written", "sides", "shown"),
+    [
+        ("Rain?", "Rain?", "No Yes", "", "Rain?"),
+        (MATCH, "Owls v Foxes", "Owls Foxes", "Owls Foxes", "Owls v Foxes"),
+        (MATCH, "Foxes v Owls", "Foxes Owls", "", "Home team v Away team"),
+        (HOME, "Foxes", "Owls Foxes", "", "Owls"),
+        (HOME, "Foxes", "Foxes Owls", "", "Home team"),
+        (EARLIER, "Owls v Foxes", "Owls Foxes", "Owls Foxes", "Owls v Foxes"),
+        (EARLIER, "Owls v Foxes", "Foxes Owls", "", "Owls v Foxes"),
+        (EARLIER, "No v Yes", "No Yes", "", "No v Yes"),
+    ],
+)
+def test_sides_have_only_names_that_the_log_confirms(
+    name: str, title: str, written: str, sides: str, shown: str
+) -> None:
+    rule = orjson.dumps({"sides": written.split(), "teams": written.split()}).decode()
+    entry = defaultdict(str, title=title, resolver_rule=rule)
+    about = _about(entry, 1, name)
+    assert (list(about.sides), about.title) == (sides.split(), shown)
