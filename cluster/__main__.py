@@ -1,12 +1,18 @@
 """The program `quorumbook`.
 
 Loading it takes a good part of a second. So that Ctrl-C is answered during that time, too, this
-module imports nothing before `main` runs.
+module imports nothing but a built-in one before `main` runs.
 """
+
+import gc
+
+_YOUNG_OBJECTS = 50_000
+"""With Python's default, the collector scans the modules again and again while they load."""
 
 
 def main() -> None:
     """Run the command line; see `quorumbook.cluster.app.main`."""
+    gc.set_threshold(_YOUNG_OBJECTS)
     try:
         from quorumbook.cluster.app import main as run
     except KeyboardInterrupt:
@@ -14,7 +20,10 @@ def main() -> None:
 
         report_failure(INTERRUPTED)
         raise SystemExit(FAILED) from None
-    run()
+    try:
+        run()
+    finally:
+        gc.freeze()  # Python would scan all objects several times while it exits.
 
 
 def __getattr__(name: str) -> object:

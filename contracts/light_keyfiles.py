@@ -3,7 +3,8 @@
 `eth_keyfile`, which web3 imports, can also read keys of validators, and computes constants of their
 curve (BLS12-381) on import. That takes longer than all the rest of web3, at each start of a settler
 and of most commands; our keystores hold keys of accounts. Who does read a validator's key has the
-curve computed then.
+curve computed then. The same holds for py-evm, which needs it only for precompiled contracts of a
+later fork than the development chain's.
 
 Importing `py_ecc`, which has that curve, also raises the recursion limit to 100,000. In Python 3.11
 deeply nested JSON then overflows the stack of a parser and kills the process. So it is lowered.
@@ -11,6 +12,7 @@ deeply nested JSON then overflows the stack of a parser and kills the process. S
 
 import sys
 from collections.abc import Callable, Sequence
+from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
@@ -25,6 +27,21 @@ _RECURSION_LIMIT: Final = 12 * 1_024
 _CURVE: Final = "py_ecc.bls12_381"
 _SCHEME: Final = "py_ecc.bls"
 _CURVE_ORDER: Final = 0x73EDA753299D7D483339D80809A1D80553BDA402FFFE5BFEFFFFFFFF00000001
+_PRECOMPILES: Final = "eth.precompiles"
+_CURVE_PRECOMPILES: Final = "eth.precompiles.bls12_381"
+
+
+class _LatePrecompiles(ModuleType):
+    """py-evm's functions for the curve, which are imported at their first call."""
+
+    def __getattr__(self, name: str) -> Callable[[object], object]:
+        if not name.startswith("bls12_"):
+            raise AttributeError(name)
+
+        def call(computation: object) -> object:
+            return getattr(import_module(_CURVE_PRECOMPILES), name)(computation)
+
+        return call
 
 
 class _LateScheme:
@@ -37,11 +54,15 @@ class _LateScheme:
 
 
 def _stand_ins() -> dict[str, ModuleType]:
-    """Return modules with the two names that `eth_keyfile` takes from the slow ones."""
+    """Return modules with the names that `eth_keyfile` and py-evm take from the slow ones."""
     curve, scheme = ModuleType(_CURVE), ModuleType(_SCHEME)
     vars(curve)["curve_order"] = _CURVE_ORDER
     vars(scheme)["G2ProofOfPossession"] = _LateScheme()
-    return {_CURVE: curve, _SCHEME: scheme}
+    return {
+        _CURVE: curve,
+        _SCHEME: scheme,
+        _CURVE_PRECOMPILES: _LatePrecompiles(_CURVE_PRECOMPILES),
+    }
 
 
 class _LightLoader(Loader):
@@ -97,9 +118,10 @@ class _LightFinder(MetaPathFinder):
 
 
 def prepare() -> None:
-    """Have `eth_keyfile` imported without the curve, and `py_ecc` without its recursion limit."""
-    if _MODULE not in sys.modules:
-        sys.meta_path.insert(0, _LightFinder(_MODULE, _LightLoader))
+    """Have both imported without the curve, and `py_ecc` without its recursion limit."""
+    for name in (_MODULE, _PRECOMPILES):
+        if name not in sys.modules:
+            sys.meta_path.insert(0, _LightFinder(name, _LightLoader))
     if _LIBRARY in sys.modules:
         _limit_recursion()
     else:

@@ -1,7 +1,13 @@
 """`python -m quorumbook.node --config node.toml`: run one node until SIGTERM or SIGINT."""
 
+import gc
 import os
 import sys
+
+if __name__ == "__main__":
+    gc.set_threshold(50_000)  # Or the collector scans the modules again and again while they load.
+    # structlog would load it for coloured tracebacks, which no node writes.
+    sys.modules.setdefault("rich", None)  # type: ignore[arg-type]
 
 if __name__ == "__main__" and os.environ.get("QUORUMBOOK_PURE") != "1":
     from quorumbook.node._compiled import use_compiled_consensus
@@ -10,7 +16,6 @@ if __name__ == "__main__" and os.environ.get("QUORUMBOOK_PURE") != "1":
 
 import argparse
 import asyncio
-import gc
 import signal
 from contextlib import suppress
 from importlib.metadata import PackageNotFoundError, version

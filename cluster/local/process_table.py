@@ -164,6 +164,8 @@ def _sockets(process: int) -> list[list[str]]:
     for descriptor in _descriptors(process):
         with suppress(OSError):
             sockets.add(str(descriptor.readlink()))
+    if not any(one.startswith("socket:") for one in sockets):
+        return []  # It is still starting. The kernel's tables are slow to read.
     return [
         fields
         for table in ("tcp", "tcp6")

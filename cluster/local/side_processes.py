@@ -30,11 +30,12 @@ STOP_SECONDS_MAX: Final = 15.0
 _LOCK: Final = "process.lock"
 _POLL_SECONDS: Final = 0.05
 _PROGRAM: Final = (
-    "import os; os.pwrite({lock}, str(os.getpid()).encode(), 0); from {app} import main; main()"
+    "import gc, os; os.pwrite({lock}, str(os.getpid()).encode(), 0); gc.set_threshold(50_000); "
+    "from {app} import main; main()"
 )
 """The process writes its own number into the lock file.
 
-Its parent may be killed before it could.
+Its parent may be killed before it could. `cluster/__main__.py` explains the threshold.
 """
 SETTLEMENT: Final = ("chain", "settler-*")
 _children: "Final[list[subprocess.Popen[bytes]]]" = []

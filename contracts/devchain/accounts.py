@@ -6,6 +6,7 @@ from typing import Final
 from eth_account.hdaccount import seed_from_mnemonic
 from eth_account.hdaccount.deterministic import HDPath
 
+CHAIN_ID: Final = 31_337
 MNEMONIC: Final = "test test test test test test test test test test test junk"
 """Known to everybody: whoever sends money of a real chain to these accounts has lost it."""
 COUNT: Final = 10

@@ -10,13 +10,13 @@ import orjson
 from aiohttp import web
 from eth_keys.datatypes import PrivateKey
 
+from quorumbook.contracts.devchain.accounts import CHAIN_ID as CHAIN_ID  # noqa: PLC0414 - a released name
 from quorumbook.contracts.devchain.accounts import WEI, development_keys
 from quorumbook.contracts.devchain.blocks import Blocks
 from quorumbook.contracts.devchain.kept_blocks import KeptBlocks
 from quorumbook.contracts.devchain.methods import Depths, Methods, RpcError
 
 HOST: Final = "127.0.0.1"
-CHAIN_ID: Final = 31_337
 _REQUEST_BYTES_MAX: Final = 16 << 20
 _NO_REQUEST: Final = -32600
 _FOR_BROWSERS: Final = {
