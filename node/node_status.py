@@ -27,6 +27,7 @@ from quorumbook.node.telemetry.readings import (
     RaftStatus,
     Readings,
     RulesReading,
+    SetupReading,
     VenueReading,
 )
 
@@ -150,6 +151,18 @@ class NodeStatus:
             state.commands,
             {Code(number).name: count for number, count in enumerate(venue.rejections) if count},
             self._limits_in_use,
+            self._setup(),
+        )
+
+    def _setup(self) -> SetupReading:
+        venue = self._machine.venue
+        vault, first = venue.state.vault, venue.account(1)
+        return SetupReading(
+            vault.chain_id if vault else 0,
+            vault.version if vault else 0,
+            venue.state.is_protected,
+            venue.requires_signatures,
+            first.address.hex() if first else "",
         )
 
     def _count(self) -> None:

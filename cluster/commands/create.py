@@ -6,14 +6,18 @@ from typing import Any, Final
 import click
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.kind_option import kind_option
 from quorumbook.cluster.commands.options.placement_options import (
     COMPOSE_NODES,
     PlacementOptions,
     placement_options,
 )
+from quorumbook.cluster.commands.options.play_options import play_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
+from quorumbook.cluster.deploy.description import Description
+from quorumbook.cluster.deploy.kinds import Kind, Traits
 from quorumbook.cluster.deploy.programs import MAKER, PAYER
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
@@ -36,6 +40,8 @@ _SIZES: Final = (3, 5)
 
 
 @click.command("create", short_help="write the files of a new cluster for several machines")
+@kind_option(*Kind)
+@play_option
 @click.option(
     "--host",
     "hosts",
@@ -70,6 +76,9 @@ def command(
     base_port: int,
     profile: str,
     *,
+    kind: Kind | None = None,
+    play: str | None = None,
+    signed_commands: bool = False,
     client_tls: bool,
     secrets: Path | None,
     data: Path,
@@ -99,13 +108,17 @@ def command(
             raise DeploymentError("--base-port does not go with --compose")
         hosts = tuple(map(checked_host, hosts))
         plan = Plan(len(hosts), base_port, profile, client_tls=client_tls, hosts=hosts)
-        placement = given.placement(base_port)
+        asked = Description(plan, kind, given.settlement(), play, signed_commands=signed_commands)
+        placement = given.placement(asked)
         if placement is not None:
             kept = read_kept_keys(secrets) if secrets else KeptKeys()
             is_signed = needs_signatures(placement, kept)
             result = _about_machines(create_exchange(data, plan, placement, kept), placement)
             if is_signed:
                 record_signing(data, kept)
+            chain_id = placement.vault.chain_id if placement.vault else 0
+            for warning in Traits(chain_id=chain_id, has_signed_commands=is_signed).warnings():
+                print_lines(warning, err=True)
         elif secrets:
             raise DeploymentError("--secrets needs --url, the address that traders open")
         else:
@@ -146,6 +159,11 @@ def _about_machines(folders: Folders, placement: Placement) -> Result:
             "keys grant-all` here with their reports; it shows the wallets that need money"
         )
     lines.append(f"keep a copy of all of {root} in a safe place: a restore needs its keys")
+    if placement.play:
+        lines.append(
+            f"`quorumbook keys grant-all` gives the exchange its play money, {placement.play}. "
+            "People then need an invitation: see `quorumbook play --help`"
+        )
     if placement.signed_commands:
         lines.append("signed commands begin when the operators have run `quorumbook protect`")
     if placement.signed_commands and len(folders.deployment.members) < max(_SIZES):

@@ -12,10 +12,13 @@ from pathlib import Path
 import click
 
 from quorumbook.client import ClientError
+from quorumbook.cluster.commands.options.kind_option import kind_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
+from quorumbook.cluster.deploy.description import Description
 from quorumbook.cluster.deploy.history import start_history
+from quorumbook.cluster.deploy.kinds import Kind, traits_of
 from quorumbook.cluster.deploy.settlement import begin, complete
 from quorumbook.cluster.load.demo_text import report_lines
 from quorumbook.cluster.load.demonstration import ROWS, free_base_port, run_demo
@@ -49,6 +52,7 @@ from quorumbook.cluster.local.processes import (
 from quorumbook.cluster.local.side_processes import stop_side_processes
 from quorumbook.cluster.output.console import FAILED, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.roles import protect_cluster
 from quorumbook.cluster.web.processes import find_web
 from quorumbook.node._pure import build_form
 
@@ -62,6 +66,7 @@ _EXTRAS = "pip install 'quorumbook[settlement,web]'"
 
 
 @click.command("demo", short_help="start an example exchange, kill its leader and check it")
+@kind_option(Kind.TRIAL, Kind.REAL, default=Kind.TRIAL)
 @click.option(
     "--flow",
     "file",
@@ -99,6 +104,7 @@ def command(
     rows: int | None,
     seed: int,
     *,
+    kind: Kind = Kind.TRIAL,
     once: bool,
     data: Path,
     base_port: int | None,
@@ -116,7 +122,7 @@ def command(
     with failures_explained(FlowError, FlowSetupError, ClientError), ExitStack() as ending:
         recorded = read_flow(file) if file else None
         end_on_sigterm()
-        deployment, url = _start(ending, data, base_port, tell)
+        deployment, url = _start(ending, data, base_port, kind, tell)
         if url and not as_json:
             print_lines("", f"    The exchange is open: {url}", "")
         usual = ROWS[build_form()] // (_PAGE_DIVISOR if url else 1)
@@ -124,8 +130,15 @@ def command(
         with watched_page(url) if url else nullcontext() as page:
             story = run_demo(deployment, _named(flow) if url else flow, tell)
         story = replace(story, flow=flow)
-        place = {"url": url, "data": str(data.absolute()), "page": page and asdict(page)}
+        place: dict[str, object] = {
+            "url": url,
+            "data": str(data.absolute()),
+            "page": page and asdict(page),
+        }
         lines = report_lines(story, page, details=details)
+        if traits := traits_of(story.leader_after):
+            place["kind"] = traits.as_dict()
+            tell(traits.line())
         Result(story.as_dict() | place, *lines).show(as_json=as_json)
         held = all(claim.held for claim in story.claims())
         if not once:
@@ -141,7 +154,7 @@ def command(
 
 
 def _start(
-    ending: ExitStack, data: Path, base_port: int | None, tell: Callable[[str], None]
+    ending: ExitStack, data: Path, base_port: int | None, kind: Kind, tell: Callable[[str], None]
 ) -> tuple[Deployment, str | None]:
     """Start everything, to be stopped by `ending`; return the cluster and the page's address."""
     if find_spec("web3") is None or find_spec("eth") is None:
@@ -151,22 +164,29 @@ def _start(
         print_lines(f"  {_EXTRAS}", err=True)
     # Held until the nodes run: another demonstration does not touch a running cluster.
     with locked(data):
-        deployment = _fresh(data, base_port)
+        plan = Plan(_NODES, _make_room(data, base_port), "default")
+        description = Description(plan, kind, SETTLEMENT).completed()
+        deployment = create_deployment(data, description.plan)
+        (data / _MARKER).touch()
         ending.callback(stop_all, deployment)
         tell(f"starting {_NODES} nodes and a development chain in {data}")
-        begin(deployment, SETTLEMENT)
+        begin(deployment, description.settlement)
         start_nodes(deployment, deployment.numbers_here())
     await_leader(deployment)
     tell("deploying test USDC and the vault")
-    complete(deployment, SETTLEMENT)
+    complete(deployment, description.settlement)
     if not has_page:
+        if description.protect:
+            protect_cluster(deployment, signed_commands=description.signed_commands)
         return deployment, None
     tell("listing the example markets; starting the page and the market maker")
-    return deployment, _on_localhost(ending.enter_context(example_exchange(deployment)))
+    return deployment, _on_localhost(
+        ending.enter_context(example_exchange(deployment, description))
+    )
 
 
-def _fresh(data: Path, base_port: int | None) -> Deployment:
-    """Return a new cluster. Only an earlier demonstration in the same folder is removed."""
+def _make_room(data: Path, base_port: int | None) -> int:
+    """Remove an earlier demonstration in the folder, and return a base port that is free."""
     if has_earlier := holds_cluster(data):
         _require_replaceable(open_deployment(data))
         stop_side_processes(data)
@@ -180,9 +200,7 @@ def _fresh(data: Path, base_port: int | None) -> Deployment:
         )
     if has_earlier:
         remove_deployment(data)
-    deployment = create_deployment(data, Plan(_NODES, base_port, "default"))
-    (data / _MARKER).touch()
-    return deployment
+    return base_port
 
 
 def _on_localhost(url: str) -> str:

@@ -11,7 +11,8 @@ from quorumbook.cluster.commands.reporting.result import Result, Table, prints_r
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.machines.roles import Roles, read_roles, write_roles
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.venue.clients import read, trade
+from quorumbook.cluster.venue.play_money import mark
 from quorumbook.cluster.venue.roles import grant_role, record_replica_keys
 from quorumbook.node.domain.terms import Role
 
@@ -30,6 +31,8 @@ def grant_all(reports: tuple[Path, ...], *, data: Path) -> Result:
     """
     with failures_explained():
         roles = _completed(data, reports)
+        if roles.play:
+            trade(data, lambda client: mark(client, roles.play))
         for grant in roles.keys.values():
             grant_role(data, Role[grant.role.upper()], bytes.fromhex(grant.public_key))
         record_replica_keys(data)

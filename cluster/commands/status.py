@@ -11,6 +11,7 @@ from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.deploy.claimer import claims_left
 from quorumbook.cluster.deploy.history import has_history, history_process, history_trouble
+from quorumbook.cluster.deploy.kinds import traits_of
 from quorumbook.cluster.deploy.programs import (
     CLAIMER,
     OF_MARKETS,
@@ -34,7 +35,7 @@ _DIGITS = 12
 @data_option
 @prints_result
 def command(*, data: Path) -> Result:
-    """Show each node's role, log position and digests, and the health of each other program.
+    """Show the exchange's kind, each node's role, position and digests, and other programs.
 
     Exits with code 1 unless a leader accepts commands. If a node of another cluster answers at one
     of the addresses, it is named and not counted.
@@ -56,9 +57,14 @@ def command(*, data: Path) -> Result:
         text.append("the members have changed: `quorumbook members list` updates this machine")
     elif newest and newest.changing:
         text.append("the members are changing: see `quorumbook members list`")
+    answers = filter(None, statuses.values())
+    furthest = max(answers, key=lambda one: one.applied_index, default=None)
+    if traits := furthest and traits_of(furthest):
+        text += [traits.line(), *traits.warnings()]
     nodes = [_as_json(deployment, *one) for one in statuses.items()]
     text += [table] if table.rows else []
-    return Result({"leader": leader, "nodes": nodes, **programs}, *text, failed=not leader)
+    fields = {"leader": leader, "kind": traits and traits.as_dict(), "nodes": nodes, **programs}
+    return Result(fields, *text, failed=not leader)
 
 
 def _programs(root: Path) -> tuple[dict[str, object], Table]:

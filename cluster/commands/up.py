@@ -2,74 +2,52 @@
 
 import time
 from pathlib import Path
+from typing import Any
 
 import click
 from click.core import ParameterSource
 
-from quorumbook.client.history.location import FOLDER, history_address
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Seconds
+from quorumbook.cluster.commands.options.kind_option import kind_option
 from quorumbook.cluster.commands.options.play_options import play_option, url_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.deploy.beside import Beside
+from quorumbook.cluster.deploy.description import ContradictionError, Description
 from quorumbook.cluster.deploy.history import history_process
+from quorumbook.cluster.deploy.kinds import Kind
 from quorumbook.cluster.deploy.programs import (
-    BACKUP,
-    CLAIMER,
     MARKETS_FOLDERS,
-    PAYER,
-    RECORDER,
-    WEB,
 )
 from quorumbook.cluster.deploy.settlement import (
     NONE,
     SettlementOptions,
-    begin,
-    complete,
-    discard_unbound,
-    settlement_folders,
 )
-from quorumbook.cluster.deploy.site import read_site_files
-from quorumbook.cluster.local.addresses import addresses_in_use
+from quorumbook.cluster.deploy.starting import Started, start_exchange
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
     Deployment,
     Plan,
-    create_deployment,
     holds_cluster,
     open_deployment,
-    remove_deployment,
 )
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.placement import machines_of
 from quorumbook.cluster.local.processes import (
     Watch,
-    await_leader,
     end_on_sigterm,
-    start_nodes,
     stop_all,
-    stop_nodes,
-    undisturbed,
 )
-from quorumbook.cluster.local.side_processes import found, stop_side_processes
-from quorumbook.cluster.local.status import NodeStatus
-from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
-from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.cluster.local.side_processes import found
 from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT, bound_vault
-from quorumbook.cluster.venue.roles import RULES
 from quorumbook.cluster.web.processes import find_web
 from quorumbook.config import profile_names
 from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
-from quorumbook.node.domain.signing import SIGNING_RULES
 
 _LOOK_EVERY_SECONDS = 0.25
 
 
 @click.command("up", short_help="start a cluster on this machine")
+@kind_option(*Kind)
 @click.option(
     "--nodes",
     type=click.Choice(["3", "5"]),
@@ -205,20 +183,10 @@ def command(  # noqa: PLR0913 - each option is an argument
     signers: tuple[str, ...],
     vault_version: int | None,
     withdrawal_delay: int | None,
-    web: bool,
-    history: str | None,
-    site: Path | None = None,
-    play: str | None = None,
-    url: str = "",
-    markets: Path | None,
-    claimer: bool,
-    payer: bool = False,
-    backups: str,
-    protect: bool,
-    signed_commands: bool = False,
     detach: bool,
     data: Path,
     as_json: bool,
+    **fields: Any,  # noqa: ANN401 - those of Description
 ) -> None:
     """Start a cluster on this machine; create it first if there is none.
 
@@ -231,160 +199,28 @@ def command(  # noqa: PLR0913 - each option is an argument
     Example: quorumbook up --nodes 3 --data /tmp/book --detach
     """
     plan = Plan(int(nodes), base_port, profile, client_tls=client_tls, rules=rules)
-    protect = protect or signed_commands
-    if signed_commands and rules < SIGNING_RULES:
-        raise click.UsageError(f"--signed-commands needs --rules {SIGNING_RULES} or newer")
-    if play is not None and (chain != NONE or vault or signers or protect or claimer):
-        raise click.UsageError(
-            "--play runs without a chain: leave out --chain, QUORUMBOOK_CHAIN, --vault, --signer, "
-            "--claimer, --protect and --signed-commands"
-        )
-    web = web or site is not None or play is not None or bool(url)
-    records = web or payer or backups or history is not None
-    asked = {WEB: web, CLAIMER: claimer, PAYER: payer, RECORDER: records}
+    chain = chain if _is_given("chain") else ""
+    settlement = SettlementOptions(chain, vault, signers, vault_version or 0, withdrawal_delay)
     with failures_explained():
         end_on_sigterm()
-        content = read_markets_file(markets) if markets else None  # A bad file starts nothing.
-        beside = Beside(set(filter(asked.get, asked)), history or "", backups, content, protect)
-        beside.site = read_site_files(site) if site else {}
-        beside.play, beside.url, beside.signed_commands = play, url, signed_commands
+        if holds_cluster(data):
+            _say_ignored(open_deployment(data))
         try:
-            with locked(data):
-                if web and play is None and not _is_given("chain") and not holds_cluster(data):
-                    chain = DEVELOPMENT  # Users of the web page need money to trade with.
-                if protect and chain == NONE:
-                    chain = _chain_to_protect(rules)
-                wish = SettlementOptions(
-                    chain, vault, signers, vault_version or 0, withdrawal_delay
-                )
-                deployment, leader, started, lines = _up(data, plan, wish, beside)
-        except OSError as error:
-            raise DeploymentError(f"{error.strerror}: {error.filename or data}") from error
-    failure = f"{'; '.join(beside.failures)}; the nodes run without it" if beside.failures else ""
+            started = start_exchange(data, Description(plan, settlement=settlement, **fields))
+        except ContradictionError as error:
+            raise click.UsageError(str(error)) from error
+    failures = "; ".join(started.failures)
+    failure = failures and f"{failures}; the nodes run without it"
     if not (failure and as_json and detach):  # A script gets either a result or an error.
-        _report(deployment, leader, started, lines, beside.play).show(as_json=as_json)
+        _report(started).show(as_json=as_json)
+        for warning in started.traits.warnings() if started.traits else ():
+            print_lines(warning, err=True)
     if not detach:
         if failure:
             print_lines(f"warning: {failure}", err=True)
-        _stay(deployment)
+        _stay(started.deployment)
     if failure:
-        raise click.ClickException(failure if detach else "; ".join(beside.failures))
-
-
-def _up(
-    data: Path, plan: Plan, wish: SettlementOptions, beside: Beside
-) -> tuple[Deployment, NodeStatus, list[int], list[str]]:
-    """Return a running cluster, its leader, the started nodes, and lines about its markets."""
-    if holds_cluster(data):
-        deployment = open_deployment(data)
-        _say_ignored(deployment)
-        startable, spare = _startable(deployment)
-        return deployment, *_start(deployment, startable, wish, beside, spare)
-    deployment = create_deployment(data, plan)
-    try:
-        _require_free_ports(deployment)
-        outcome = _start(deployment, deployment.numbers_here(), wish, beside)
-        if beside.failures and not _bound_to(data):
-            raise DeploymentError("; ".join(beside.failures))  # noqa: TRY301 - the same cleanup
-    except BaseException:
-        with undisturbed():
-            stop_all(deployment)  # Also if the interruption came at the last moment.
-            if other := _bound_to(data):
-                print_lines(f"the new cluster stays in {data}: {other} belongs to it", err=True)
-            else:  # Otherwise the next attempt would find a cluster and ignore its options.
-                remove_deployment(data)
-        raise
-    return deployment, *outcome
-
-
-def _bound_to(data: Path) -> str:
-    """Return what outside a new cluster's folder may no longer work with any other cluster."""
-    vault = bound_vault(data)
-    if vault is not None and not vault.usdc and found(data):  # A settler has been started.
-        return f"the vault {vault.vault}"
-    if (data / FOLDER).exists() and not Path(history_address(data)).is_relative_to(data):
-        return "the history's database"
-    return "the store of backups" if found(data, [BACKUP.folder]) else ""
-
-
-def _require_free_ports(deployment: Deployment) -> None:
-    """Raise DeploymentError if a port of a new cluster is in use, and name the way out."""
-    for number in deployment.numbers_here():
-        taken = addresses_in_use(deployment, number)
-        if taken:
-            raise DeploymentError(
-                f"node {number} cannot start: {taken[0]}. Stop that process, or choose other ports "
-                "with --base-port"
-            )
-
-
-def _startable(deployment: Deployment) -> tuple[list[int], int]:
-    """Return the stopped nodes that have valid settings, and how many more may fail to start.
-
-    Raises DeploymentError if too many nodes lack valid settings; otherwise the cluster starts
-    without them.
-    """
-    others, unreadable = deployment.members_elsewhere(), deployment.unreadable()
-    spare = (len(deployment.voters) - 1) // 2 - sum(
-        one.number in deployment.voters for one in others
-    )
-    if spare < 0:
-        raise DeploymentError(
-            f"`up` starts a cluster on one machine. This one has {machines_of(others)}: start each "
-            "node on its machine, with `systemctl start quorumbook-node@N` or `quorumbook node "
-            "start N`"
-        )
-    spare -= len(unreadable.keys() & deployment.voters)
-    if spare < 0:
-        raise DeploymentError("; ".join(unreadable.values()))
-    warn_unreadable(deployment)
-    startable = [
-        member.number
-        for member in deployment.members_here()
-        if member.number not in unreadable and deployment.running(member.number) is None
-    ]
-    return startable, spare
-
-
-def _start(
-    deployment: Deployment,
-    numbers: list[int],
-    wish: SettlementOptions,
-    beside: Beside,
-    spare: int = 0,
-) -> tuple[NodeStatus, list[int], list[str]]:
-    """Start nodes and the rest; return the leader, the started nodes, and lines about markets.
-
-    All nodes but `spare` must start. On any other failure or signal, stop the processes that were
-    started, and delete the files of a chain without a vault.
-    """
-    beside.check(deployment)
-    folders, before = settlement_folders(deployment.root), found(deployment.root, ["*"])
-    try:
-        begin(deployment, wish)
-        started = start_nodes(deployment, numbers, spare)
-        leader = await_leader(deployment, needed=started)
-        complete(deployment, wish)
-        beside.start(deployment)
-    except BaseException:
-        with undisturbed():
-            now = found(deployment.root, ["*"]).items()
-            stop_side_processes(
-                deployment.root, [one for one, id_ in now if id_ != before.get(one)]
-            )
-            discard_unbound(deployment.root, folders)
-            stop_nodes(deployment, numbers)
-        raise
-    return leader, started, beside.finish(deployment)  # A bad row stops no running exchange.
-
-
-def _chain_to_protect(rules: int) -> str:
-    """Return the chain for --protect where none is named; a usage error if it cannot work."""
-    if _is_given("chain"):
-        raise click.UsageError("--protect needs a vault: leave `--chain none` out")
-    if rules < RULES:
-        raise click.UsageError(f"--protect needs --rules {RULES} or newer")
-    return DEVELOPMENT
+        raise click.ClickException(failure if detach else failures)
 
 
 def _is_given(option: str) -> bool:
@@ -409,13 +245,8 @@ def _say_ignored(deployment: Deployment) -> None:
         )
 
 
-def _report(
-    deployment: Deployment,
-    leader: NodeStatus,
-    started: list[int],
-    lines: list[str],
-    currency: str | None,
-) -> Result:
+def _report(exchange: Started) -> Result:
+    deployment, leader, started, lines, currency, _, traits = exchange
     root = deployment.root
     beside, web, history = found(root), find_web(root), history_process(root)
     nodes = [
@@ -431,6 +262,7 @@ def _report(
     return Result(
         {
             "data": str(root),
+            "kind": traits and traits.as_dict(),
             "leader": leader.node,
             "started": started,
             "nodes": nodes,
@@ -448,6 +280,7 @@ def _report(
         ),
         *(f"{name}: process {process}" for name, process in others.items() if process),
         f"node {leader.node} leads in term {leader.term}; core {leader.build.form}; data in {root}",
+        *([traits.line()] if traits else []),
         *(line.replace("USDC", currency or "USDC") for line in lines),
         *([f"play money: {currency}; see `quorumbook play --help`"] if currency else []),
         *(f"open {one.url}" for one in web if one.process),

@@ -4,18 +4,21 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from importlib import import_module
+from typing import Self
 
 from quorumbook.cluster.deploy.backups import choose_store
+from quorumbook.cluster.deploy.description import Description
 from quorumbook.cluster.deploy.history import choose_database, has_history, require_database
 from quorumbook.cluster.deploy.markets import run_markets
 from quorumbook.cluster.deploy.play import prepare_play, terms_lines
 from quorumbook.cluster.deploy.programs import GRANTER, PROGRAMS, RECORDER, WEB, ProgramKind
 from quorumbook.cluster.deploy.settlement import settlement_names
+from quorumbook.cluster.deploy.site import read_site_files
 from quorumbook.cluster.deploy.starter import NotStartedError, await_programs
 from quorumbook.cluster.deploy.wanted import FILE, read_wanted
 from quorumbook.cluster.deploy.web import choose_site, choose_url
 from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.markets.file import MarketsFile
+from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.roles import protect_cluster
@@ -23,36 +26,39 @@ from quorumbook.cluster.venue.roles import protect_cluster
 
 @dataclass(slots=True)
 class Beside:
-    """What one call of `up` asks for, in addition to what the cluster wants already."""
+    """What a description asks for, in addition to what the cluster wants already."""
 
+    description: Description
     asked: set[ProgramKind]
-    database: str = ""
-    backups: str = ""
-    markets: MarketsFile | None = None
-    protect: bool = False
-    site: dict[str, bytes] = field(default_factory=dict, kw_only=True)
+    markets: MarketsFile | None
+    site: dict[str, bytes]
     """The files of a founder's site, by name."""
-    signed_commands: bool = field(default=False, kw_only=True)
-    url: str = field(default="", kw_only=True)
-    play: str | None = field(default=None, kw_only=True)
-    """The name of the play money; "" for whichever it has. `start` sets it to the exchange's."""
+    play: str | None
+    """`start` sets it to the name that the exchange's play money has."""
     failures: list[str] = field(default_factory=list)
     """Why programs do not run. The nodes serve without them."""
     _started: list[str] = field(default_factory=list)
+
+    @classmethod
+    def of(cls, description: Description) -> Self:
+        """Read the files that a description names, so that a bad one starts nothing."""
+        markets = read_markets_file(description.markets) if description.markets else None
+        site = read_site_files(description.site) if description.site else {}
+        return cls(description, description.programs, markets, site, description.play)
 
     def check(self, deployment: Deployment) -> None:
         """Raise DeploymentError for a database that is asked for and cannot be used."""
         root = deployment.root
         for name in sorted(set(read_wanted(root).programs) - {one.name for one in PROGRAMS}):
             print_lines(f"warning: {root / FILE} names an unknown program, {name!r}", err=True)
-        if self.database or (RECORDER in self.asked and not has_history(root)):
-            require_database(deployment, self.database)
+        if self.description.history or (RECORDER in self.asked and not has_history(root)):
+            require_database(deployment, self.description.history or "")
 
     def start(self, deployment: Deployment) -> None:
         """Start the programs that have a starter of their own. Somebody must lead."""
         root = deployment.root
-        if self.database:
-            choose_database(root, self.database)
+        if self.description.history:
+            choose_database(root, self.description.history)
         if self.play is not None:
             self.play = prepare_play(root, self.play)
         elif WEB in self.asked or WEB in read_wanted(root):
@@ -60,10 +66,10 @@ class Beside:
                 self.play = prepare_play(root, None) or None
         if self.play:  # Also after a restore, which brings back only the log.
             self.asked.add(GRANTER)
-        if self.url:
-            choose_url(deployment, self.url)
-        if self.backups:
-            choose_store(root, self.backups)
+        if self.description.url:
+            choose_url(deployment, self.description.url)
+        if self.description.backups:
+            choose_store(root, self.description.backups)
         if self.site:
             choose_site(deployment, self.site)
         wanted = read_wanted(root)
@@ -79,8 +85,8 @@ class Beside:
         lines = []
         with self._noting(NotStartedError):
             lines = run_markets(deployment, self.markets)
-        if self.protect:  # Last, so that one operator can set everything up.
-            protect_cluster(deployment, signed_commands=self.signed_commands)
+        if self.description.protect:  # Last, so that one operator can set everything up.
+            protect_cluster(deployment, signed_commands=self.description.signed_commands)
         with self._noting(NotStartedError):
             names = [*settlement_names(deployment), *self._started]
             for warning in await_programs(deployment.root, names):

@@ -220,7 +220,7 @@ def run_demo(deployment: Deployment, flow: Flow, print_line: Callable[[str], Non
     print_line(
         f"node {killer.killed} runs again; waiting until these trades are final on the chain"
     )
-    _await_final(deployment.root)
+    await_final(deployment.root)
     statuses = await_agreement(deployment)
     settlement = compare_accounts(deployment)
     print_line(f"all nodes agree, with {settlement.batches} batches; replaying their logs offline")
@@ -236,7 +236,7 @@ def run_demo(deployment: Deployment, flow: Flow, print_line: Callable[[str], Non
     return DemoReport(flow, result, rejections, *killed, after, statuses, volume, settlement, audit)
 
 
-def _await_final(root: Path) -> None:
+def await_final(root: Path) -> None:
     """Wait until all changes so far are final on the chain. Others may go on trading."""
     wanted: int | None = None
 

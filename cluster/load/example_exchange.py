@@ -7,18 +7,22 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass
+from functools import partial
 from http import HTTPStatus
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Final
 
 from blake3 import blake3
+from nacl.signing import SigningKey
 
 from quorumbook import config
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.location import history_address
+from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.chain import wallet
 from quorumbook.cluster.deploy.claimer import start_claimer
+from quorumbook.cluster.deploy.description import Description
 from quorumbook.cluster.deploy.history import start_history
 from quorumbook.cluster.deploy.markets import run_markets
 from quorumbook.cluster.deploy.programs import (
@@ -33,6 +37,7 @@ from quorumbook.cluster.deploy.programs import (
     WEB,
 )
 from quorumbook.cluster.deploy.settlement import SettlementOptions
+from quorumbook.cluster.load.approved_accounts import approve_brokers
 from quorumbook.cluster.load.simulated_traders import SimulatedTraders
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
@@ -42,12 +47,11 @@ from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT, bound_vault, deposit_lock
 from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.venue.roles import grant_role
+from quorumbook.cluster.venue.roles import agree, grant_role, protect_cluster
 from quorumbook.config import Endpoint
 from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request, Retry
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 from quorumbook.node.domain.terms import MarketState, Role
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
@@ -64,7 +68,8 @@ _PORTS: Final = (
 )
 """From the base port."""
 _KEY: Final = "simulated-traders"
-_OWNERS: Final = [blake3(b"simulated trader %d" % one).digest(ADDRESS_SIZE) for one in range(6)]
+_WALLETS: Final = [Wallet(blake3(b"simulated trader %d" % one).digest()) for one in range(6)]
+_OWNERS: Final = [one.address for one in _WALLETS]
 _CASH: Final = 1_000_000 * MICRO_USDC_PER_USDC
 _OPENING_ROUNDS: Final = 4
 _OPENING_PAUSE_SECONDS: Final = 0.25
@@ -83,7 +88,9 @@ def port_in_use(base: int) -> str:
 
 
 @contextmanager
-def example_exchange(deployment: Deployment) -> Iterator[str]:
+def example_exchange(
+    deployment: Deployment, description: Description | None = None
+) -> Iterator[str]:
     """Start all that runs beside nodes and settlers; yield the page's address once prices move.
 
     The simulated traders end with the block. Raises DeploymentError.
@@ -106,6 +113,11 @@ def example_exchange(deployment: Deployment) -> Iterator[str]:
         url = web.result()
     require(SideProcess(root / CLAIMER.folder, ()))
     _name_traders(root)
+    if description and description.protect:
+        protect_cluster(deployment, signed_commands=description.signed_commands)
+        broker = ensure_key(deployment.key_file(_KEY))
+        for owner in _WALLETS:
+            asyncio.run(approve_brokers(deployment, owner, SigningKey.generate(), [broker]))
     accounts = read(root, _accounts_of_traders)
     trade(root, lambda client: _open_trading(SimulatedTraders(client, file, accounts)), _KEY)
     ended = threading.Event()
@@ -154,30 +166,29 @@ async def _keep_trading(
 
 def void_event(root: Path, event: int) -> None:
     """End the event of the load test, so that the page shows only the examples."""
-
-    async def work(client: Client) -> None:
-        markets = await client.queries.markets(event)
-        for market in markets:
-            if market.state in {MarketState.OPEN, MarketState.HALTED}:
-                await client.admin.close_market(market.number)
-        for market in await client.queries.markets(event):
-            if market.state == MarketState.CLOSED:
-                await _void_market(client, market.number)
-
-    trade(root, work)
+    for market in read(root, lambda client: client.queries.markets(event)):
+        if market.state in {MarketState.OPEN, MarketState.HALTED}:
+            agree(root, partial(_close_market, market=market.number))
+    for market in read(root, lambda client: client.queries.markets(event)):
+        while market.state == MarketState.CLOSED and not agree(
+            root, partial(_void_market, market=market.number)
+        ):
+            time.sleep(_ASK_SECONDS)
 
 
-async def _void_market(client: Client, market: int) -> None:
-    """Void a closed market once its open orders are cancelled."""
-    while True:
-        try:
-            await client.admin.void_market(market)
-        except RejectedError as error:
-            if error.code is not Code.MARKET_SWEEPING:
-                raise
-            await asyncio.sleep(_ASK_SECONDS)
-        else:
-            return
+async def _close_market(client: Client, market: int) -> None:
+    await client.admin.close_market(market)
+
+
+async def _void_market(client: Client, market: int) -> bool:
+    """Void a closed market; return False while its open orders are being cancelled."""
+    try:
+        await client.admin.void_market(market)
+    except RejectedError as error:
+        if error.code is not Code.MARKET_SWEEPING:
+            raise
+        return False
+    return True
 
 
 @dataclass(slots=True)

@@ -48,10 +48,12 @@ async def prepare_flow(
     taker_fee_bps: int = 0,
     maker_fee_bps: int = 0,
     deposit: Deposit | None = None,
+    accounts: Sequence[int] = (),
 ) -> FlowSetup:
     """Create the event, open its markets, and open and fund the accounts, with `deposit` if given.
 
-    Raises FlowSetupError if the venue rejects any of it.
+    With `accounts`, the participants have theirs already. Raises FlowSetupError if the venue
+    rejects any of it.
     """
 
     def create_event(out: CommandFrames) -> None:
@@ -72,6 +74,8 @@ async def prepare_flow(
     event = (await execute(operator, create_event))[0]
     markets = await execute(operator, create_markets)
     await execute(operator, open_markets)
+    if accounts:
+        return FlowSetup(event, tuple(markets), tuple(accounts))
     identities = [_identity(event, number) for number in range(PARTICIPANTS)]
     amount = DEPOSIT_USDC * MICRO_USDC_PER_USDC
     if deposit is not None:

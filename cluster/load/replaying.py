@@ -15,12 +15,15 @@ from typing import Final
 from nacl.signing import SigningKey
 
 from quorumbook.client import ClientError
+from quorumbook.cluster.load.approved_accounts import open_approved_accounts
 from quorumbook.cluster.load.bulk_session import WINDOW, BulkSession
 from quorumbook.cluster.load.delivery import Latencies, latencies
 from quorumbook.cluster.load.flow import Flow, FlowRow
+from quorumbook.cluster.load.flow_accounts import FAMILY, OWNERS
 from quorumbook.cluster.load.flow_frames import FRAME_SIZE, encode, split
 from quorumbook.cluster.load.flow_rejections import Sent
 from quorumbook.cluster.load.flow_setup import (
+    DEPOSIT_USDC,
     SESSIONS_PER_KEY,
     FlowSetup,
     grant_brokers,
@@ -31,6 +34,10 @@ from quorumbook.cluster.local.status import why_unserved
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.settlement.bound_vault import deposit as deposit_by_vault
+from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.venue.roles import grant_role, protection_of
+from quorumbook.node.domain.terms import NET, Role
+from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
 CONNECTIONS_MAX: Final = 64
 
@@ -94,11 +101,8 @@ async def replay_flow(
     `on_begin` gets the sessions once, as soon as their deliveries have begun. Raises
     FlowSetupError or SessionLostError.
     """
-    deposit = partial(_deposit, deployment.root) if bound_vault(deployment.root) else None
     keys = broker_keys(deployment, pace.connections)
-    async with operator_session(deployment) as operator:
-        await grant_brokers(operator, keys)
-        stage = await prepare_flow(operator, flow, deposit=deposit)
+    stage = await _prepare(deployment, flow, keys)
     endpoints = [member.client for member in deployment.members]
     authorities = deployment.client_authorities()
     async with AsyncExitStack() as stack:
@@ -110,6 +114,27 @@ async def replay_flow(
             stack.push_async_callback(session.close)
             sessions.append(session)
         return await _play(sessions, flow, stage, pace, on_begin)
+
+
+async def _prepare(deployment: Deployment, flow: Flow, brokers: list[SigningKey]) -> FlowSetup:
+    root, vault = deployment.root, bound_vault(deployment.root)
+    async with operator_session(deployment) as operator:
+        is_development = vault is not None and bool(vault.usdc)
+        if is_development and (await asyncio.to_thread(read, root, protection_of)).operators:
+            accounts = await _approved_participants(deployment, brokers)
+            return await prepare_flow(operator, flow, accounts=accounts)
+        await grant_brokers(operator, brokers)
+        return await prepare_flow(
+            operator, flow, deposit=partial(_deposit, root) if vault else None
+        )
+
+
+async def _approved_participants(deployment: Deployment, brokers: list[SigningKey]) -> list[int]:
+    for key in brokers:
+        await asyncio.to_thread(grant_role, deployment.root, Role.BROKER, bytes(key.verify_key))
+    owners = [SigningKey.generate() for _ in range(OWNERS)]
+    amount = DEPOSIT_USDC * MICRO_USDC_PER_USDC
+    return await open_approved_accounts(deployment, owners, [NET] * (FAMILY - 1), brokers, amount)
 
 
 async def _deposit(root: Path, owners: Sequence[bytes], amount: int) -> None:

@@ -1,7 +1,7 @@
 """What each node says about itself on its operators' page."""
 
 from concurrent.futures import ThreadPoolExecutor
-from typing import Final
+from typing import Annotated, Final
 
 import msgspec
 
@@ -27,6 +27,16 @@ class Checkpoint(msgspec.Struct, frozen=True):
     ledger_digest: str
 
 
+class Setup(msgspec.Struct, frozen=True):
+    """The choices that tell the kind of an exchange."""
+
+    chain_id: int
+    vault_version: int
+    is_protected: bool
+    requires_signatures: bool
+    first_address: Annotated[str, msgspec.Meta(pattern="^([0-9a-f]{40})?$")]
+
+
 class Venue(msgspec.Struct, frozen=True):
     """Sizes of a node's state."""
 
@@ -37,6 +47,7 @@ class Venue(msgspec.Struct, frozen=True):
     open_orders: int
     commands_applied: int
     rejections: dict[str, int]
+    setup: Setup | None = None
 
 
 class Rules(msgspec.Struct, frozen=True):

@@ -27,6 +27,7 @@ from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.deploy import database_roles
 from quorumbook.cluster.deploy.programs import (
     BACKUP,
+    GRANTER,
     MAKER,
     NODE,
     PAYER,
@@ -131,6 +132,8 @@ class Folders:
             self._markets(self._placement.markets)
         for kind, host in self._placement.others.items():
             self._add(kind, host)
+        if currency := self._kept.roles.play or self._placement.play:
+            self._granter(currency)
         self._servers()
         for host in self.parts:
             if self._units[host] or self.has_own_keys:
@@ -191,6 +194,12 @@ class Folders:
                     self.deployment, self._placement, end, database, has_tls=has_tls
                 )
                 self._write(root / f"web-{number}" / "web.toml", settings)
+
+    def _granter(self, currency: str) -> None:
+        host = self._placement.recorder
+        self._add(GRANTER, host)
+        self._key(host, f"{GRANTER.folder}/granter.key", GRANTER.name, "role", GRANTER.role)
+        self._keys.roles.play = currency
 
     def _backups(self) -> None:
         placement = self._placement

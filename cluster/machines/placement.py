@@ -78,6 +78,8 @@ class Placement:
     own_keys: bool = False
     """Each machine makes the keys of its programs."""
     signed_commands: bool = False
+    play: str = ""
+    """The name of its play money, if it has any."""
 
     @property
     def backup_authorities_file(self) -> str:

@@ -15,7 +15,7 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config.loading import convert, read
 
 FILE: Final = "roles.toml"
-RoleName = Literal["broker", "creator", "reader", "replica", "resolver", "stopper"]
+RoleName = Literal["broker", "creator", "operator", "reader", "replica", "resolver", "stopper"]
 
 
 class Grant(Struct, frozen=True, forbid_unknown_fields=True):
@@ -37,6 +37,8 @@ class Roles(Struct, forbid_unknown_fields=True):
     """With `own_keys`: the public parts of keys without a role, such as a wallet's address."""
     awaited: dict[str, dict[str, RoleName | Literal[""]]] = {}
     """By host: the keys that it has yet to report, with their roles."""
+    play: str = ""
+    """The name of the play money that `keys grant-all` gives the exchange."""
 
     def public(self, name: str) -> str:
         """Return the public part of a key; "" if it is not known."""
@@ -50,6 +52,7 @@ def write_roles(root: Path, roles: Roles) -> None:
     lines = ["# The keys of other machines. `quorumbook keys grant-all` gives them these roles."]
     lines += ["own_keys = true"] * roles.own_keys
     lines += ["signed_commands = true"] * roles.signed_commands
+    lines += toml_lines({"play": roles.play}) if roles.play else []
     tables: dict[str, Mapping[str, object]] = {
         f"keys.{name}": {"role": grant.role, "public_key": grant.public_key}
         for name, grant in roles.keys.items()

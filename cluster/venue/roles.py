@@ -5,8 +5,9 @@ DATA/keys/   operator-2.key and operator-3.key, which vote together with DATA/op
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from pathlib import Path
-from typing import Final
+from typing import Final, TypeVar
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.key_records import KeyRecord, ProtectionRecord
@@ -17,6 +18,7 @@ from quorumbook.cluster.venue.replica_keys import save_replica_keys
 from quorumbook.node.domain.signing import SIGNING_RULES
 from quorumbook.node.domain.terms import Role
 
+_T = TypeVar("_T")
 RULES: Final = 3
 """The first rules with protection and the roles of readers, stoppers and creators."""
 OTHER_OPERATORS: Final = ("operator-2", "operator-3")
@@ -68,7 +70,7 @@ async def require_signatures(client: Client) -> None:
 def grant_role(root: Path, role: Role, public_key: bytes) -> None:
     """Give a program's key a role, unless the exchange knows the key. Raises DeploymentError."""
     if public_key not in _known(root):
-        _agree(root, lambda client: client.admin.grant_key(role, public_key))
+        agree(root, lambda client: client.admin.grant_key(role, public_key))
 
 
 def protect_cluster(deployment: Deployment, *, signed_commands: bool = False) -> None:
@@ -81,10 +83,10 @@ def protect_cluster(deployment: Deployment, *, signed_commands: bool = False) ->
         for name in OTHER_OPERATORS:
             key = ensure_key(deployment.key_file(name))
             grant_role(root, Role.OPERATOR, bytes(key.verify_key))
-        _agree(root, lambda client: client.admin.protect(2))
+        agree(root, lambda client: client.admin.protect(2))
     read(root, await_complete)
     if signed_commands:
-        _agree(root, require_signatures)
+        agree(root, require_signatures)
     record_replica_keys(root)
 
 
@@ -97,7 +99,7 @@ def _known(root: Path) -> dict[bytes, KeyRecord]:
     return {key.public_key: key for key in read(root, lambda client: client.queries.keys())}
 
 
-def _agree(root: Path, send: Callable[[Client], Awaitable[object]]) -> None:
+def agree(root: Path, send: Callable[[Client], Awaitable[_T]]) -> _T:
     """Send a command as the operator, and as those of `up --protect` while votes are missing."""
     deployment, known = open_deployment(root), _known(root)
     voters = [OPERATOR]
@@ -106,11 +108,7 @@ def _agree(root: Path, send: Callable[[Client], Awaitable[object]]) -> None:
         key = known.get(bytes(read_key(file).verify_key)) if file.exists() else None
         if key is not None and key.role == Role.OPERATOR and not key.revoked:
             voters.append(name)
-    for name in voters:
-        try:
-            trade(root, send, name)
-        except VotesMissingError:
-            if name == voters[-1]:
-                raise
-        else:
-            return
+    for name in voters[:-1]:
+        with suppress(VotesMissingError):
+            return trade(root, send, name)
+    return trade(root, send, voters[-1])

@@ -40,6 +40,18 @@ class CheckpointReading:
 
 
 @dataclass(frozen=True, slots=True)
+class SetupReading:
+    """The choices that an exchange makes for good. They tell its kind."""
+
+    chain_id: int = 0
+    vault_version: int = 0
+    is_protected: bool = False
+    requires_signatures: bool = False
+    first_address: str = ""
+    """Of account 1, in hexadecimal. It marks play money."""
+
+
+@dataclass(frozen=True, slots=True)
 class VenueReading:
     """Sizes of the venue's state."""
 
@@ -52,6 +64,7 @@ class VenueReading:
     rejections: dict[str, int]
     limits: dict[str, tuple[int, int]] = field(default_factory=dict)
     """The use and the value of the limits that fill up, by name."""
+    setup: SetupReading = field(default_factory=SetupReading)
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from click.testing import CliRunner
+from click.testing import CliRunner, Result
 
 from quorumbook.cluster.app import app
 from quorumbook.cluster.load.demonstration import free_base_port
@@ -31,15 +31,19 @@ class Terminal:
         `status` fails without a leader. A busy machine causes elections, so it is tried again.
         """
         command = [*words, "--data", str(self.data), "--json"]
-        result = CliRunner().invoke(app, command)
+        result = self.invoke(command)
         deadline = time.monotonic() + SETTLE_SECONDS
         awaits_leader = words == ("status",) and not code
         while awaits_leader and result.exit_code and time.monotonic() < deadline:
             time.sleep(0.1)
-            result = CliRunner().invoke(app, command)
+            result = self.invoke(command)
         assert result.exit_code == code, (words, result.output, result.exception)
         lines = result.stdout.strip().splitlines()
         return json.loads(lines[-1]) if lines and not code else result.output
+
+    def invoke(self, words: list[str]) -> Result:
+        """Run the command line in this process."""
+        return CliRunner().invoke(app, words)
 
     @property
     def deployment(self) -> Deployment:

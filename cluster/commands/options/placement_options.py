@@ -10,7 +10,10 @@ from typing import Any, Final, TypeVar
 import click
 
 from quorumbook.cluster.backups.s3_settings import S3Settings
+from quorumbook.cluster.deploy.description import Description
+from quorumbook.cluster.deploy.kinds import Kind
 from quorumbook.cluster.deploy.programs import PROGRAMS, ProgramKind
+from quorumbook.cluster.deploy.settlement import SettlementOptions
 from quorumbook.cluster.machines.markets import place_markets
 from quorumbook.cluster.machines.placement import (
     MarketsPlacement,
@@ -23,6 +26,7 @@ from quorumbook.cluster.machines.placement import (
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.play_money import DEFAULT_CURRENCY
 from quorumbook.config.settler import is_http_address
 from quorumbook.contracts.addresses import checksummed, parse_address
 
@@ -73,7 +77,7 @@ _OPTIONS: Final = (
     click.option(
         "--signed-commands",
         is_flag=True,
-        help="For real money: --own-keys, and `protect` then requires signed commands.",
+        help="As --kind real: --own-keys, and `protect` then requires signed commands.",
     ),
     click.option("--compose", is_flag=True, help="Run all parts in containers on one machine."),
 )
@@ -109,7 +113,6 @@ class PlacementOptions:
     others: Mapping[ProgramKind, str] = field(default_factory=dict)
     encrypt_backups: bool = False
     own_keys: bool = False
-    signed_commands: bool = False
 
     @classmethod
     def typed(cls, options: dict[str, Any]) -> "PlacementOptions":
@@ -117,19 +120,40 @@ class PlacementOptions:
         hosts = {one: options.pop(one.option) for one in PROGRAMS if one.option}
         return cls(**options, others={one: host for one, host in hosts.items() if host is not None})
 
-    def placement(self, base_port: int) -> Placement | None:
+    def settlement(self) -> SettlementOptions:
+        """Return the vault, for a description."""
+        if self.vault is None:
+            return SettlementOptions()
+        return SettlementOptions(os.environ.get("QUORUMBOOK_RPC", ""), self.vault)
+
+    def placement(self, asked: Description) -> Placement | None:
         """Return where the parts run; None for only nodes. Raises DeploymentError, AddressError."""
-        for kind in self.others:
-            if self.compose or self.url is None:
-                reason = "does not go with --compose" if self.compose else "needs --url"
-                raise DeploymentError(f"--{kind.option} {reason}")
-            if "{vault}" in kind.variables and self.vault is None:
-                raise DeploymentError(f"--{kind.option} needs --vault")
+        self._check_programs(asked)
+        description = asked.completed()
         if self.compose:
-            return self._with_backups(self._in_containers(base_port))
+            return self._with_backups(self._in_containers(asked.plan.base_port))
         if self.url is None:
             self._refuse(self.__slots__, "needs --url, the address that traders open")
             return None
+        return self._with_backups(self._on_machines(description, self.url))
+
+    def _check_programs(self, asked: Description) -> None:
+        """Raise DeploymentError for what needs the machines of a whole exchange, or a vault."""
+        options = {
+            f"--kind {asked.kind}": asked.kind in {Kind.PLAY, Kind.REAL},
+            "--play": asked.play is not None,
+            "--signed-commands": asked.signed_commands,
+            **{f"--{kind.option}": True for kind in self.others},
+        }
+        for option, is_given in options.items():
+            if is_given and (self.compose or self.url is None):
+                reason = "does not go with --compose" if self.compose else "needs --url"
+                raise DeploymentError(f"{option} {reason}")
+        for kind in self.others:
+            if "{vault}" in kind.variables and self.vault is None:
+                raise DeploymentError(f"--{kind.option} needs --vault")
+
+    def _on_machines(self, description: Description, url: str) -> Placement:
         if not self.web:
             raise DeploymentError("--url needs --web, the host of a web process")
         web = tuple(map(checked_host, self.web))
@@ -140,10 +164,11 @@ class PlacementOptions:
             )
         recorder = checked_host(self.recorder or database)
         vault = self._vault()
-        if vault is None:
-            self._refuse(("signed_commands",), "needs --vault")
-        placement = Placement(
-            url=checked_url(self.url),
+        play = "" if description.play is None else description.play or DEFAULT_CURRENCY
+        if play:  # The operator's narrow login could not change the terms of play money.
+            self._refuse(("own_keys",), "does not go with play money")
+        return Placement(
+            url=checked_url(url),
             web=web,
             proxy=proxy,
             proxy_address=proxy,
@@ -151,20 +176,20 @@ class PlacementOptions:
             recorder=recorder,
             publisher=recorder,
             prometheus=checked_host(self.prometheus or database),
-            base_port=base_port,
+            base_port=description.plan.base_port,
             nats=_variable("QUORUMBOOK_NATS", "--publish") if self.publish else "",
             certificate=self._certificate(),
             vault=vault,
             markets=self._markets(lambda _: recorder, vault),
             others={kind: checked_host(host) for kind, host in self.others.items()},
-            own_keys=self.own_keys or self.signed_commands,
-            signed_commands=self.signed_commands,
+            own_keys=self.own_keys or description.signed_commands,
+            signed_commands=description.signed_commands,
+            play=play,
         )
-        return self._with_backups(placement)
 
     def _in_containers(self, base_port: int) -> Placement:
         hosts = ("web", "proxy", "database", "recorder", "prometheus", "scheduler", "maker")
-        others = ("resolver", "publish", "vault", "chain_id", "own_keys", "signed_commands")
+        others = ("resolver", "publish", "vault", "chain_id", "own_keys")
         self._refuse((*hosts, *others), "does not go with --compose")
         return Placement(
             url=checked_url(self.url or "https://localhost:8443"),

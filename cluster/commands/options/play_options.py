@@ -30,7 +30,7 @@ play_option: Final = click.option(
     metavar="[CURRENCY]",
     callback=_currency,
     help="For a new cluster: use play money with this name, and no chain, for good. Each new user "
-    f"gets a grant. Implies --web.  [default: {DEFAULT_CURRENCY}]",
+    f"gets a grant. With `up`, it implies --web.  [default: {DEFAULT_CURRENCY}]",
 )
 url_option: Final = click.option(
     "--url",

@@ -1,0 +1,26 @@
+"""The option `--kind`."""
+
+from collections.abc import Callable
+from typing import Any, Final, TypeVar
+
+import click
+
+from quorumbook.cluster.deploy.kinds import Kind
+
+_Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
+_MEANINGS: Final = {
+    Kind.TRIAL: "`trial` has no money of value, and no protection.",
+    Kind.PLAY: "`play` has play money and a trading page.",
+    Kind.REAL: "`real` has the newest vault, protection and signed commands.",
+}
+
+
+def kind_option(*kinds: Kind, default: Kind | None = None) -> Callable[[_Decorated], _Decorated]:
+    """Return the option with these choices."""
+    return click.option(
+        "--kind",
+        type=click.Choice(kinds, case_sensitive=False),
+        default=default and default.value,
+        show_default=True,
+        help=" ".join(["The kind of exchange.", *(_MEANINGS[one] for one in kinds)]),
+    )
