@@ -18,6 +18,8 @@ from quorumbook.chaos.real.resources import Resources
 from quorumbook.chaos.real.timeline import Timeline
 from quorumbook.chaos.report.run_report import RunReport
 from quorumbook.chaos.report.target import TARGET_FILE
+from quorumbook.cluster.commands.options.kind_option import kind_option
+from quorumbook.cluster.deploy.kinds import Kind as ExchangeKind
 
 _MINUTES: Final = 2.0
 _TIMES_MINUTES: Final = 60.0
@@ -36,6 +38,7 @@ class RunOptions(NamedTuple):
     keep: Path | None = None
     times: int = 0
     without_fdatasync: bool = False
+    exchange: ExchangeKind = ExchangeKind.TRIAL
 
     @property
     def minutes_most(self) -> float:
@@ -44,6 +47,7 @@ class RunOptions(NamedTuple):
 
 
 @click.command(name="real")
+@kind_option(ExchangeKind.REAL, ExchangeKind.TRIAL, default=ExchangeKind.REAL)
 @click.option(
     "--minutes",
     type=FiniteRange(0.1, 10_000),
@@ -84,6 +88,7 @@ class RunOptions(NamedTuple):
 )
 def command(
     *,
+    kind: ExchangeKind,
     minutes: float | None,
     nodes: str,
     seed: int | None,
@@ -110,7 +115,7 @@ def command(
         _print_catalogue(Capabilities(rootless=rootless))
         return 0
     options = RunOptions(
-        minutes, int(nodes), seed, rate, rootless, faults, keep, times or 0, without_fdatasync
+        minutes, int(nodes), seed, rate, rootless, faults, keep, times or 0, without_fdatasync, kind
     )
     report, asked = run_faults(options)
     return publish(report, json_file, html_file, asked)
@@ -138,6 +143,7 @@ def run_faults(options: RunOptions, *, only_possible: bool = False) -> tuple[Run
         options.keep,
         options.times,
         "quorumbook.chaos.disks.without_fdatasync" if options.without_fdatasync else NODE_MODULE,
+        options.exchange,
     )
     run_state = RunState(
         campaign, kinds, capabilities, Resources(), Timeline(again, drawn), click.echo
@@ -195,6 +201,7 @@ def _chosen(
 def _again(options: RunOptions, seed: int) -> str:
     """Return the command line that tries the same again."""
     words = ["--nodes", str(options.nodes), "--seed", str(seed), "--rate", str(options.rate)]
+    words += [] if options.exchange is ExchangeKind.REAL else ["--kind", options.exchange]
     words += ["--rootless"] if options.rootless else []
     words += ["--faults", options.faults] if options.faults else []
     words += ["--times", str(options.times)] if options.times else []

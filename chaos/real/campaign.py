@@ -16,6 +16,7 @@ from quorumbook.chaos.disks.workplace import workplace
 from quorumbook.chaos.real.capabilities import Capabilities
 from quorumbook.chaos.real.catalogue import Kind
 from quorumbook.chaos.real.clients.trading import TradingFailedError
+from quorumbook.chaos.real.cluster_setup import describe
 from quorumbook.chaos.real.node_process import NODE_MODULE
 from quorumbook.chaos.real.phases import Phase, measure_latencies
 from quorumbook.chaos.real.resources import Resources
@@ -27,6 +28,7 @@ from quorumbook.chaos.real.verdict import failovers_ms, judge_round
 from quorumbook.chaos.report.failure import report_failures
 from quorumbook.chaos.report.run_report import Operations, add_counts
 from quorumbook.chaos.shutdown import at_first_signal
+from quorumbook.cluster.deploy.kinds import Kind as ExchangeKind
 
 ROUND_SECONDS: Final = 110.0
 _KNOWN: Final = (RoundFailedError, TradingFailedError, ToolFailedError, DiskUnavailableError)
@@ -53,6 +55,7 @@ class Campaign:
     """
     module: str = NODE_MODULE
     """The module that nodes run."""
+    exchange: ExchangeKind = ExchangeKind.TRIAL
 
 
 @dataclass
@@ -147,7 +150,7 @@ async def _play_round(run_state: RunState, home: Path, seconds: float) -> None:
     round_ = Round(
         home / f"round-{run_state.rounds}",
         f"{campaign.seed}/{run_state.rounds}",
-        campaign.nodes,
+        describe(campaign.exchange, campaign.nodes),
         campaign.rate,
         run_state.capabilities,
         run_state.resources,

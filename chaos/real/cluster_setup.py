@@ -6,6 +6,8 @@ from typing import Final
 
 from quorumbook.chaos.real.cluster_nodes import ARCHIVIST
 from quorumbook.chaos.real.network.site import Site
+from quorumbook.cluster.deploy.description import Description
+from quorumbook.cluster.deploy.kinds import Kind
 from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
 from quorumbook.config import Member
 
@@ -19,9 +21,14 @@ while no outage is so long that a node that was merely away does."""
 _WHOLE_MARGIN_BYTES: Final = 1 << 40
 
 
-def make_deployment(root: Path, site: Site, nodes: int) -> Deployment:
-    """Create a new cluster in `root`, which must not exist, for `nodes` hosts of `site`."""
-    made = create_deployment(root, Plan(nodes, _ANY_PORT, PROFILE))
+def describe(kind: Kind, nodes: int) -> Description:
+    """Return the exchange of a round. Its site chooses the ports."""
+    return Description(Plan(nodes, _ANY_PORT, PROFILE), kind).completed()
+
+
+def make_deployment(root: Path, site: Site, plan: Plan) -> Deployment:
+    """Create a new cluster in `root`, which must not exist, on the hosts of `site`."""
+    made, nodes = create_deployment(root, plan), plan.nodes
     members = tuple(site.member(number) for number in range(1, nodes + 1))
     deployment = replace(made, members=members)
     for number in range(1, nodes + 1):

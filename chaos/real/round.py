@@ -23,10 +23,13 @@ from quorumbook.chaos.real.network.namespace_site import NamespaceSite
 from quorumbook.chaos.real.network.site import LoopbackSite, Site
 from quorumbook.chaos.real.node_process import NODE_MODULE, NodeFailedError, NodeProcess
 from quorumbook.chaos.real.phases import Phase
+from quorumbook.chaos.real.real_exchange import RealExchange
 from quorumbook.chaos.real.resources import Resources
 from quorumbook.chaos.real.schedule import Schedule
 from quorumbook.chaos.real.timeline import Timeline
 from quorumbook.chaos.real.volume import Volume
+from quorumbook.cluster.deploy.description import Description
+from quorumbook.cluster.output.failure import DeploymentError
 
 _LEADER_SECONDS: Final = 30.0
 _AGREEMENT_SECONDS: Final = 30.0
@@ -45,7 +48,7 @@ class Round:
         self,
         folder: Path,
         seed: str,
-        nodes: int,
+        description: Description,
         rate: int,
         capabilities: Capabilities,
         resources: Resources,
@@ -60,9 +63,9 @@ class Round:
         self._site: Site = (
             LoopbackSite()
             if capabilities.missing_reason((NETWORK,))
-            else NamespaceSite(nodes, seed, resources)
+            else NamespaceSite(description.plan.nodes, seed, resources)
         )
-        self.deployment: Final = make_deployment(folder / "cluster", self._site, nodes)
+        self.deployment: Final = make_deployment(folder / "cluster", self._site, description.plan)
         volumes = (
             {} if capabilities.missing_reason((VOLUMES,)) else self._move_to_volumes(resources)
         )
@@ -74,6 +77,10 @@ class Round:
         self.context: Final = Context(
             self.cluster, self.trading, self._site, capabilities, resources, volumes
         )
+        self._exchange: RealExchange | None = None
+        if description.protect:
+            self._exchange = RealExchange(self.deployment, description, self._site, timeline)
+            resources.add("chain and settlers", self._exchange.stop)
         self.list_checks = 0
         self.phases: list[Phase] = []
         """The phases to measure, if one fault was injected at a time."""
@@ -91,6 +98,8 @@ class Round:
             shutil.copytree(folder, volume.path / folder.name)
             shutil.rmtree(folder)
             folder.symlink_to(volume.path / folder.name)
+            settler = f"settler-{member.number}"  # A node looks for its replica key beside itself.
+            (volume.path / settler).symlink_to(self.deployment.root / settler)
             sync_tree(volume.path)  # As an operator's machine has long done before its power fails.
             volumes[member.number] = volume
         return volumes
@@ -120,6 +129,8 @@ class Round:
         watch = LivenessWatch(self.cluster, self.trading, self._timeline)
         exit_watch = ExitWatch(self.cluster, self._timeline)
         watching = [asyncio.create_task(one.watch()) for one in (watch, exit_watch)]
+        if self._exchange:
+            watching.append(asyncio.create_task(self._exchange.accept_waits(self.cluster)))
         try:
             await asyncio.sleep(_QUIET_SECONDS)
             schedule = Schedule(self._seed, kinds)
@@ -130,6 +141,11 @@ class Round:
                     self.context, schedule, self._timeline, seconds, one_by_one
                 )
             await self._heal()
+            watching[0].cancel()  # Clients that are stopped make no progress.
+            for wrong in await self.trading.stop():
+                self._timeline.violate("clients end well", wrong)
+            if self._exchange and not self.cluster.failed:
+                await self._exchange.settle()
         finally:
             for task in watching:
                 task.cancel()
@@ -146,7 +162,12 @@ class Round:
             raise RoundFailedError(f"the cluster did not start: {error}") from error
         if not await self.cluster.await_leader(_LEADER_SECONDS):
             raise RoundFailedError(f"no node led within {_LEADER_SECONDS:.0f} s of the start")
-        await self.trading.found()
+        trader, *brokers = self.trading.make_keys()
+        try:
+            accounts = await self._exchange.open(trader, brokers) if self._exchange else []
+        except DeploymentError as error:
+            raise RoundFailedError(f"the exchange did not open: {error}") from error
+        await self.trading.found(accounts)
 
     async def _heal(self) -> None:
         """Start stopped nodes, and require progress within the time limit."""
@@ -169,8 +190,6 @@ class Round:
         await asyncio.sleep(_QUIET_SECONDS)
 
     async def _end(self) -> None:
-        for wrong in await self.trading.stop():
-            self._timeline.violate("clients end well", wrong)
         differs = await self.cluster.await_agreement(_AGREEMENT_SECONDS)
         if differs:
             self._timeline.violate("all nodes converge", differs)

@@ -64,6 +64,10 @@ class ClientSettings(msgspec.Struct):
     trader_key: str = ""
     broker_keys: list[str] = msgspec.field(default_factory=list)
     checkpoint_bytes: int = 2 << 20
+    voter_key: str = ""
+    """In a protected exchange: a second operator's."""
+    accounts: list[int] = msgspec.field(default_factory=list)
+    """In a protected exchange: those that have approved the brokers."""
 
 
 class TradingClient:
@@ -134,24 +138,25 @@ class TradingClient:
         trader = read_key(Path(settings.trader_key))
         brokers = [read_key(Path(file)) for file in settings.broker_keys]
         session = await self._open(read_key(Path(settings.operator_key)), "operator")
-        operator = Operator(session, Random(self._random.random()), settings.seed)
-        setup = await operator.found(brokers, trader, settings.checkpoint_bytes)
+        voter = None
+        if settings.voter_key:
+            voter = await self._open(read_key(Path(settings.voter_key)), "voter")
+        operator = Operator(session, Random(self._random.random()), settings.seed, voter)
+        setup = await operator.found(brokers, trader, settings.checkpoint_bytes, settings.accounts)
         path = Path(settings.setup)
         draft = path.with_suffix(".draft")
         draft.write_bytes(msgspec.json.encode(setup))
         draft.rename(path)
-        tasks.append(asyncio.create_task(self._operate(operator, session, setup)))
+        tasks.append(asyncio.create_task(self._operate(operator, setup)))
         tasks.append(asyncio.create_task(self._trade(trader, setup, "trader", settings.rate)))
         return setup
 
-    async def _operate(
-        self, operator: Operator, session: RecordedSession, setup: VenueSetup
-    ) -> None:
+    async def _operate(self, operator: Operator, setup: VenueSetup) -> None:
         try:
             await operator.run(setup, self._stopping)
         except (OutcomeUnknownError, SessionOverError) as error:
             sys.stderr.write(f"the operator's session ended: {error}\n")
-        await self._end(session)
+        await asyncio.gather(*map(self._end, operator.sessions))
 
     async def _trade(self, key: SigningKey, setup: VenueSetup, name: str, rate: int) -> None:
         flooder = name == "broker-0"

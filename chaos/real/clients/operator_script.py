@@ -22,7 +22,7 @@ from quorumbook.node.protocol.command_frames import CommandFrames
 
 ACCOUNTS: Final = 60
 MARKETS: Final = 6
-_DEPOSIT: Final = 1_000_000 * MICRO_USDC_PER_USDC
+DEPOSIT: Final = 1_000_000 * MICRO_USDC_PER_USDC
 _SESSIONS_PER_KEY: Final = 256
 _LIVE_MOST: Final = 12
 _ACCOUNTS_MOST: Final = 5_000
@@ -60,8 +60,16 @@ class SetupFailedError(Exception):
 class Operator:
     """One operator's session, which is the only one that deposits."""
 
-    def __init__(self, session: RecordedSession, random: Random, name: str) -> None:
-        """Use `session`; `name` keeps the account names of this run unique."""
+    def __init__(
+        self,
+        session: RecordedSession,
+        random: Random,
+        name: str,
+        voter: RecordedSession | None = None,
+    ) -> None:
+        """Use `session`, and `voter` for a second vote. `name` keeps account names unique."""
+        self.sessions: Final = [session, voter] if voter else [session]
+        self._voter = voter
         self._session = session
         self._random = random
         self._name = name
@@ -77,17 +85,21 @@ class Operator:
     # The setup.
 
     async def found(
-        self, brokers: Sequence[SigningKey], trader: SigningKey, checkpoint_bytes: int
+        self,
+        brokers: Sequence[SigningKey],
+        trader: SigningKey,
+        checkpoint_bytes: int,
+        funded: Sequence[int] = (),
     ) -> VenueSetup:
-        """Create the markets and accounts, funded and open.
+        """Open the markets, and create and fund accounts unless there are `funded` ones.
 
         Raises SetupFailedError or OutcomeUnknownError.
         """
+        await self._agree(lambda out: out.configure(Limit.SESSIONS_PER_KEY, _SESSIONS_PER_KEY))
+        await self._agree(lambda out: out.configure(Limit.CHECKPOINT_BYTES, checkpoint_bytes))
 
         def prepare(out: CommandFrames) -> None:
-            out.configure(Limit.SESSIONS_PER_KEY, _SESSIONS_PER_KEY)
-            out.configure(Limit.CHECKPOINT_BYTES, checkpoint_bytes)
-            for key in brokers:
+            for key in () if funded else brokers:
                 out.key_grant(terms.BROKER, 0, bytes(key.verify_key))
             out.event_create(False, f"{self._name} stage")  # noqa: FBT003 - a wire field
 
@@ -97,9 +109,8 @@ class Operator:
             for number in range(MARKETS):
                 fees = (0, 0) if number < MARKETS // 2 else (20, 10)
                 out.market_create(event, 1, *fees, f"market {number}")
-            self._account(out, bytes(trader.verify_key))
-            for _ in range(ACCOUNTS - 1):
-                self._account(out)
+            for number in range(0 if funded else ACCOUNTS):
+                self._account(out, b"" if number else bytes(trader.verify_key))
 
         made = [reply.result for reply in await self._needed(make)]
         markets, accounts = made[:MARKETS], made[MARKETS:]
@@ -109,10 +120,17 @@ class Operator:
                 out.lifecycle(commands.MARKET_OPEN, market, 0)
             for account in accounts:
                 self._cursor += 1
-                out.deposit(account, _DEPOSIT, self._cursor)
+                out.deposit(account, DEPOSIT, self._cursor)
 
         await self._needed(open_all)
-        return VenueSetup(event, markets, accounts)
+        return VenueSetup(event, markets, accounts or list(funded))
+
+    async def _agree(self, write: Write) -> Reply:
+        """Send a command, and let the second operator repeat it if it needs a vote."""
+        reply = await self._session.ask(write)
+        if self._voter and reply.code == Code.VOTES_MISSING:
+            return await self._voter.ask(write)
+        return reply
 
     async def _needed(self, write: Write) -> list[Reply]:
         replies = await self._session.ask_all(write)
@@ -142,7 +160,7 @@ class Operator:
             elif draw < 0.75:
                 limit, least, most = self._random.choice(CONFIGURED)
                 value = self._random.randint(least, most)
-                await self._session.ask(lambda out: out.configure(limit, value))  # noqa: B023
+                await self._agree(lambda out: out.configure(limit, value))  # noqa: B023
             elif draw < 0.85:
                 await self._session.ask(
                     lambda out: write_one(_REGISTERED, out, self._random, self._known)
@@ -165,10 +183,10 @@ class Operator:
     async def _keys(self) -> None:
         if self._revocable and self._random.random() < 0.5:
             key = self._revocable.pop()
-            await self._session.ask(lambda out: out.key_revoke(key))
+            await self._agree(lambda out: out.key_revoke(key))
             return
         public = self._random.randbytes(32)
-        reply = await self._session.ask(lambda out: out.key_grant(terms.BROKER, 0, public))
+        reply = await self._agree(lambda out: out.key_grant(terms.BROKER, 0, public))
         if reply.code == Code.OK:
             self._revocable.append(public)
 
@@ -219,4 +237,4 @@ class Operator:
             await self._lifecycle(commands.MARKET_RESOLVE, market, price)
 
     async def _lifecycle(self, kind: int, market: int, price: int = 0) -> None:
-        await self._session.ask(lambda out: out.lifecycle(kind, market, price))
+        await self._agree(lambda out: out.lifecycle(kind, market, price))

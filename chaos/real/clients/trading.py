@@ -18,6 +18,7 @@ from quorumbook.chaos.real.cluster_nodes import UnsuitableError
 from quorumbook.chaos.real.network.site import CLIENTS_HOST, Site
 from quorumbook.chaos.real.resources import Resources
 from quorumbook.cluster.local.deployment import Deployment, write_key
+from quorumbook.cluster.venue.roles import OTHER_OPERATORS
 
 _POLL_SECONDS: Final = 0.05
 _FOUND_SECONDS: Final = 60.0
@@ -62,15 +63,16 @@ class Trading:
         self._rate = rate
         self._clients: list[_ClientProcess] = []
         self._brokers: list[Path] = []
+        self._accounts: list[int] = []
         self.lost = 0
         """Commands without a known result, once all clients are stopped."""
 
-    async def found(self) -> None:
+    async def found(self, accounts: list[int]) -> None:
         """Start the first client, and once the markets exist the one that may be killed.
 
-        Raises TradingFailedError.
+        In a protected exchange, it trades for `accounts`. Raises TradingFailedError.
         """
-        self._make_keys()
+        self._accounts = accounts
         founder = self._start(founds=True)
         loop = asyncio.get_running_loop()
         deadline = loop.time() + _FOUND_SECONDS
@@ -84,12 +86,16 @@ class Trading:
     def _setup(self) -> Path:
         return self._folder / "stage.json"
 
-    def _make_keys(self) -> None:
+    def make_keys(self) -> list[SigningKey]:
+        """Create and return the key of the trader, then those of the brokers."""
+        keys = []
         for name in ["trader", *(f"broker-{number}" for number in range(BROKERS))]:
             file = self._deployment.key_file(name)
-            write_key(file, SigningKey.generate())
+            keys.append(SigningKey.generate())
+            write_key(file, keys[-1])
             if name != "trader":
                 self._brokers.append(file)
+        return keys
 
     def _start(self, *, founds: bool) -> _ClientProcess:
         number = len(self._clients) + 1
@@ -126,6 +132,9 @@ class Trading:
             settings.operator_key = str(deployment.root / "operator.key")
             settings.trader_key = str(deployment.key_file("trader"))
             settings.broker_keys = [str(file) for file in self._brokers]
+        if founds and self._accounts:
+            settings.accounts = self._accounts
+            settings.voter_key = str(deployment.key_file(OTHER_OPERATORS[0]))
         return settings
 
     # Meanwhile.

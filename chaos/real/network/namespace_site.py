@@ -20,6 +20,8 @@ from quorumbook.config import Member
 _T = TypeVar("_T")
 _FIRST_PORT: Final = 7_410
 _NETWORK: Final = "10.77.0"
+_BIND_ANY_ADDRESS: Final = Path("/proc/sys/net/ipv4/ip_nonlocal_bind")
+"""Each network namespace has its own."""
 
 
 def delete_namespace(name: str) -> None:
@@ -47,6 +49,8 @@ class NamespaceSite:
             for host, name in self._names.items()
         }
         resources.add("threads in namespaces", self._let_go)
+        # Settlers run on this host, and bind their metrics to their nodes' addresses.
+        self._askers[CLIENTS_HOST].submit(_BIND_ANY_ADDRESS.write_text, "1").result()
 
     def _start_switch(self, seed: str, resources: Resources) -> "subprocess.Popen[bytes]":
         hosts = [f"{host}={name}" for host, name in self._names.items()]
