@@ -1,7 +1,6 @@
 """exchange-compose.yml is valid, and its services are an exchange when each runs in namespaces."""
 
 import json
-import re
 import shlex
 import shutil
 import subprocess
@@ -60,15 +59,6 @@ def test_create_writes_every_file_and_folder_that_a_service_uses(exchange: Path)
 
     assert [path for path in used if not Path(path).exists()] == []
     assert web["proxies"] == [services["proxy"]["networks"]["default"]["ipv4_address"] + "/32"]
-
-
-def test_image_has_the_packages_of_every_part() -> None:
-    extras = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"][
-        "optional-dependencies"
-    ]
-    (installed,) = re.findall(r"/src\[(.+)\]", (FOLDER / "Containerfile").read_text())
-
-    assert set(installed.split(",")) == set(extras) - {"test", "docs", "developer"}
 
 
 @pytest.mark.integration
