@@ -9,35 +9,46 @@ COMPILED := $(shell find node/domain node/engine node/protocol node/consensus no
 # Processes start often here, and sooner with the bytecode of those before.
 export PYTHONDONTWRITEBYTECODE :=
 
-.PHONY: build run quick test test-slow test-long test-pure coverage mutation lint types imports docs bench chaos soak format clean
+.PHONY: build server install lock run quick test test-all test-slow test-long test-pure coverage mutation lint types imports docs bench chaos soak format clean
 build: $(VENV)/.installed $(VENV)/.test
 
-# The example exchange. ONCE=1 ends after the report, with code 0 only if every claim in it held; FLOW=file replays a recorded flow.
-run: $(VENV)/.installed
-	$(BIN)/quorumbook demo $(if $(FLOW),--flow '$(FLOW)') $(if $(ONCE),--once)
+# For a server: the packages of every program, and none for tests.
+server: $(VENV)/.installed $(VENV)/.server
 
-# The `ci` profile draws the same examples each time; run pytest itself, or HYPOTHESIS_PROFILE=soak, to look further.
-test test-slow test-long test-pure coverage: export HYPOTHESIS_PROFILE ?= ci
+# The same in the new virtual environment PREFIX, which then needs no checkout.
+install:
+	@test -n "$(PREFIX)" -a ! -e "$(PREFIX)" || { echo "quorumbook: give PREFIX=FOLDER, which must not exist" >&2; exit 1; }
+	@copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && cp -a $(filter-out build tests,$(wildcard * .git)) "$$copy" && \
+	  $(MAKE) --no-print-directory -C "$$copy" server VENV=$(abspath $(PREFIX)) EDITABLE=
+
+# Writes config/requirements after a change of pyproject.toml. UPGRADE=1 takes the newest versions.
+lock: $(VENV)/.developer
+	$(BIN)/python -m tests.packaging.locks $(if $(UPGRADE),--upgrade)
+
+# The example exchange. KIND=real adds protection and signed commands.
+# ONCE=1 ends after the report, with code 0 only if every claim in it held; FLOW=file replays a recorded flow.
+run: $(VENV)/.installed
+	$(BIN)/quorumbook demo $(if $(KIND),--kind '$(KIND)') $(if $(FLOW),--flow '$(FLOW)') $(if $(ONCE),--once)
+
+# Both profiles draw the same examples each time; run pytest itself, or HYPOTHESIS_PROFILE=soak, to look further.
+test: export HYPOTHESIS_PROFILE ?= brief
+test-all test-slow test-long test-pure coverage: export HYPOTHESIS_PROFILE ?= ci
 # A worker for each core, and two more, as many tests wait; tests/conftest.py says what stays together.
 WORKERS ?= $(shell echo $$(($$(nproc) + 2)))
 PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadgroup --no-loadscope-reorder
-# Its longer files may take TEST_LIMIT seconds in all, and tests/selection.py chooses them. ALL=1 runs them all.
-TEST_LIMIT ?= 120
+# Always the same tests; see tests/suites.toml. TESTS=FOLDER runs all short tests there instead.
 test: build
-	others=$$($(BIN)/python -m tests.selection --test --workers 1 $(if $(ALL)$(TESTS),,$(TEST_LIMIT))) && \
-	  $(PYTEST) -m 'not slow and not soak' --durations 15 $$others $(TESTS)
+	$(PYTEST) --durations 15 $(if $(ALL)$(TESTS),-m 'not slow and not soak' $(TESTS),--suite test)
 
-# Long fault runs, installations and the contracts' own tests.
-# It names their files, because collecting all tests takes 20 seconds. The contracts' tests are first: they take longest.
-SLOW_FILES = grep -rl --include 'test_*.py' 'mark\.slow'
+# Every test and check. Run it again to go on after an interruption. TESTS=FOLDER runs all tests there instead.
+test-all: build
+	$(if $(TESTS),$(PYTEST) --durations 15 -m 'not endurance' $(TESTS),ALL=1 WORKERS=$(WORKERS) .ci/run)
+
 test-slow: build
-	$(PYTEST) -m 'slow and not soak' --durations 15 \
-	  $(or $(TESTS),$(shell $(SLOW_FILES) tests/contracts | sort; $(SLOW_FILES) --exclude-dir contracts tests | sort))
+	$(PYTEST) --durations 15 -m 'slow and not soak' $(TESTS)
 
-# The `slow` and `soak` tests. With LIMIT=SECONDS, those that tests/selection.py chooses for this time.
 test-long: build
-	files=$$($(BIN)/python -m tests.selection --workers $(WORKERS) $(LIMIT)) && \
-	  $(PYTEST) -m 'slow or soak' --durations 15 $$files
+	$(PYTEST) --durations 15 -m '(slow or soak) and not endurance' $(TESTS)
 
 # The tests that need no process, socket or chain. The engine's properties alone would take a minute.
 quick: build
@@ -100,6 +111,7 @@ chaos: build
 	$(BIN)/python -m quorumbook.chaos sim --seeds 0:200 --signed --liar --nodes 5
 	$(BIN)/python -m quorumbook.chaos mutants
 	$(BIN)/python -m quorumbook.chaos real --minutes 15
+	$(BIN)/python -m quorumbook.chaos real --minutes 5 --kind trial
 	$(BIN)/python -m quorumbook.chaos powerloss --times 20
 	$(BIN)/python -m quorumbook.chaos measure all
 	$(BIN)/python -m quorumbook.chaos settlement
@@ -125,7 +137,7 @@ soak: build $(VENV)/.developer
 	$(BIN)/python -m tests.cluster.settlement.heaviest_batch
 	$(BIN)/python -m tests.cluster.history.kills --kills $(KILLS) --postgresql
 	$(BIN)/python -m tests.released.whole_upgrade
-	QUORUMBOOK_PUBLIC_CLIENTS=1 $(PYTEST) -m soak
+	QUORUMBOOK_PUBLIC_CLIENTS=1 $(PYTEST) -m endurance
 	$(BIN)/python -m tests.packaging
 	$(BIN)/python -m tests.released
 	$(BIN)/python -m tests.released.rolling --rate 3000
@@ -146,34 +158,42 @@ $(BIN)/pip:
 	  rm -rf $(VENV); \
 	  echo "quorumbook: cannot make $(VENV): on Debian, 'apt install python3-venv' (see $(VENV).log)" >&2; exit 1; }; }
 
-INSTALL := $(BIN)/pip install -q --disable-pip-version-check
-# Prints the requirements of the extras that its arguments name; "base" stands for the project's own.
-REQUIREMENTS := $(BIN)/python -c 'import sys, tomllib; project = tomllib.load(open("pyproject.toml", "rb"))["project"]; \
-  lists = {"base": project["dependencies"], **project["optional-dependencies"]}; print(*(one for name in sys.argv[1:] for one in lists[name]))'
+PIP := $(BIN)/pip -q --disable-pip-version-check
+# Only files with these hashes are installed, also to build a package: pip would fetch unchecked tools for that.
+LOCKS := config/requirements
+INSTALL := $(PIP) install --require-hashes --no-deps --no-build-isolation
+TOOLS := $(VENV)/build-tools
+INSTALL_WITH_TOOLS := PIP_FIND_LINKS=$(TOOLS) $(PIP) install --no-index --no-deps
+EDITABLE := --editable
+
+$(VENV)/.tools: $(LOCKS)/build.txt | $(BIN)/pip
+	@rm -rf $(TOOLS)
+	@$(PIP) download --require-hashes --no-deps --dest $(TOOLS) -r $<
+	@$(INSTALL_WITH_TOOLS) --upgrade setuptools
+	@touch $@
 
 # Old compiled modules would hide edited sources, so they go first. Packages install while the core compiles.
-$(VENV)/.installed: pyproject.toml setup.py $(COMPILED) | $(BIN)/pip
+$(VENV)/.installed: pyproject.toml setup.py $(COMPILED) $(LOCKS)/run.txt $(VENV)/.tools
 	@rm -rf build quorumbook*__mypyc*.so && find node -name '*.so' -delete
-	@echo "quorumbook: installing packages and compiling the engine (under two minutes on two cores)"
-	@set -f; \
-	{ $(INSTALL) $$($(REQUIREMENTS) base settlement web agent) && echo "quorumbook: packages installed"; } & packages=$$!; \
+	@echo "quorumbook: installing packages and compiling the engine"
+	@{ $(INSTALL) -r $(LOCKS)/run.txt && echo "quorumbook: packages installed"; } & packages=$$!; \
 	( seconds=0; while sleep 1; do seconds=$$((seconds + 1)); \
 	  [ $$((seconds % 20)) != 0 ] || echo "quorumbook: still compiling ($$seconds s)"; done ) & progress=$$!; \
 	trap 'kill $$progress $$packages 2>/dev/null' EXIT; trap 'exit 130' INT TERM HUP; \
-	$(INSTALL) --no-deps -e . && wait $$packages
-	@ls quorumbook__mypyc*.so >/dev/null 2>&1 && echo "quorumbook: engine compiled" || \
+	$(INSTALL_WITH_TOOLS) $(EDITABLE) . && wait $$packages
+	@ls $(if $(EDITABLE),.,$(VENV)/lib/*/site-packages)/quorumbook__mypyc*.so >/dev/null 2>&1 && echo "quorumbook: engine compiled" || \
 	  echo "quorumbook: WARNING: not compiled (no C compiler, or no Python.h:" \
 	  "on Debian, 'apt install gcc python3-dev'); running in pure Python, some 40 times slower" >&2
 	@touch $@
 
-# The packages of one extra. Installing the project with that extra would compile it again.
-$(VENV)/.test $(VENV)/.developer $(VENV)/.docs: $(VENV)/.%: pyproject.toml | $(VENV)/.installed
+$(VENV)/.server $(VENV)/.test $(VENV)/.developer $(VENV)/.docs: $(VENV)/.%: $(LOCKS)/%.txt | $(VENV)/.installed
 	@echo "quorumbook: installing the $* packages"
-	@set -f; $(INSTALL) $$($(REQUIREMENTS) $*)
+	@$(INSTALL) -r $<
 	@touch $@
+$(VENV)/.test: | $(VENV)/.server
 $(VENV)/.developer: | $(VENV)/.test
 
 clean:
-	rm -rf $(VENV) $(VENV).log .virtualenv .builds build dist *.egg-info quorumbook*__mypyc*.so .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis
+	rm -rf $(VENV) $(VENV).log .virtualenv .builds .test-all build dist *.egg-info quorumbook*__mypyc*.so .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis
 	find . -name __pycache__ -type d -prune -exec rm -rf {} +
 	find node -name '*.so' -delete

@@ -202,7 +202,7 @@ def result_of(market: MarketPlan) -> int:
         pytest.param(
             60,
             [[one] for one in VICTIMS] * 5,
-            marks=[pytest.mark.soak, pytest.mark.timeout(1_800)],
+            marks=[pytest.mark.soak, pytest.mark.endurance, pytest.mark.timeout(1_800)],
             id="long",
         ),
     ],

@@ -98,7 +98,7 @@ def test_resume_from_an_unknown_sequence_gets_a_snapshot(venue: Venue) -> None:
     ("accounts", "books"),
     [
         pytest.param(1_100, 600, marks=pytest.mark.slow),
-        pytest.param(ACCOUNTS, BOOKS, marks=pytest.mark.soak),
+        pytest.param(ACCOUNTS, BOOKS, marks=[pytest.mark.soak, pytest.mark.endurance]),
     ],
 )
 @pytest.mark.integration

@@ -114,13 +114,14 @@ def kill(terminal: Terminal, victim: str) -> None:
 
 @pytest.mark.soak
 @pytest.mark.timeout(2_400)
-def test_weekend_of_200_matches_pays_as_the_terms_say(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("matches", [20, pytest.param(200, marks=pytest.mark.endurance)])
+def test_weekend_of_matches_pays_as_the_terms_say(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, matches: int
 ) -> None:
     """`up` restarts what was killed, as systemd would. Nobody uses an operator's command."""
     for variable in VARIABLES:
         monkeypatch.setenv(variable, TOKEN)
-    games, expected = zip(*map(script, range(1, 201)), strict=True)
+    games, expected = zip(*map(script, range(1, matches + 1)), strict=True)
     provider, file = Provider(time.time(), per_minute=200), tmp_path / "weekend.toml"
     keys = {"poll": "4s", "challenge": f"{WINDOW}s", "wait": f"{WAIT}s", "most": 100}
     bought: dict[int, int] = {}

@@ -1,0 +1,56 @@
+"""The pytest option `--resume FILE`: leave out the test files that have passed in an earlier run.
+
+FILE gets a line for each test that has passed or was skipped, with its seconds. A test file runs
+again as a whole, because its tests may build on each other.
+"""
+
+from collections import defaultdict
+from pathlib import Path
+
+import pytest
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    """Add the option."""
+    parser.addoption("--resume", type=Path, metavar="FILE", help="record and skip what has passed")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    """Record in the process that receives the reports of all workers."""
+    if (file := config.getoption("resume")) and not hasattr(config, "workerinput"):
+        config.pluginmanager.register(_Recorder(file))
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Deselect each file whose tests are all on record."""
+    if (file := config.getoption("resume")) and file.exists():
+        passed = {line.partition(" ")[2] for line in file.read_text("utf-8").splitlines()}
+        unfinished = {one.path for one in items if _name(one.nodeid) not in passed}
+        config.hook.pytest_deselected(items=[one for one in items if one.path not in unfinished])
+        items[:] = [one for one in items if one.path in unfinished]
+
+
+def _name(nodeid: str) -> str:
+    """Return a test's name without the group that xdist appends."""
+    return nodeid.rpartition("@")[0] if nodeid.rfind("@") > nodeid.rfind("]") else nodeid
+
+
+class _Recorder:
+    def __init__(self, file: Path) -> None:
+        self._file = file
+        self._reports: defaultdict[str, list[pytest.TestReport]] = defaultdict(list)
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        self._reports[report.nodeid].append(report)
+        if report.when == "teardown":
+            phases = self._reports.pop(report.nodeid)
+            has_run = any(one.when == "call" or one.skipped for one in phases)
+            if has_run and not any(one.failed for one in phases):
+                seconds = sum(one.duration for one in phases)
+                with self._file.open("a", encoding="utf-8") as record:
+                    record.write(f"{seconds:.2f} {_name(report.nodeid)}\n")
+
+    def pytest_sessionfinish(self, session: pytest.Session) -> None:
+        if session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED and self._file.exists():
+            session.exitstatus = pytest.ExitCode.OK
