@@ -58,6 +58,7 @@ class BlockingOrderEntry(Blocking[OrderEntry]):
     """Orders, splits, merges and redemptions."""
 
     place = blocking(OrderEntry.place)
+    result_of = blocking(OrderEntry.result_of)
     place_many = blocking(OrderEntry.place_many)
     quote = blocking(OrderEntry.quote)
     cancel_many = blocking(OrderEntry.cancel_many)
@@ -144,6 +145,8 @@ class BlockingAdministration(Blocking[Administration]):
     name_fee_account = blocking(Administration.name_fee_account)
     set_rules = blocking(Administration.set_rules)
     protect = blocking(Administration.protect)
+    set_taker_delay = blocking(Administration.set_taker_delay)
+    set_late_limit = blocking(Administration.set_late_limit)
     require_signatures = blocking(Administration.require_signatures)
     join_vote = blocking(Administration.join_vote)
     set_withdrawal_terms = blocking(Administration.set_withdrawal_terms)
@@ -188,6 +191,9 @@ class BlockingQueries(Blocking[Queries]):
     fee_schedules = blocking(Queries.fee_schedules)
     rules = blocking(Queries.rules)
     market_times = blocking(Queries.market_times)
+    taker_delay = blocking(Queries.taker_delay)
+    waiting_orders = blocking(Queries.waiting_orders)
+    delay_result = blocking(Queries.delay_result)
     market_timers = blocking(Queries.market_timers)
     resolution = blocking(Queries.resolution)
     pauses = blocking(Queries.pauses)

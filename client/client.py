@@ -14,6 +14,7 @@ from nacl.signing import SigningKey
 from quorumbook.client.arguments import check_kind, rule_of
 from quorumbook.client.commands.accounts import Accounts
 from quorumbook.client.commands.administration import Administration
+from quorumbook.client.commands.delayed_orders import DelayedOrders
 from quorumbook.client.commands.lone_orders import LoneOrders
 from quorumbook.client.commands.order_entry import CommandSender, OrderEntry, ReplyWaiters
 from quorumbook.client.commands.order_groups import OrderGroups
@@ -111,13 +112,14 @@ class Client(StaysHere):
             self.session, self._waiters, chosen.reply, self._reader.names
         )
         lone = LoneOrders(self.session, self._waiters, chosen.reply) if on_replies is None else None
-        self.orders = OrderEntry(sender, source, lone)
+        self.queries = Queries(self._reader)
+        delayed = DelayedOrders(self.queries.delay_result, chosen.reply)
+        self.orders = OrderEntry(sender, source, lone, delayed)
         self.order_groups = OrderGroups(sender)
         self.groups = self.order_groups  # Its name in version 0.1.0.
         self.accounts = Accounts(sender)
         self.admin = Administration(sender)
         self.resolving = Resolving(sender)
-        self.queries = Queries(self._reader)
         self.vault = Vault(sender, self._reader)
         self.market_data = MarketData(self._reader)
 

@@ -98,16 +98,19 @@ class NotRegisteredError(ClientError):
 class RejectedError(ClientError):
     """The exchange rejected the command. Nothing has changed, and that is final."""
 
-    def __init__(self, code: Code, sequence: int, log_index: int, result: int = 0) -> None:
+    def __init__(
+        self, code: Code, sequence: int, log_index: int, result: int = 0, delay_ns: int = 0
+    ) -> None:
         """Store the code and the log index.
 
         `result` is the reply's: the ns to wait, the position of a quote's invalid leg, from 1, or
-        the smallest withdrawal in micro-USDC.
+        the smallest withdrawal in micro-USDC. `delay_ns` is above 0 if a taker delay is the cause.
         """
         self.code = code
         self.sequence = sequence
         self.log_index = log_index
         self.result = result
+        self.delay_ns = delay_ns
         why = f"{code.name}: {self.explanation}"
         if self.wait_ns:
             why += f"; wait {-(-self.wait_ns // 10**6) / 1_000:.3f} s"  # Rounds up.
@@ -118,6 +121,8 @@ class RejectedError(ClientError):
         """What the code means; for a withdrawal that is too small, also which amount would do."""
         if self.code == Code.WITHDRAWAL_TOO_SMALL:
             return f"{EXPLANATIONS[self.code]}: {money_in_usdc(self.result)} USDC or more"
+        if self.code == Code.WOULD_CROSS and self.delay_ns:
+            return "the market has a taker delay, so only a new order may take from its book"
         return EXPLANATIONS[self.code]
 
     @property

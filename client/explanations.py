@@ -178,6 +178,7 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.MARKET_UNCROSSING: "the auction is trading right now; retry in a moment",
     Code.TERMS_INVALID: "the challenge window must be at most 30 days, and the quorum at most 16",
     Code.CREATION_KEY_INVALID: "the key of an event or market must be above 0",
+    Code.ATTESTED_TERMS_DIFFER: "the attestation is for a market with other terms",
     Code.ATTESTATION_NOT_SIGNED: "the key that the attestation names has not signed it",
     Code.FEE_SHAPE_INVALID: "there is no such fee formula",
     Code.REBATE_OUT_OF_RANGE: "the rebate must be from 0 to 10,000 basis points of the taker's fee",
@@ -193,6 +194,7 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.REFERENCE_OUT_OF_RANGE: "the reference must be a price, or 0 to keep the current one",
     Code.BAND_OUT_OF_RANGE: "the price band must be 0 for none, or a distance below 1 USDC",
     Code.PAUSE_INVALID: "a circuit breaker needs a move, a window and a pause: all three or none",
+    Code.DELAY_OUT_OF_RANGE: "a taker delay must be from 0 to 10 seconds",
     Code.INTENT_INVALID: "an order must buy or sell YES or NO",
     Code.TIME_IN_FORCE_INVALID: "there is no such time in force",
     Code.PRICE_OUT_OF_RANGE: "the price must be between 0 and 1 USDC",
@@ -200,7 +202,7 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.SIZE_OUT_OF_RANGE: "the size must be at least 0.01 share and within the venue's limit",
     Code.FLAGS_INVALID: "there is no such flag, or it does not fit this time in force",
     Code.EXPIRY_INVALID: (
-        "only GTD and post-only orders have an expiry, and it must be in the future"
+        "only GTD and post-only orders have an expiry, after now and after any taker delay"
     ),
     Code.ACCEPT_BY_PASSED: "the order arrived after its accept-by time and was not executed",
     Code.SPEND_INVALID: "only an IOC or FOK buy can have a notional amount, which must be above 0",
@@ -241,6 +243,12 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.VALUE_BELOW_MINIMUM: (
         "the order would trade at once and is below the market's minimum value"
     ),
+    Code.ORDER_CANNOT_WAIT: (
+        "in a market with a taker delay, an order that takes cannot be in a group, be a "
+        "reduce-only buy, or reach an order of its owner that it may not cancel"
+    ),
+    Code.TOO_MANY_WAITING_ORDERS: "too many of the owner's orders wait for a taker delay",
+    Code.ORDER_WAITING: "the order waits for the taker delay, and cannot be cancelled or changed",
     Code.UNKNOWN_ORDER: "there is no such open order; it may have filled or been cancelled",
     Code.UNKNOWN_LIMIT: "there is no limit with this number",
     Code.LIMIT_OUT_OF_RANGE: "the value is outside the limit's range",

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import partial
 from typing import TYPE_CHECKING, Final, NamedTuple
 
@@ -56,6 +58,16 @@ class Depth(NamedTuple):
     def no(self) -> BookView:
         """The depth in NO prices."""
         return self.yes.other()
+
+
+@contextmanager
+def _unless_node_is_older() -> Iterator[None]:
+    """Ignore that a node does not know a subject: its rules have nothing of that kind."""
+    try:
+        yield
+    except QueryRefusedError as error:
+        if error.reason != refusals.SUBJECT_UNKNOWN:
+            raise
 
 
 @checked
@@ -113,6 +125,35 @@ class Queries:
         answer = await self._listed(messages.OPEN_ORDERS, account, market, linearizable)
         found = records.parse_orders(answer.records)
         return sorted({one.order_id: one for one in found}.values(), key=lambda one: one.market)
+
+    async def taker_delay(self, market: MarketId, *, linearizable: bool = True) -> int:
+        """Return for how many nanoseconds an order waits before it takes; 0 without a delay."""
+        market = await self._reader.names.market(market)
+        found = b""
+        with _unless_node_is_older():
+            found = await self._one(messages.TAKER_DELAY, market, 0, linearizable)
+        return records.parse_taker_delay(found).delay_ns if found else 0
+
+    async def waiting_orders(
+        self, account: int = 0, *, market: MarketId = 0, linearizable: bool = True
+    ) -> list[records.WaitingOrderRecord]:
+        """Return an account's orders that wait for a taker delay. `open_orders` lacks them."""
+        market = await self._reader.names.market(market)
+        found = b""
+        with _unless_node_is_older():
+            answer = await self._listed(messages.WAITING_ORDERS, account, market, linearizable)
+            found = answer.records
+        return records.parse_waiting_orders(found)
+
+    async def delay_result(
+        self, order_id: int, account: int = 0, *, linearizable: bool = True
+    ) -> records.DelayResultRecord | None:
+        """Return what an order did after its taker delay; None before, and once it is forgotten."""
+        owner = await self._own(account)
+        found = b""
+        with _unless_node_is_older():
+            found = await self._one(messages.DELAY_RESULT, owner, order_id, linearizable)
+        return records.parse_delay_result(found) if found else None
 
     async def auction_price(
         self, market: MarketId, *, linearizable: bool = True

@@ -17,7 +17,8 @@ _new = tuple.__new__
 class Reply(NamedTuple):
     """The reply to a command that was executed.
 
-    `result` is the number or ID that it created, `filled` the lots that filled at once.
+    `result` is the number or ID that it created, `filled` the lots that filled at once. For
+    an order that still waits for a taker delay, `filled` is below 0: see `is_waiting`.
     """
 
     session: int
@@ -30,12 +31,24 @@ class Reply(NamedTuple):
     @property
     def shares_filled(self) -> Decimal:
         """The shares that filled at once."""
-        return lots_in_shares(self.filled)
+        return lots_in_shares(max(self.filled, 0))
+
+    @property
+    def is_waiting(self) -> bool:
+        """Whether the order waits for its market's taker delay: see `OrderEntry.result_of`."""
+        return self.filled < 0 and self.code == Code.OK
+
+    @property
+    def delay_ns(self) -> int:
+        """How long the order waits, or 0."""
+        return max(-self.filled, 0)
 
     def accepted(self) -> "Reply":
         """Return this reply, or raise RejectedError if the command was rejected."""
         if self.code != Code.OK:
-            raise RejectedError(Code(self.code), self.sequence, self.log_index, self.result)
+            waits = self.code == Code.MARKET_UNCROSSING and self.delay_ns > 0
+            code = Code.ORDER_WAITING if waits else Code(self.code)
+            raise RejectedError(code, self.sequence, self.log_index, self.result, self.delay_ns)
         return self
 
 

@@ -39,10 +39,12 @@ if TYPE_CHECKING:
     from quorumbook.client.errors import KeyFileError
     from quorumbook.client.event_types.private_events import (
         Converted,
+        DelayEnded,
         Deposited,
         FeeReceived,
         OrderAmended,
         OrderClosed,
+        OrderDelayed,
         OrderFilled,
         OrderGroupChanged,
         OrderReduced,
@@ -73,6 +75,7 @@ if TYPE_CHECKING:
         ResolutionDisputed,
         ResolutionProposed,
         ScheduleChanged,
+        TakerDelaySet,
     )
     from quorumbook.client.streams.market_data import BookRenewed
     from quorumbook.client.units import shares, usdc
@@ -136,6 +139,7 @@ __all__ = [
     "Code",
     "CommandRefusedError",
     "Converted",
+    "DelayEnded",
     "Deposited",
     "DepthChanged",
     "EventKind",
@@ -165,6 +169,7 @@ __all__ = [
     "NotRegisteredError",
     "OrderAmended",
     "OrderClosed",
+    "OrderDelayed",
     "OrderFilled",
     "OrderFlag",
     "OrderGroupChanged",
@@ -198,6 +203,7 @@ __all__ = [
     "StreamGapError",
     "SubscriptionRefusedError",
     "SyncClient",
+    "TakerDelaySet",
     "TimeInForce",
     "TradingLimits",
     "Transferred",

@@ -18,6 +18,7 @@ from quorumbook.chaos.simulation.settlement import Settlement
 from quorumbook.chaos.simulation.venue_setup import (
     write_accounts,
     write_markets,
+    write_taker_delay,
     write_withdrawal_terms,
 )
 from quorumbook.chaos.simulation.wallet_host import WalletHost
@@ -184,6 +185,7 @@ class Cluster(World):
             write_accounts(frames, self.random, TRADERS, vault_keys)
             write_markets(frames, self.random, MARKETS)
             write_withdrawal_terms(frames, self.setting.genesis.rules_version)
+            write_taker_delay(frames, self.setting.genesis.rules_version)
             operator.knowledge.deposits = TRADERS
             return operator.session.frames.count
 

@@ -9,6 +9,7 @@ from quorumbook.chaos.simulation.setting import trader_key
 from quorumbook.chaos.workloads.lifecycle import write_side_stage
 from quorumbook.chaos.workloads.vaults import address_of, bind_vault
 from quorumbook.node.domain import commands, terms, withdrawal_terms
+from quorumbook.node.domain.command_senders import COMMAND_SINCE
 from quorumbook.node.protocol.command_frames import CommandFrames
 
 CALLED = 0.3
@@ -62,3 +63,9 @@ def write_withdrawal_terms(frames: CommandFrames, rules: int) -> None:
     """Charge a fee, and refuse the smallest of the traders' withdrawals, if the rules can."""
     if rules >= withdrawal_terms.FIRST_RULES:
         frames.withdrawal_terms_set(20_000, 3_000, 8)
+
+
+def write_taker_delay(frames: CommandFrames, rules: int) -> None:
+    """Let takers wait in the second market, if the rules can."""
+    if rules >= COMMAND_SINCE[commands.TAKER_DELAY_SET]:
+        frames.taker_delay_set(2, 250_000_000)

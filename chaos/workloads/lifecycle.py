@@ -10,6 +10,7 @@ from typing import Final
 from nacl.signing import SigningKey
 
 from quorumbook.chaos.workloads.knowledge import Knowledge
+from quorumbook.client.commands.resolving import Attestation
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE, OUTCOMES_SIZE
 from quorumbook.node.protocol.attestation import attestation_statement
@@ -138,6 +139,12 @@ def attest(frames: CommandFrames, random: Random, known: Knowledge) -> None:
     market, price = _closed(random, known), random.choice((0, 10_000))
     resolver, turn = random.choice(RESOLVERS), random.choice((0, 0, 1))
     write_attestation(frames, known.cluster_id, resolver, market, turn, price)
+
+
+def attest_other_terms(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    """Send an attestation that was made for another market with the same number."""
+    signer = (random.choice(RESOLVERS), known.cluster_id)
+    Attestation(*signer, _closed(random, known), 0, EVIDENCE, terms=bytes(32)).write(frames)
 
 
 def write_attestation(

@@ -109,6 +109,11 @@ def _guards_set(frames: CommandFrames, random: Random, known: Knowledge) -> None
     frames.guards_set(market, reference, band, move, *(spans if move else (0, 0)))
 
 
+def _late_limit_set(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    del known
+    frames.late_limit_set(random.choice((0, 1_000_000)))
+
+
 def _checkpoint(frames: CommandFrames, random: Random, known: Knowledge) -> None:
     del random, known
     frames.checkpoint()
@@ -129,6 +134,7 @@ TRADER: Final = (
     Workload(commands.PLACE, 95, orders.place),
     Workload(commands.PLACE_WITH_TERMS, 24, orders.place_with_terms),
     Workload(commands.PLACE_WITH_TERMS, 10, takers.take),
+    Workload(commands.PLACE_WITH_TERMS, 14, takers.take_after_delay),
     Workload(commands.CANCEL, 12, orders.cancel),
     Workload(commands.REDUCE, 8, orders.reduce),
     Workload(commands.AMEND, 8, orders.amend),
@@ -175,6 +181,9 @@ OPERATOR: Final = (
     Workload(commands.SCHEDULE_ASSIGN, 3, _schedule_assign),
     Workload(commands.GRID_SET, 2, _grid_set),
     Workload(commands.GUARDS_SET, 2, _guards_set),
+    Workload(commands.TAKER_DELAY_SET, 4, takers.set_delay),
+    Workload(commands.LATE_LIMIT_SET, 1, _late_limit_set),
+    Workload(commands.ATTEST_WITH_TERMS, 1, lifecycle.attest_other_terms),
     Workload(commands.FEE_ACCOUNT_NAME, 1, accounts.fee_account_name),
     Workload(commands.BOUNDS_SET, 2, accounts.bounds_set),
     Workload(commands.WITHDRAW_CONFIRM, 2, accounts.withdraw_answer(commands.WITHDRAW_CONFIRM)),
@@ -223,12 +232,12 @@ PROTECTED_TRADER: Final = (
 EVERY: Final = frozenset(
     CommandType(kind).name
     for kind in (*(one.kind for one in (*TRADER, *OPERATOR, *REPLICA)), commands.RULES_SET)
-    if kind != commands.PROTECT
+    if kind not in {commands.PROTECT, commands.ATTEST_WITH_TERMS}
 )
 """The names of all types of commands that a simulation must carry out.
 
 RULES_SET has no workload: `quorumbook.chaos.simulation.rolling_upgrade` sends it. PROTECT is only
-voted for, because a simulated exchange has one operator.
+voted for, because a simulated exchange has one operator. ATTEST_WITH_TERMS names wrong terms.
 """
 
 

@@ -1,4 +1,4 @@
-"""Workloads of marketable buys: limited by an amount of money, or reduce-only."""
+"""Workloads of orders that take: limited by an amount of money, reduce-only, or delayed."""
 
 from random import Random
 
@@ -27,3 +27,20 @@ def take(frames: CommandFrames, random: Random, known: Knowledge) -> None:
         flags,
         spend,
     )
+
+
+def take_after_delay(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    """Place an order that may wait, which later cancels and amendments will name."""
+    market, name = random.choice((1, 1, 2)), known.new_client_order_id()
+    intent = random.choice((terms.BUY_YES, terms.BUY_NO, terms.BUY_NO, terms.SELL_YES))
+    price = 4_700 if intent == terms.SELL_YES else 5_300
+    time_in_force = random.choice((terms.GTC, terms.GTC, terms.IOC, terms.FOK))
+    known.note_place(frames.next_sequence, market, name)
+    order = (known.account, market, name, price, intent, time_in_force, random.choice((2, 8, 30)))
+    frames.place_with_terms(*order, flags=terms.MAY_WAIT)
+
+
+def set_delay(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    """Give the busiest market a delay for a while, which may outlast an election."""
+    frames.taker_delay_set(1, random.choice((1, 30_000_000, 600_000_000)))
+    known.sequels.append(lambda out: out.taker_delay_set(1, 0))

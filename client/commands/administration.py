@@ -304,6 +304,14 @@ class Administration:
         )
         return await self._sender.execute(lambda f: f.grid_set(market, *grid))
 
+    async def set_taker_delay(self, market: MarketId, delay_ns: int) -> Reply:
+        """Let orders wait before they take from a market's book: up to 10 s, or 0 for no delay.
+
+        It needs rules 5. Orders that already wait keep their time.
+        """
+        market = await self._sender.names.market(market)
+        return await self._sender.execute(lambda f: f.taker_delay_set(market, delay_ns))
+
     async def set_circuit_breaker(
         self,
         market: MarketId,
@@ -357,6 +365,13 @@ class Administration:
         that cannot sign can only read.
         """
         return await self._sender.execute(lambda f: f.signatures_require())
+
+    async def set_late_limit(self, micro_usdc: int) -> Reply:
+        """Set the value of late fills and cancels that a node confirms by itself in 24 hours.
+
+        It needs rules 5. A lying leader can gain that much.
+        """
+        return await self._sender.execute(lambda f: f.late_limit_set(micro_usdc))
 
     async def join_vote(self, vote: VoteRecord) -> Reply:
         """Send the command of another operator's vote, from `queries.votes()`."""

@@ -17,9 +17,11 @@ from quorumbook.client.arguments import (
 )
 from quorumbook.client.commands.batch import NewOrder, QuoteLeg
 from quorumbook.client.commands.command_sender import CommandSender, ReplyWaiters, SlotSender, Write
+from quorumbook.client.commands.delayed_orders import DelayedOrders, OrderTerms, writes_of
 from quorumbook.client.commands.lone_orders import LoneOrders
 from quorumbook.client.commands.random_ids import id_source
 from quorumbook.client.errors import ArgumentError, ClientError, RejectedError
+from quorumbook.client.record_types.records import DelayResultRecord
 from quorumbook.client.replies import Reply
 from quorumbook.client.units import (
     EventId,
@@ -36,9 +38,6 @@ from quorumbook.node.domain.identifiers import OUTCOMES_SIZE
 from quorumbook.node.domain.terms import Intent, SelfTrade, Side, TimeInForce
 
 __all__ = ["CommandSender", "OrderEntry", "ReplyWaiters"]
-Terms = tuple[int, int, int, int, int, int, int]
-MoreTerms = tuple[int, int, int, int, int, int]
-"""Those that most orders do without."""
 _ORDER_ID = rule_of("order_id", "int")
 _SLOT = rule_of("slot", "int")
 _NO_ORDER_NAMED = (
@@ -63,19 +62,24 @@ class OrderEntry:
     """
 
     def __init__(
-        self, sender: CommandSender, random: Random, lone: LoneOrders | None = None
+        self,
+        sender: CommandSender,
+        random: Random,
+        lone: LoneOrders | None = None,
+        delayed: DelayedOrders | None = None,
     ) -> None:
         """Send with `sender`, or with `lone` if it can, and draw client order IDs from `random`."""
         self._new_id = id_source(random)
         self._random = random
         self._lone = lone
+        self._delayed = delayed
         self.sender = sender
         """For programs that encode commands themselves: see `CommandSender.submit`."""
 
     def in_slot(self, slot: int) -> OrderEntry:
         """Return these methods for a broker that acts under the owners' approvals in a slot."""
         _SLOT.check("slot", slot)
-        return OrderEntry(SlotSender(self.sender, slot), self._random)
+        return OrderEntry(SlotSender(self.sender, slot), self._random, None, self._delayed)
 
     @checks_itself
     async def place(  # noqa: PLR0913 - an order has as many terms as it has
@@ -95,6 +99,7 @@ class OrderEntry:
         spend: Money = 0,
         flags: int = 0,
         group: int = 0,
+        wait: bool = True,
     ) -> Reply:
         """Place a limit order; `result` is its ID, `filled` what filled at once.
 
@@ -110,6 +115,9 @@ class OrderEntry:
         `spend` is the most that an IOC or FOK buy may cost, including fees: text in USDC, or an
         integer in micro-USDC. With it you can leave out the size, to buy as many shares as it pays
         for.
+
+        If the order has to wait for a taker delay, so does this call, and `filled` is what filled
+        then. With `wait=False` it returns at once: see `Reply.is_waiting` and `result_of`.
         """
         # Defaults and values that are plainly allowed need no call of a check.
         if not (
@@ -139,15 +147,36 @@ class OrderEntry:
         if not isinstance(spend, int):
             spend = money_units(spend, "spend")
         name = self._new_id() if client_order_id is None else client_order_id
-        if is_plain and self._lone is not None:
-            reply = self._lone.place(account, market, name, price, intent, time_in_force, lots)
-            if reply is not None:
-                return await reply
+        delayed = self._delayed
+        if is_plain and (delayed is None or not delayed.may_wait):
+            try:
+                if self._lone is not None:
+                    sent = self._lone.place(
+                        account, market, name, price, intent, time_in_force, lots
+                    )
+                    if sent is not None:
+                        return await sent
+                terms = (sender.owner(account), market, name, price, intent, time_in_force, lots)
+                if sender.session.has_room:
+                    return await sender.submit(lambda frames: frames.place(*terms))
+            except RejectedError as error:
+                if delayed is None or not delayed.needs_other_flag(error, had_flag=False):
+                    raise
         terms = (sender.owner(account), market, name, price, intent, time_in_force, lots)
-        if is_plain and sender.session.has_room:
-            return await sender.submit(lambda frames: frames.place(*terms))
-        more = (expiry_ns, accept_by_ns, self_trade, flags, spend, group)
-        return await sender.execute(_placing(terms, more))
+        order = OrderTerms(*terms, expiry_ns, accept_by_ns, self_trade, flags, spend, group)
+        if delayed is None:
+            return await sender.execute(order.write(may_wait=False))
+        return await delayed.place(sender, order, wait=wait)
+
+    async def result_of(self, reply: Reply, *, account: int | None = None) -> DelayResultRecord:
+        """Wait for the end of an order's taker delay, and return what the order did.
+
+        `reply` is from `place(..., wait=False)`. Results are kept for 10 minutes.
+        """
+        check_kind(reply, Reply, "reply")
+        if not reply.is_waiting or self._delayed is None:
+            raise ArgumentError("reply", reply, "that of a waiting order: see `is_waiting`")
+        return await self._delayed.result_of(reply, self.sender.owner(account), 0)
 
     async def place_many(
         self, orders: Iterable[NewOrder], *, account: int | None = None
@@ -155,7 +184,8 @@ class OrderEntry:
         """Place several orders; return the reply or the error of each, in order.
 
         They are sent together and executed in order. A rejected order does not stop the others. As
-        many as the session's window are sent at a time.
+        many as the session's window are sent at a time. Orders that wait for a taker delay are
+        awaited as in `place`, and later ones can overtake them.
         """
         owner = self.sender.owner(account)
         rows = list(orders)
@@ -163,10 +193,13 @@ class OrderEntry:
             check_kind(one, NewOrder, f"order {number + 1}")
             if isinstance(one.market, str):
                 rows[number] = replace(one, market=await self.sender.names.market(one.market))
-        return await self.sender.execute_many(self._placing(owner, one) for one in rows)
+        checked_orders = [self._terms_of(owner, one) for one in rows]
+        if self._delayed is None:
+            return await self.sender.execute_many(writes_of(checked_orders, may_wait=False))
+        return await self._delayed.place_many(self.sender, checked_orders)
 
-    def _placing(self, owner: int, one: NewOrder) -> Write | ClientError:
-        """Return what places an order of a batch, or what is wrong with its terms."""
+    def _terms_of(self, owner: int, one: NewOrder) -> OrderTerms | ClientError:
+        """Return the terms of an order of a batch, or what is wrong with them."""
         try:
             check_fields(one, NewOrder)
         except ArgumentError as error:
@@ -174,7 +207,7 @@ class OrderEntry:
         name = self._name(one.client_order_id)
         terms = (owner, one.market, name, one.price, one.intent, one.time_in_force, one.lots)
         times = (one.expiry_ns, one.accept_by_ns)
-        return _placing(terms, (*times, one.self_trade, one.flags, one.spend, one.group))
+        return OrderTerms(*terms, *times, one.self_trade, one.flags, one.spend, one.group)
 
     async def quote(
         self, legs: Iterable[QuoteLeg], *, accept_by_ns: int = 0, account: int | None = None
@@ -444,13 +477,6 @@ class OrderEntry:
 
 
 _check_place = checker_of(OrderEntry.place)
-
-
-def _placing(terms: Terms, more: MoreTerms) -> Write:
-    """Return what writes an order, in the shorter form if that says it all."""
-    if any(more):
-        return lambda frames: frames.place_with_terms(*terms, *more)
-    return lambda frames: frames.place(*terms)
 
 
 def _cancelling(owner: int, order_id: int) -> Write | ClientError:

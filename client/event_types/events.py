@@ -38,6 +38,8 @@ Event = (
     | private_events.Transferred
     | private_events.WithdrawalChanged
     | vault_events.SharesMoved
+    | private_events.OrderDelayed
+    | private_events.DelayEnded
     | public_events.Fill
     | public_events.DepthChanged
     | public_events.MarketStateChanged
@@ -57,6 +59,7 @@ Event = (
     | public_events.MarketStopSet
     | public_events.MarketTermsSet
     | public_events.MarketArchived
+    | public_events.TakerDelaySet
     | venue_events.AccountOpened
     | venue_events.EventCreated
     | venue_events.KeyGranted
@@ -85,6 +88,7 @@ Event = (
     | vault_events.BatchesSettled
     | venue_events.WithdrawalTermsChanged
     | venue_events.SignaturesRequired
+    | venue_events.LateLimitChanged
     | venue_events.ProtectionSet
     | OtherEvent
 )
@@ -105,6 +109,8 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     layout.TRANSFERRED: (private_events.Transferred, formats.TRANSFERRED),
     layout.WITHDRAWAL: (private_events.WithdrawalChanged, formats.WITHDRAWAL),
     vault_layout.SHARES_MOVED: (vault_events.SharesMoved, formats.SHARES_MOVED),
+    layout.ORDER_DELAYED: (private_events.OrderDelayed, formats.ORDER_DELAYED),
+    layout.DELAY_ENDED: (private_events.DelayEnded, formats.DELAY_ENDED),
     layout.FILL: (public_events.Fill, formats.FILL),
     layout.DEPTH: (public_events.DepthChanged, formats.DEPTH),
     layout.MARKET_STATE: (public_events.MarketStateChanged, formats.MARKET_STATE),
@@ -124,6 +130,7 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     layout.MARKET_STOP_SET: (public_events.MarketStopSet, formats.MARKET_STOP_SET),
     layout.MARKET_TERMS_SET: (public_events.MarketTermsSet, formats.MARKET_TERMS_SET),
     layout.MARKET_ARCHIVED: (public_events.MarketArchived, formats.MARKET_ARCHIVED),
+    layout.TAKER_DELAY_CHANGED: (public_events.TakerDelaySet, formats.TAKER_DELAY_CHANGED),
     layout.ACCOUNT_OPENED: (venue_events.AccountOpened, formats.ACCOUNT_OPENED),
     layout.EVENT_CREATED: (venue_events.EventCreated, formats.EVENT_CREATED),
     layout.KEY_GRANTED: (venue_events.KeyGranted, formats.KEY_GRANTED),
@@ -155,6 +162,7 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
         formats.WITHDRAWAL_TERMS_CHANGED,
     ),
     layout.SIGNATURES_REQUIRED: (venue_events.SignaturesRequired, formats.SIGNATURES_REQUIRED),
+    layout.LATE_LIMIT_CHANGED: (venue_events.LateLimitChanged, formats.LATE_LIMIT_CHANGED),
     layout.PROTECTION_SET: (venue_events.ProtectionSet, formats.PROTECTION_SET),
 }
 

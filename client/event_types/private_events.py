@@ -14,6 +14,7 @@ from quorumbook.node.domain.terms import (
     Intent,
     Liquidity,
     OrderGroupState,
+    TimeInForce,
     WithdrawalState,
 )
 
@@ -306,3 +307,58 @@ class WithdrawalChanged(NamedTuple):
     """A value of `WithdrawalState`."""
     fee: int = 0
     """Micro-USDC that are locked, paid or returned together with the amount; 0 before rules 4."""
+
+
+@prints(intent=Intent, time_in_force=TimeInForce)
+class OrderDelayed(NamedTuple):
+    """An order waits for its market's taker delay.
+
+    Its funds are locked, and it is not in the book.
+    """
+
+    header: Header
+    order_id: int
+    """Id of the order."""
+    client_order_id: int
+    """Id that the client gave the order."""
+    market: int
+    """Number of the market."""
+    price: int
+    """Price in the terms of the order's intent."""
+    lots: int
+    """Size of the order."""
+    until_ns: int
+    """Time before which it does not trade."""
+    intent: int
+    """A value of `Intent`."""
+    time_in_force: int
+    """A value of `TimeInForce`."""
+
+    @property
+    def price_usdc(self) -> Decimal:
+        """The price in USDC."""
+        return price_in_usdc(self.price)
+
+    @property
+    def shares(self) -> Decimal:
+        """The size in shares."""
+        return lots_in_shares(self.lots)
+
+
+@prints(reason=CloseReason)
+class DelayEnded(NamedTuple):
+    """An order waits no more. This sums up its other events in the same log entry."""
+
+    header: Header
+    order_id: int
+    """Id of the order."""
+    client_order_id: int
+    """Id that the client gave the order."""
+    market: int
+    """Number of the market."""
+    reason: int
+    """As in ORDER_CLOSED; 0 if it has filled or rests."""
+    filled: int
+    """Lots that filled."""
+    rested: int
+    """Lots that joined the book."""

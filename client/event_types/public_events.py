@@ -304,3 +304,11 @@ class MarketArchived(NamedTuple):
     """
 
     header: Header
+
+
+class TakerDelaySet(NamedTuple):
+    """The market has another delay for orders that take."""
+
+    header: Header
+    delay_ns: int
+    """0 for none."""

@@ -360,3 +360,11 @@ class SignaturesRequired(NamedTuple):
     header: Header
     since_index: int
     """First log index whose writes must be signed."""
+
+
+class LateLimitChanged(NamedTuple):
+    """The limit on late fills and cancels was set."""
+
+    header: Header
+    amount: int
+    """As in LATE_LIMIT_SET."""

@@ -117,5 +117,8 @@ FIELDS: Final[list[tuple[int, str, int, int, str]]] = [
     (105, "minimum", 16, 8, "number"),
     (105, "fee", 24, 8, "number"),
     (105, "per_day", 32, 8, "number"),
+    (108, "market", 16, 4, "number"),
+    (108, "delay", 24, 8, "number"),
+    (110, "amount", 16, 8, "number"),
 ]
 """Command, field, offset, size, and the name of its form or its enum."""

@@ -12,6 +12,7 @@ from quorumbook.client.formats import records as formats
 from quorumbook.client.names import text_of
 from quorumbook.node.domain.terms import (
     AccountMode,
+    CloseReason,
     FeeShape,
     Intent,
     MarketState,
@@ -293,6 +294,108 @@ class OrderRecord(NamedTuple):
         return lots_in_shares(self.leaves)
 
 
+class TakerDelayRecord(NamedTuple):
+    """The taker delay of a market that has ever had one."""
+
+    market: int
+    """Number of the market."""
+    delay_ns: int
+    """As in TAKER_DELAY_SET."""
+
+
+@prints(intent=Intent, time_in_force=TimeInForce, reason=CloseReason)
+class WaitingOrderRecord(NamedTuple):
+    """An order that waits for its market's taker delay."""
+
+    order_id: int
+    """Id of the order."""
+    client_order_id: int
+    """Id that the client gave the order."""
+    account: int
+    """Number of the account."""
+    market: int
+    """Number of the market."""
+    price: int
+    """Price in the terms of the intent."""
+    intent: int
+    """A value of `Intent`."""
+    time_in_force: int
+    """A value of `TimeInForce`."""
+    lots: int
+    """Total size; lots - leaves have filled."""
+    leaves: int
+    """Lots that can still fill."""
+    fee_whole: int
+    """Fees charged so far, in whole micro-USDC."""
+    fee_rest: int
+    """The remaining fraction, in 1e-8."""
+    rebate_rest: int
+    """Fraction that its rebates have rounded off, in 1/10,000."""
+    expiry_ns: int
+    """Time at which the order ends, 0 for none."""
+    key: int
+    """Key that placed the order, or last moved or enlarged it."""
+    group: int
+    """Order group, 0 for none."""
+    flags: int
+    """As in PLACE_WITH_TERMS."""
+    schedule: int
+    """Fee schedule that applied when it was placed."""
+    priority: int
+    """The smallest is first at its price.
+
+    The id, or a later number of the same sequence if the order has lost its place.
+    """
+    until_ns: int
+    """Time before which it does not trade; 1 if it is being cancelled."""
+    spend: int
+    """As in PLACE_WITH_TERMS."""
+    reason: int
+    """Why it will not rest, if that is known; else 0."""
+
+    @property
+    def price_usdc(self) -> Decimal:
+        """The price in USDC."""
+        return price_in_usdc(self.price)
+
+    @property
+    def shares(self) -> Decimal:
+        """The size in shares."""
+        return lots_in_shares(self.lots)
+
+    @property
+    def shares_left(self) -> Decimal:
+        """The shares that have not filled."""
+        return lots_in_shares(self.leaves)
+
+
+@prints(reason=CloseReason)
+class DelayResultRecord(NamedTuple):
+    """What an order did at the end of its delay.
+
+    The last 65,536 results are kept, for at least 10 minutes.
+    """
+
+    order_id: int
+    """Id of the order."""
+    client_order_id: int
+    """Id that the client gave the order."""
+    account: int
+    """Number of the account."""
+    market: int
+    """Number of the market."""
+    reason: int
+    """As in DELAY_ENDED."""
+    filled: int
+    """Lots that filled."""
+    rested: int
+    """Lots that joined the book."""
+    log_index: int
+    """Log entry that ended the wait."""
+    ended_ns: int
+    """Time of that entry."""
+
+
 @prints(state=OrderGroupState)
 class OrderGroupRecord(NamedTuple):
     """An order group of an account.
@@ -487,6 +590,47 @@ def parse_positions(records: bytes) -> list[PositionRecord]:
 def parse_orders(records: bytes) -> list[OrderRecord]:
     """Read ORDER records."""
     return list(map(OrderRecord._make, formats.ORDER.iter_unpack(records)))
+
+
+def parse_taker_delay(record: bytes) -> TakerDelayRecord:
+    """Read one TAKER_DELAY record."""
+    return TakerDelayRecord._make(formats.TAKER_DELAY.unpack(record))
+
+
+def _waiting_order(fields: tuple[Any, ...]) -> WaitingOrderRecord:
+    return WaitingOrderRecord(
+        order_id=fields[0],
+        client_order_id=fields[1],
+        account=fields[2],
+        market=fields[3],
+        price=fields[4],
+        intent=fields[5],
+        time_in_force=fields[6],
+        lots=fields[7],
+        leaves=fields[8],
+        fee_whole=fields[9],
+        fee_rest=fields[10],
+        rebate_rest=fields[11],
+        expiry_ns=fields[12],
+        key=fields[13],
+        group=fields[14],
+        flags=fields[15],
+        schedule=fields[16],
+        priority=fields[17],
+        until_ns=fields[18],
+        spend=fields[19],
+        reason=fields[20],
+    )
+
+
+def parse_waiting_orders(records: bytes) -> list[WaitingOrderRecord]:
+    """Read WAITING_ORDER records."""
+    return list(map(_waiting_order, formats.WAITING_ORDER.iter_unpack(records)))
+
+
+def parse_delay_result(record: bytes) -> DelayResultRecord:
+    """Read one DELAY_RESULT record."""
+    return DelayResultRecord._make(formats.DELAY_RESULT.unpack(record))
 
 
 def _group(fields: tuple[Any, ...]) -> OrderGroupRecord:

@@ -54,7 +54,7 @@ _MARKETS: Final = (
 _WHOLE: Final = (
     *(messages.MARKET_TERMS, messages.MARKET_TIMERS, messages.RULES, messages.RESOLUTION),
     *(messages.SCHEDULES, messages.WITHDRAWAL_TERMS, messages.WITHDRAWALS, messages.BOUNDS),
-    *(messages.KEYS, messages.PROTECTION, messages.VOTES, messages.SIGNING),
+    *(messages.KEYS, messages.PROTECTION, messages.VOTES, messages.SIGNING, messages.TAKER_DELAY),
 )
 _EVENT: Final = "number exclusive name"
 _MARKET: Final = "number event name"

@@ -27,6 +27,7 @@ from quorumbook.cluster.output.market_table import (
     COLUMNS,
     STATES,
     as_dict,
+    delay_text,
     grid_text,
     guards_text,
     row,
@@ -314,6 +315,8 @@ def show(market: int, *, data: Path) -> Result:
         times_text(times, timers),
         terms_text(terms),
     ]
+    if delay_ns := read(data, lambda client: client.queries.taker_delay(market)):
+        text.append(delay_text(delay_ns))
     if any(limits):
         text.append(f"orders and positions are limited: quorumbook risk limits market {market}")
     return Result(
@@ -321,6 +324,7 @@ def show(market: int, *, data: Path) -> Result:
             **as_dict(found, titles.of(found)),
             **all_rules,
             **terms_dict(terms),
+            "taker_delay_ns": delay_ns,
             "limits": limits._asdict(),
         },
         Table(COLUMNS, [row(found, titles.of(found))]),

@@ -1,9 +1,12 @@
-"""The commands of `quorumbook market` that change times, terms, price grid and circuit breaker.
+"""The commands of `quorumbook market` for times, terms, price grid, circuit breaker and delay.
 
 The venue sets several values with one command, so these commands read the current values first and
 keep those that you leave out.
 """
 
+import re
+from decimal import Decimal
+from math import ceil
 from pathlib import Path
 from typing import Final
 
@@ -22,6 +25,7 @@ from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.venue_access import trade
 from quorumbook.cluster.output.console import price
 from quorumbook.cluster.output.market_table import (
+    delay_text,
     grid_text,
     guards_text,
     terms_dict,
@@ -29,9 +33,11 @@ from quorumbook.cluster.output.market_table import (
     times_text,
 )
 from quorumbook.cluster.venue.market_rules import change_terms, give_grid, give_guards, model_of
+from quorumbook.cluster.venue.newer_commands import require_command
 from quorumbook.cluster.venue.roles import require_rules
+from quorumbook.node.domain.commands import TAKER_DELAY_SET
 from quorumbook.node.domain.records import MOST_ATTESTATIONS
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.domain.units import MAX_TAKER_DELAY_NS, NANOSECONDS_PER_SECOND
 
 
 @click.command("times", short_help="set automatic opening and closing times")
@@ -176,6 +182,40 @@ def set_guards(market: int, *, reference: int, data: Path, **chosen: int | None)
     )
 
 
+def _delay_ns(context: click.Context, parameter: click.Parameter, text: str) -> int:
+    """Read a delay such as 1.25, 1.25s or 250ms."""
+    found = re.fullmatch(r"([0-9]*\.?[0-9]+) ?(ms|s|)", text.strip().lower())
+    delay_ns = Decimal(found[1]) * 10 ** (6 if found[2] == "ms" else 9) if found else None
+    if delay_ns is None or delay_ns > MAX_TAKER_DELAY_NS:
+        why = f"{text!r} is no time from 0 to 10 seconds: write it like 1.25s or 250ms"
+        raise click.BadParameter(why, context, parameter)
+    return ceil(delay_ns)
+
+
+@click.command("delay", short_help="let orders wait before they take")
+@click.argument("market", type=MARKET)
+@click.argument("delay", callback=_delay_ns)
+@data_option
+@prints_result
+def set_delay(market: int, delay: int, *, data: Path) -> Result:
+    """Let orders in MARKET wait for DELAY before they take, so that makers can cancel first.
+
+    DELAY is at most 10s, and 0 turns it off. A waiting order cannot be cancelled.
+
+    Example: quorumbook market delay 1 250ms
+    """
+
+    async def work(client: Client) -> int:
+        await require_command(client, TAKER_DELAY_SET, "a taker delay")
+        return (await client.admin.set_taker_delay(market, delay)).log_index
+
+    index = trade(data, work)
+    return Result(
+        {"market": market, "taker_delay_ns": delay, "log_index": index},
+        f"market {market}, as of log index {index}: {delay_text(delay)}",
+    )
+
+
 @click.command("terms", short_help="set challenge window, quorum and rules, before it opens")
 @click.argument("market", type=MARKET)
 @click.option(
@@ -218,4 +258,4 @@ def set_terms(
     )
 
 
-COMMANDS: Final = (set_times, set_terms, set_grid, set_guards)
+COMMANDS: Final = (set_times, set_terms, set_grid, set_guards, set_delay)

@@ -8,7 +8,7 @@ import click
 
 from quorumbook.client import Client, ClientError, Reply
 from quorumbook.client.commands.batch import QuoteLeg
-from quorumbook.client.record_types.records import OrderRecord
+from quorumbook.client.record_types.records import OrderRecord, WaitingOrderRecord
 from quorumbook.client.wide_numbers import ID_BITS
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.market_names import MARKET, MARKET_OR_ALL
@@ -332,16 +332,22 @@ def list_orders(account: str, market: int, *, data: Path) -> Result:
     Example: quorumbook order list alice --json
     """
     owner = owner_of(account)
-    found = read(
-        data, lambda client: client.queries.open_orders(owner.number, market=market), owner.key
-    )
+
+    async def work(client: Client) -> list[OrderRecord | WaitingOrderRecord]:
+        # In this order, one that joins the book meanwhile is not missed.
+        waiting = await client.queries.waiting_orders(owner.number, market=market)
+        resting = await client.queries.open_orders(owner.number, market=market)
+        ids = {one.order_id for one in resting}
+        return [*resting, *(one for one in waiting if one.order_id not in ids)]
+
+    found = read(data, work, owner.key)
     columns = ("order", "client order id", "market", "wants", "price", "left", "of")
     rows = [
         (
             one.order_id,
             one.client_order_id,
             one.market,
-            _words(one.intent),
+            _words(one.intent) + (" (waits)" if isinstance(one, WaitingOrderRecord) else ""),
             price(one.price),
             shares(one.leaves),
             shares(one.lots),
@@ -355,8 +361,9 @@ def _words(intent: int) -> str:
     return Intent(intent).name.lower().replace("_", " ")
 
 
-def _as_dict(order: OrderRecord) -> dict[str, Any]:
+def _as_dict(order: OrderRecord | WaitingOrderRecord) -> dict[str, Any]:
     return {
+        **({"waits_until_ns": order.until_ns} if isinstance(order, WaitingOrderRecord) else {}),
         "order": order.order_id,
         "client_order_id": order.client_order_id,
         "market": order.market,

@@ -66,6 +66,7 @@ class EventRows:
         self.new_events: list[tuple[object, ...]] = []
         self._private: dict[int, Callable[[Event, int, bytes, int], None]] = {
             layout.ORDER_AMENDED: self._amended,
+            layout.ORDER_DELAYED: self._delayed,
             layout.FEE_RECEIVED: self._fee_received,
             layout.DEPOSITED: self._deposited,
             layout.SETS_CHANGED: self._sets_changed,
@@ -187,6 +188,16 @@ class EventRows:
         order = self._order(account, order_id, own_id, market, event.stamp_ns)
         order[_AT_PRICE : _AT_LEAVES + 1] = price, leaves
         self.accounting.change_offer(event, order_id, leaves)
+
+    def _delayed(self, event: Event, account: int, frames: bytes, start: int) -> None:
+        """Record a waiting order as open. A sale has locked its shares, like a resting one."""
+        fields = formats.ORDER_DELAYED.unpack_from(frames, start)
+        order_id, own_id, market, price, lots, _, intent, _ = fields
+        order = self._order(account, order_id, own_id, market, event.stamp_ns)
+        order[_AT_INTENT : _AT_LEAVES + 1] = intent, price, lots
+        order[_AT_STATE] = _OPEN
+        if intent in _SALES and self.is_net(account):
+            self.accounting.offer(account, market, order_id, intent, lots)
 
     def _fee_received(self, event: Event, account: int, frames: bytes, start: int) -> None:
         order_id, _, market, fill_id, amount = formats.FEE_RECEIVED.unpack_from(frames, start)

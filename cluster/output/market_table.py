@@ -82,6 +82,11 @@ def grid_text(tick: int, rules: RulesRecord) -> str:
     return ", ".join(parts)
 
 
+def delay_text(delay_ns: int) -> str:
+    """Return a sentence about the taker delay."""
+    return f"orders that take wait {delay_ns / 1e9:g} s" if delay_ns else "no taker delay"
+
+
 def guards_text(rules: RulesRecord) -> str:
     """Return a sentence about the price band and the circuit breaker, in whole seconds."""
     parts = []

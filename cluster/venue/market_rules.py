@@ -31,10 +31,12 @@ async def model_of(client: Client, market: int) -> MarketTemplate:
 
 
 async def give_rules(client: Client, market: int, model: MarketTemplate) -> None:
-    """Give a market the fees, price grid, circuit breaker and trading limits of `model`."""
+    """Give a market the fees, price grid, circuit breaker, delay and trading limits of `model`."""
     await client.admin.assign_fee_schedule(market, model.rules.schedule)
     await give_grid(client, market, model.market.tick, model.rules)
     await give_guards(client, market, model.rules)
+    if delay_ns := await client.queries.taker_delay(model.market.number):
+        await client.admin.set_taker_delay(market, delay_ns)
     if any(model.limits):
         await client.admin.set_trading_limits(Scope.MARKET, market, model.limits)
 

@@ -53,6 +53,8 @@ from quorumbook.node.domain.records import (
     TREASURY,
     TREASURY_SIZE,
     VENUE,
+    WAITING_ORDER,
+    WAITING_SIZE,
     WITHDRAWAL,
     WITHDRAWAL_FEE,
     WITHDRAWAL_FEE_SIZE,
@@ -75,6 +77,7 @@ _MARKET: Final = Struct(f"<8i4q{NAME_SIZE}s4i3q")
 _ACCOUNT: Final = Struct("<2i20si6q")
 _POSITION: Final = Struct("<q2i7q")
 _ORDER: Final = Struct("<2q3i2h3q2iq4iq")
+_WAITING: Final = Struct(_ORDER.format + "8xq8x")
 _SCHEDULE: Final = Struct("<5i4xq")
 _RULES: Final = Struct("<4i2q2i2q")
 _WITHDRAWAL: Final = Struct("<qi4xq")
@@ -91,6 +94,7 @@ assert _MARKET.size == MARKET_SIZE
 assert _ACCOUNT.size == ACCOUNT_SIZE
 assert _POSITION.size == POSITION_SIZE
 assert _ORDER.size == ORDER_SIZE
+assert _WAITING.size == WAITING_SIZE
 assert _SCHEDULE.size == SCHEDULE_SIZE
 assert _RULES.size == RULES_SIZE
 assert _WITHDRAWAL.size == WITHDRAWAL_SIZE
@@ -123,6 +127,8 @@ class CanonicalState(NamedTuple):
     archived_events: int = 0
     archived_markets: int = 0
     """How many there are. They hold no money."""
+    waiting: tuple[tuple[OrderRecord, int], ...] = ()
+    """Orders that wait for a taker delay, each with the most that it may cost, or 0."""
 
 
 class CanonicalStateError(ValueError):
@@ -168,7 +174,12 @@ def read_state(pages: Iterable[tuple[bytes, bytes]]) -> CanonicalState:
         _records(by_kind, LANE, _LANE, PositionChangeRecord, lambda lane: lane.number),
         archived_events=_count(by_kind, ARCHIVED_EVENT, ARCHIVED_EVENT_SIZE),
         archived_markets=_count(by_kind, ARCHIVED_MARKET, ARCHIVED_MARKET_SIZE),
+        waiting=tuple(_records(by_kind, WAITING_ORDER, _WAITING, _waiting, lambda one: one[0].id)),
     )
+
+
+def _waiting(*fields: int) -> tuple[OrderRecord, int]:
+    return OrderRecord(*fields[:-1]), fields[-1]
 
 
 def _withdrawals(by_kind: dict[int, list[tuple[int, bytes]]]) -> list[WithdrawalRecord]:

@@ -169,18 +169,25 @@ def _check_withdrawals(state: CanonicalState) -> Iterable[str]:
             yield f"withdrawal {request.id} is none of {treasury.withdrawals}"
 
 
+def _locking(state: CanonicalState) -> Iterable[tuple[OrderRecord, int]]:
+    """Yield the resting and the waiting orders, each with the most that it may cost, or 0."""
+    yield from ((order, 0) for order in state.orders)
+    yield from state.waiting
+
+
 def _check_accounts(state: CanonicalState) -> Iterable[str]:
     schedules = {schedule.number: schedule for schedule in state.schedules}
     locked: defaultdict[int, int] = defaultdict(int)
     orders: defaultdict[int, int] = defaultdict(int)
     for order in state.orders:
         orders[order.account] += 1
+    for order, spend in _locking(state):
         schedule = schedules.get(order.schedule)
         if schedule is None:
             yield f"order {order.id} agreed to schedule {order.schedule}, which there is not"
         elif order.is_buy:
-            fee = largest_fee_left(order, schedule)
-            locked[order.account] += order.price * order.leaves + fee
+            cost = order.price * order.leaves + largest_fee_left(order, schedule)
+            locked[order.account] += min(cost, spend or cost)
     for account in state.accounts:
         yield from _check_account(account, locked[account.number], orders[account.number])
 
@@ -202,7 +209,7 @@ def _check_account(account: AccountRecord, locked: int, orders: int) -> Iterable
 
 def _check_positions(state: CanonicalState) -> Iterable[str]:
     locked: defaultdict[tuple[int, int, int], int] = defaultdict(int)
-    for order in state.orders:
+    for order, _ in _locking(state):
         if not order.is_buy:
             locked[order.account, order.market, order.intent] += order.leaves
     unsettled = {one.number for one in state.markets if one.state not in (RESOLVED, VOIDED)}
@@ -234,7 +241,7 @@ def _check_positions(state: CanonicalState) -> Iterable[str]:
 
 def _check_orders(state: CanonicalState) -> Iterable[str]:
     client_ids: set[tuple[int, int]] = set()
-    for order in state.orders:
+    for order, _ in _locking(state):
         if not (
             0 < order.leaves <= order.lots <= MAX_LOTS and MIN_PRICE <= order.price <= MAX_PRICE
         ):

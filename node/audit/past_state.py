@@ -20,6 +20,7 @@ from quorumbook.node.engine.risk.trading_pauses import (
     change_level,
     pause_of,
 )
+from quorumbook.node.engine.risk.waiting_cancels import cancel_restricted
 from quorumbook.node.engine.snapshot.format import NewerRulesError
 from quorumbook.node.engine.venue import Venue, restore
 from quorumbook.node.storage import durable
@@ -125,6 +126,7 @@ class PastState:
             state.touch(pause.page)
             change_level(state, pause, terms.PAUSE_HALTED)
             cancel_on_pause(state, terms.PAUSE_VENUE, VENUE)
+        cancel_restricted(state)
         self._extend_windows(max(now_ns - self.stamp_ns, 0) + _RESTART_NS)
 
     def _extend_windows(self, by_ns: int) -> None:

@@ -7,7 +7,7 @@ class Code(IntEnum):
     """The result of one command. A released number is never reused.
 
     If several rejections apply, the one with the smallest number is given. The funds
-    (INSUFFICIENT_FUNDS, INSUFFICIENT_SHARES) are checked last.
+    (INSUFFICIENT_FUNDS, INSUFFICIENT_SHARES) are checked last, but before a taker delay.
     """
 
     OK = 0
@@ -146,6 +146,7 @@ class Code(IntEnum):
     MARKET_UNCROSSING = 335
     TERMS_INVALID = 336
     CREATION_KEY_INVALID = 337
+    ATTESTED_TERMS_DIFFER = 348
     ATTESTATION_NOT_SIGNED = 349
 
     # Fees and trading rules of a market.
@@ -159,6 +160,7 @@ class Code(IntEnum):
     REFERENCE_OUT_OF_RANGE = 357
     BAND_OUT_OF_RANGE = 358
     PAUSE_INVALID = 359
+    DELAY_OUT_OF_RANGE = 360
 
     # Orders: their own terms,
     INTENT_INVALID = 400
@@ -203,9 +205,12 @@ class Code(IntEnum):
     WOULD_CROSS = 450
     CANNOT_FILL = 451
     VALUE_BELOW_MINIMUM = 456
+    ORDER_CANNOT_WAIT = 457
+    TOO_MANY_WAITING_ORDERS = 458
 
     # and orders that a command names.
     UNKNOWN_ORDER = 470
+    ORDER_WAITING = 471  # Sent as MARKET_UNCROSSING with `filled` below 0, for older clients.
 
     # The replicated configuration.
     UNKNOWN_LIMIT = 500

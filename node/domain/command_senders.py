@@ -94,6 +94,9 @@ _SENDERS: Final[dict[int, int]] = {
     commands.WITHDRAWAL_TERMS_SET: OPERATOR,
     commands.SIGNATURES_REQUIRE: OPERATOR,
     commands.SIGNED: LEADER,
+    commands.TAKER_DELAY_SET: OPERATOR,
+    commands.ATTEST_WITH_TERMS: RESOLVER,
+    commands.LATE_LIMIT_SET: OPERATOR,
 }
 COMMAND_SENDERS: Final[list[int]] = [
     _SENDERS.get(kind, 0) for kind in range(commands.MAX_COMMAND + 1)
@@ -114,6 +117,9 @@ _SINCE: Final[dict[int, int]] = {
     commands.WITHDRAWAL_TERMS_SET: 4,
     commands.SIGNATURES_REQUIRE: 4,
     commands.SIGNED: 4,
+    commands.TAKER_DELAY_SET: 5,
+    commands.ATTEST_WITH_TERMS: 5,
+    commands.LATE_LIMIT_SET: 5,
 }
 COMMAND_SINCE: Final[list[int]] = [_SINCE.get(kind, 1) for kind in range(commands.MAX_COMMAND + 1)]
 """The first rules that have a command, by its number. Older rules reject it as unknown."""

@@ -85,6 +85,9 @@ COMMAND_SIZES: Final[dict[int, int]] = {
     commands.WITHDRAWAL_TERMS_SET: commands.WITHDRAWAL_TERMS_SET_SIZE,
     commands.SIGNATURES_REQUIRE: commands.SIGNATURES_REQUIRE_SIZE,
     commands.SIGNED: commands.SIGNED_SIZE,
+    commands.TAKER_DELAY_SET: commands.TAKER_DELAY_SET_SIZE,
+    commands.ATTEST_WITH_TERMS: commands.ATTEST_WITH_TERMS_SIZE,
+    commands.LATE_LIMIT_SET: commands.LATE_LIMIT_SET_SIZE,
 }
 
 CLIENT_COMMAND_SIZES: Final[list[int]] = [

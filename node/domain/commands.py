@@ -388,6 +388,21 @@ MARKET_TERMS_QUORUM: Final = 24  # i32
 MARKET_TERMS_RULES_HASH: Final = 32  # bytes 32
 MARKET_TERMS_SIZE: Final = 64
 
+TAKER_DELAY_SET: Final = 108
+"""Sets how long an order waits before it takes from a market's book.
+
+Waiting orders keep their time.
+"""
+TAKER_DELAY_SET_MARKET: Final = 16  # i32
+TAKER_DELAY_SET_DELAY: Final = 24  # i64
+TAKER_DELAY_SET_SIZE: Final = 32
+
+ATTEST_WITH_TERMS: Final = 109
+"""An ATTEST that counts only for a market with these terms."""
+# As in ATTEST: market, round, price, evidence, public_key, signature.
+ATTEST_WITH_TERMS_DIGEST: Final = 160  # bytes 32
+ATTEST_WITH_TERMS_SIZE: Final = 192
+
 RULES_SET: Final = 31
 """Switches the venue to newer trading rules, from the next log entry on."""
 RULES_SET_VERSION: Final = 16  # i32
@@ -522,6 +537,11 @@ WITHDRAWAL_TERMS_SET_MINIMUM: Final = 16  # i64
 WITHDRAWAL_TERMS_SET_FEE: Final = 24  # i64
 WITHDRAWAL_TERMS_SET_PER_DAY: Final = 32  # i64
 WITHDRAWAL_TERMS_SET_SIZE: Final = 40
+
+LATE_LIMIT_SET: Final = 110
+"""Sets the value of late fills and cancels that a node confirms without a person."""
+LATE_LIMIT_SET_AMOUNT: Final = 16  # i64
+LATE_LIMIT_SET_SIZE: Final = 24
 
 SIGNATURES_REQUIRE: Final = 106
 """Requires a signature on every write, for good, from the next log entry on.

@@ -145,6 +145,24 @@ WITHDRAWAL_STATE: Final = 64  # i32
 WITHDRAWAL_FEE: Final = 68  # i32
 WITHDRAWAL_SIZE: Final = 72
 
+ORDER_DELAYED: Final = 179
+"""An order waits for its market's taker delay. Its funds are locked, and it is not in the book."""
+# As in OF_ORDER: order_id, client_order_id, market.
+DELAYED_PRICE: Final = 60  # i32
+DELAYED_LOTS: Final = 64  # i64
+DELAYED_UNTIL: Final = 72  # i64
+DELAYED_INTENT: Final = 80  # i16
+DELAYED_TIME_IN_FORCE: Final = 82  # i16
+DELAYED_SIZE: Final = 88
+
+DELAY_ENDED: Final = 180
+"""An order waits no more. This sums up its other events in the same log entry."""
+# As in OF_ORDER: order_id, client_order_id, market.
+DELAY_ENDED_REASON: Final = 60  # i32
+DELAY_ENDED_FILLED: Final = 64  # i64
+DELAY_ENDED_RESTED: Final = 72  # i64
+DELAY_ENDED_SIZE: Final = 80
+
 FILL: Final = 192
 """A fill, without the accounts. The price is that of YES."""
 FILL_ID: Final = 40  # i64
@@ -284,6 +302,11 @@ MARKET_ARCHIVED: Final = 210
 This is the last event of its stream; its pause, kill switch and trading limits have ended.
 """
 MARKET_ARCHIVED_SIZE: Final = 40
+
+TAKER_DELAY_CHANGED: Final = 212
+"""The market has another delay for orders that take."""
+TAKER_DELAY_CHANGED_DELAY: Final = 40  # i64
+TAKER_DELAY_CHANGED_SIZE: Final = 48
 
 ACCOUNT_OPENED: Final = 224
 """An account was opened. `mode` is its `AccountMode`, `address` its owner."""
@@ -435,6 +458,11 @@ SIGNATURES_REQUIRED: Final = 252
 SIGNATURES_REQUIRED_SINCE_INDEX: Final = 40  # i64
 SIGNATURES_REQUIRED_SIZE: Final = 48
 
+LATE_LIMIT_CHANGED: Final = 253
+"""The limit on late fills and cancels was set."""
+LATE_LIMIT_CHANGED_AMOUNT: Final = 40  # i64
+LATE_LIMIT_CHANGED_SIZE: Final = 48
+
 EVENT_HEADER_SIZE: Final = 40
 """The body of an event begins here."""
 FIRST_PRIVATE_EVENT: Final = 160
@@ -463,6 +491,8 @@ class EventType(IntEnum):
     TRANSFERRED = TRANSFERRED
     WITHDRAWAL = WITHDRAWAL
     SHARES_MOVED = vault_events.SHARES_MOVED
+    ORDER_DELAYED = ORDER_DELAYED
+    DELAY_ENDED = DELAY_ENDED
     FILL = FILL
     DEPTH = DEPTH
     MARKET_STATE = MARKET_STATE
@@ -482,6 +512,7 @@ class EventType(IntEnum):
     MARKET_STOP_SET = MARKET_STOP_SET
     MARKET_TERMS_SET = MARKET_TERMS_SET
     MARKET_ARCHIVED = MARKET_ARCHIVED
+    TAKER_DELAY_CHANGED = TAKER_DELAY_CHANGED
     ACCOUNT_OPENED = ACCOUNT_OPENED
     EVENT_CREATED = EVENT_CREATED
     KEY_GRANTED = KEY_GRANTED
@@ -510,4 +541,5 @@ class EventType(IntEnum):
     BATCHES_SETTLED = vault_events.BATCHES_SETTLED
     WITHDRAWAL_TERMS_CHANGED = WITHDRAWAL_TERMS_CHANGED
     SIGNATURES_REQUIRED = SIGNATURES_REQUIRED
+    LATE_LIMIT_CHANGED = LATE_LIMIT_CHANGED
     PROTECTION_SET = PROTECTION_SET

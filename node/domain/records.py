@@ -138,6 +138,38 @@ ORDER_SCHEDULE: Final = 84  # i32
 ORDER_PRIORITY: Final = 88  # i64
 ORDER_SIZE: Final = 96
 
+TAKER_DELAY: Final = 56
+"""The taker delay of a market that has ever had one."""
+TAKER_DELAY_MARKET: Final = 0  # i32
+TAKER_DELAY_DELAY: Final = 8  # i64
+TAKER_DELAY_SIZE: Final = 16
+
+WAITING_ORDER: Final = 57
+"""An order that waits for its market's taker delay."""
+# As in ORDER: id, client_order_id, account, market, price, intent, time_in_force, lots, leaves,
+# fee_whole, fee_rest, rebate_rest, expiry, key, group, flags, schedule, priority.
+WAITING_UNTIL: Final = 96  # i64
+WAITING_SPEND: Final = 104  # i64
+WAITING_REASON: Final = 112  # i32
+WAITING_SIZING: Final = 116  # i32
+WAITING_SIZE: Final = 120
+
+DELAY_RESULT: Final = 58
+"""What an order did at the end of its delay.
+
+The last 65,536 results are kept, for at least 10 minutes.
+"""
+RESULT_ID: Final = 0  # i64
+RESULT_CLIENT_ORDER_ID: Final = 8  # i64
+RESULT_ACCOUNT: Final = 16  # i32
+RESULT_MARKET: Final = 20  # i32
+RESULT_REASON: Final = 24  # i64
+RESULT_FILLED: Final = 32  # i64
+RESULT_RESTED: Final = 40  # i64
+RESULT_LOG_INDEX: Final = 48  # i64
+RESULT_ENDED: Final = 56  # i64
+RESULT_SIZE: Final = 64
+
 GROUP: Final = 13
 """An order group of an account. The record number is the group's number << 32 plus the account."""
 GROUP_NUMBER: Final = 0  # i32
@@ -508,6 +540,11 @@ WITHDRAWAL_COUNT_ACCOUNT: Final = 0  # i64
 WITHDRAWAL_COUNT_DAY: Final = 8  # i32
 WITHDRAWAL_COUNT_REQUESTS: Final = 12  # i32
 WITHDRAWAL_COUNT_SIZE: Final = 16
+
+LATE_LIMIT: Final = 59
+"""The limit on late fills and cancels, once it was set."""
+LATE_LIMIT_AMOUNT: Final = 0  # i64
+LATE_LIMIT_SIZE: Final = 8
 
 FILLS_PER_PREVIEW: Final = 4_000
 """The most fills that one answer lists. The sums count the others, too."""

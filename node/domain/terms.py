@@ -147,6 +147,8 @@ class PauseScope(IntEnum):
 
 REDUCE_ONLY: Final = 1
 CANCEL_ON_PAUSE: Final = 2
+MAY_WAIT: Final = 256
+"""The sender understands the reply for an order that waits. The order does not keep this flag."""
 
 
 class OrderFlag(IntEnum):
@@ -154,6 +156,7 @@ class OrderFlag(IntEnum):
 
     REDUCE_ONLY = REDUCE_ONLY
     CANCEL_ON_PAUSE = CANCEL_ON_PAUSE
+    MAY_WAIT = MAY_WAIT
 
 
 ATTESTING: Final = 0

@@ -44,3 +44,5 @@ MAX_SPAN: Final = 30 * 86_400 * NANOSECONDS_PER_SECOND
 """Longest window or pause of a market: 30 days."""
 LATEST_STAMP: Final = 1 << 62
 """A span is added to no later time than this, in 2116: the sum stays within 64 bits."""
+
+MAX_TAKER_DELAY_NS: Final = 10_000_000_000

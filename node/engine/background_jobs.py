@@ -22,6 +22,7 @@ from quorumbook.node.engine.markets.auction import process_auction
 from quorumbook.node.engine.markets.payouts import pay_out
 from quorumbook.node.engine.matching.order_groups import process_group
 from quorumbook.node.engine.orders.cancel_all import is_to_be_cancelled, process_cancelled
+from quorumbook.node.engine.orders.delay_end import close_waiting_in
 from quorumbook.node.engine.records.account import PASSED_PER_ITEM, Account
 from quorumbook.node.engine.records.background_job import (
     CANCEL_ACCOUNT,
@@ -148,7 +149,7 @@ def process_market_of_account(
 def process_market(state: State, job: BackgroundJob, market: Market, budget: i64) -> i64:
     """Process up to `budget` items of a job on a whole market; return the rest of the budget."""
     if job.kind == CLOSE_MARKET:
-        return process_book(state, market, CLOSE_BY_MARKET, budget)
+        return process_book(state, market, CLOSE_BY_MARKET, close_waiting_in(state, market, budget))
     if job.kind == CANCEL_AT_GAME_START:
         return process_game_start(state, job, market, budget)
     if job.kind == UNCROSS_MARKET:

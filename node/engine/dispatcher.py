@@ -11,7 +11,7 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine import venue_settings
 from quorumbook.node.engine.accounts import accounts, agents, approvals, cancel_on_disconnect, keys
 from quorumbook.node.engine.accounts.accounts import deposit, open_account
-from quorumbook.node.engine.authority import limited_commands, protection, signed_writes, votes
+from quorumbook.node.engine.authority import attestations, limited_commands, protection, votes
 from quorumbook.node.engine.markets import (
     auction,
     complete_sets,
@@ -38,6 +38,9 @@ from quorumbook.node.engine.records.session import Key, Session
 from quorumbook.node.engine.risk import kill_switch, trading_limits, trading_pauses, work_quotas
 from quorumbook.node.engine.risk.command_kinds import only_takes_out
 from quorumbook.node.engine.risk.permissions import check_permission, needs_admission
+from quorumbook.node.engine.risk.waiting_cancels import (
+    cancel_restricted,
+)
 from quorumbook.node.engine.settlement import batch_confirmations, withdrawal_limits, withdrawals
 from quorumbook.node.engine.settlement.exits import check_vault_permission
 from quorumbook.node.engine.state.command_result import CommandResult
@@ -129,10 +132,9 @@ class Dispatcher:
             )
         if kind == layout.DISPUTE:
             return resolution.dispute(self.state, key, frame, offset)
-        if kind == layout.ATTEST:
-            if signed_writes.is_forged_attestation(self.state, frame, offset):
-                return Code.ATTESTATION_NOT_SIGNED
-            return resolution.attest(self.state, frame, offset)
+        if kind == layout.ATTEST or kind == layout.ATTEST_WITH_TERMS:
+            code = attestations.check_origin(self.state, key, kind, frame, offset)
+            return resolution.attest(self.state, frame, offset) if code is Code.OK else code
         return self.administer(kind, key, frame, offset)
 
     def vote(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
@@ -271,6 +273,8 @@ class Dispatcher:
             code = trading_pauses.set_pause(state, frame, offset)
         else:
             code = lifecycle.halt_market(state, frame, offset)
+        if code is Code.OK and kill_switch.stops_for_venue(key):
+            cancel_restricted(state)
         return votes.forget_older(state, kind, frame, offset, code)
 
     def administer(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
@@ -317,6 +321,10 @@ class Dispatcher:
             return trading_rules.set_grid(state, frame, offset, result)
         if kind == layout.GUARDS_SET:
             return circuit_breaker.set_circuit_breaker(state, frame, offset, result)
+        if kind == layout.TAKER_DELAY_SET:
+            return trading_rules.set_taker_delay(state, frame, offset)
+        if kind == layout.LATE_LIMIT_SET:
+            return venue_settings.set_late_limit(state, frame, offset)
         if kind == layout.CONFIGURE:
             return venue_settings.configure(state, frame, offset, result)
         if kind == layout.RULES_SET:

@@ -32,6 +32,7 @@ from quorumbook.node.engine.authority.signed_writes import Verifier, Write, read
 from quorumbook.node.engine.background_jobs import has_runnable_job, run_jobs
 from quorumbook.node.engine.dispatcher import Dispatcher
 from quorumbook.node.engine.markets.archived_records import unpack_event, unpack_market
+from quorumbook.node.engine.orders.delay_end import end_due_waits
 from quorumbook.node.engine.orders.preview import Preview, preview_in_slot
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.fields import write_pair
@@ -159,7 +160,10 @@ class Venue:
             self.apply_records(group, groups.GROUP_HEADER_SIZE, end, current)
         else:
             self.apply_signed_records(group, end, current)
-        run_jobs(state, budget)
+        budget = run_jobs(state, budget)
+        if state.delays.count != 0:
+            end_due_waits(state)
+            run_jobs(state, budget)
         self.mark_checkpoint(end)
         if state.rules_version != state.next_rules:
             state.rules_version = state.next_rules

@@ -8,6 +8,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import groups, limits
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.units import MAX_SUPPLY
 from quorumbook.node.engine.markets.archiving import begin_search
 from quorumbook.node.engine.settlement.batch_confirmations import allows_limit
 from quorumbook.node.engine.settlement.position_changes import update_backlog
@@ -46,6 +47,16 @@ def configure(state: State, frame: bytes, offset: i64, result: CommandResult) ->
     update_backlog(state)
     state.writer.configured(number, value)
     result.value = number
+    return Code.OK
+
+
+def set_late_limit(state: State, frame: bytes, offset: i64) -> Code:
+    """Set the value of late fills and cancels that a node confirms by itself."""
+    amount = read_i64_le(frame, offset + layout.LATE_LIMIT_SET_AMOUNT)
+    if amount < 0 or amount > MAX_SUPPLY:
+        return Code.AMOUNT_OUT_OF_RANGE
+    state.registers.late_limit.set(amount)
+    state.writer.late_limit_changed(amount)
     return Code.OK
 
 

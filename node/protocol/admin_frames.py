@@ -337,6 +337,16 @@ class AdminFrames(OwnerFrames):
         write_i64_le(out, fee)
         write_i64_le(out, per_day)
 
+    def late_limit_set(self, amount: i64) -> None:
+        """Write the command LATE_LIMIT_SET.
+
+        Sets the value of late fills and cancels that a node confirms without a person.
+
+        - `amount`: micro-USDC in any 24 hours; 0 at first
+        """
+        out = self._begin(commands.LATE_LIMIT_SET_SIZE, commands.LATE_LIMIT_SET)
+        write_i64_le(out, amount)
+
     def signatures_require(self) -> None:
         """Write the command SIGNATURES_REQUIRE.
 

@@ -246,3 +246,54 @@ class LifecycleFrames(VaultFrames):
         write_i32_le(out, as_i32(quorum))
         write_i32_le(out, 0)
         out.write(rules_hash)
+
+    def taker_delay_set(self, market: i64, delay_ns: i64) -> None:
+        """Write the command TAKER_DELAY_SET.
+
+        Sets how long an order waits before it takes from a market's book. Waiting orders keep their
+        time.
+
+        - `market`: a market that has not closed
+        - `delay_ns`: up to 10 seconds; 0 for none
+        """
+        out = self._begin(commands.TAKER_DELAY_SET_SIZE, commands.TAKER_DELAY_SET)
+        write_i32_le(out, as_i32(market))
+        write_i32_le(out, 0)
+        write_i64_le(out, delay_ns)
+
+    def attest_with_terms(
+        self,
+        market: i64,
+        turn: i64,
+        price: i64,
+        evidence: bytes,
+        public_key: bytes,
+        signature: bytes,
+        digest: bytes,
+    ) -> None:
+        """Write the command ATTEST_WITH_TERMS.
+
+        An ATTEST that counts only for a market with these terms.
+
+        - `market`: a closed market
+        - `turn`: how often the result has been disputed
+        - `price`: price of YES
+        - `evidence`: hash of the evidence
+        - `public_key`: Ed25519 key of the resolver
+        - `signature`: Ed25519, over the statement of an ATTEST and then `digest`
+        - `digest`: BLAKE3 of the market's name (64 bytes) and, from its TERMS record, `rules_hash`,
+          `key` and `closed_at`
+        """
+        assert len(evidence) == 32
+        assert len(public_key) == 32
+        assert len(signature) == 64
+        assert len(digest) == 32
+        out = self._begin(commands.ATTEST_WITH_TERMS_SIZE, commands.ATTEST_WITH_TERMS)
+        write_i32_le(out, as_i32(market))
+        write_i32_le(out, as_i32(turn))
+        write_i32_le(out, as_i32(price))
+        write_i32_le(out, 0)
+        out.write(evidence)
+        out.write(public_key)
+        out.write(signature)
+        out.write(digest)

@@ -79,7 +79,7 @@ class OrderFrames(AdminFrames):
           CANCEL_BOTH. Since rules 2, 4, 5 and 6 do the same only within the account. Since rules 4,
           an agent cancels only its own orders: see AGENT_SET
         - `flags`: 1 REDUCE_ONLY; 2 CANCEL_ON_PAUSE: cancel the order when a pause that covers it
-          begins or becomes stricter
+          begins or becomes stricter; since rules 5, 256 MAY_WAIT: accept the market's taker delay
         - `spend`: the most micro-USDC that an IOC or FOK buy may cost, fees included; 0 for no
           limit
         - `group`: order group to join, see ORDER_GROUP_SET; 0 for none

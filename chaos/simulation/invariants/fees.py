@@ -127,6 +127,11 @@ class FeesAreAsAgreed(Invariant):
         """Store the fees of a new order."""
         self._bill(event, event.i64(layout.RESTED_LEAVES))
 
+    @on_event(layout.ORDER_DELAYED)
+    def delayed(self, event: LogEvent) -> None:
+        """Store the fees of an order when it begins to wait."""
+        self._bill(event, event.i64(layout.DELAYED_LOTS))
+
     @on_event(layout.ORDER_REDUCED)
     def reduced(self, event: LogEvent) -> None:
         """Note that an order is smaller."""

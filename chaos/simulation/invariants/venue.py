@@ -11,14 +11,17 @@ from quorumbook.node.audit.conservation import check_conservation
 from quorumbook.node.audit.replay import GROUP_KIND, Replay, StateDigests, whole_checkpoint
 from quorumbook.node.consensus.journal.journal import JournalEntry
 from quorumbook.node.domain.events import (
+    DELAY_ENDED,
     FILLED_LIQUIDITY,
     MARKET_STATE,
     MARKET_STATE_STATE,
+    ORDER_DELAYED,
     ORDER_FILLED,
     ORDER_ID,
     ORDER_MARKET,
     STOP_LIFTED,
     STOPPED,
+    STOPPED_BY,
     STOPPED_SCOPE,
     STOPPED_SUBJECT,
     TRANSFERRED,
@@ -129,7 +132,7 @@ class KillSwitchesHold(Invariant):
     """No order under a kill switch can trade, and an account's locks equal those of its keys.
 
     Nor does an order of a stopped account trade before a sweep has closed it, but for calls that
-    had begun to open.
+    had begun to open, and for waiting orders under the owner's own kill switch.
     """
 
     name = "stops hold"
@@ -141,12 +144,27 @@ class KillSwitchesHold(Invariant):
         """Accounts, by the events alone."""
         self._stopped_before: dict[int, set[int]] = {}
         """Those that were when a called market began to open."""
+        self._waiting: dict[int, int] = {}
+        """The accounts of waiting orders that no operator has stopped."""
 
     @on_event(STOPPED)
     def stopped(self, event: LogEvent) -> None:
         """Store an account whose kill switch is active."""
         if event.i32(STOPPED_SCOPE) == SCOPE_ACCOUNT:
-            self._stopped.add(event.i32(STOPPED_SUBJECT))
+            account = event.i32(STOPPED_SUBJECT)
+            self._stopped.add(account)
+            if event.i32(STOPPED_BY) == 1:  # The operator's key.
+                self._waiting = {one: its for one, its in self._waiting.items() if its != account}
+
+    @on_event(ORDER_DELAYED)
+    def delayed(self, event: LogEvent) -> None:
+        """Note an order that its owner cannot stop."""
+        self._waiting[event.i64(ORDER_ID)] = event.stream
+
+    @on_event(DELAY_ENDED)
+    def delay_ended(self, event: LogEvent) -> None:
+        """Treat an order like all others again."""
+        self._waiting.pop(event.i64(ORDER_ID), None)
 
     @on_event(STOP_LIFTED)
     def lifted(self, event: LogEvent) -> None:
@@ -167,7 +185,7 @@ class KillSwitchesHold(Invariant):
         if event.i32(FILLED_LIQUIDITY) == CALLED:
             stopped = self._stopped_before[event.i32(ORDER_MARKET)]
         what = f"order {event.i64(ORDER_ID)} fills although account {event.stream} is stopped"
-        self.require(event.stream not in stopped, what)
+        self.require(event.stream not in stopped or event.i64(ORDER_ID) in self._waiting, what)
 
     def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
         """Check the orders of blocked accounts and keys, and the amounts that keys have locked."""

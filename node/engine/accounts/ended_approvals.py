@@ -30,7 +30,7 @@ def end(state: State, approval: Approval) -> None:
         approval.ended = 1
         state.timers.set(KEY_EXPIRY, key.number, 0)
         state.writer.approval_changed(approval)
-        if key.first_order is not None:
+        if key.has_orders:
             purge_key(state, key, terms.CLOSE_BY_KEY_STOP)
     return_cash_of(state, key)
 

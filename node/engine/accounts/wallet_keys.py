@@ -207,7 +207,7 @@ def change_rights(state: State, frame: bytes, offset: i64) -> i64:
 
 def keeps_slot(state: State, key: Key | None) -> bool:
     """Return whether a key has anything that its wallet could take away."""
-    return key is not None and (key.first_order is not None or own_stop(state, key) is not None)
+    return key is not None and (key.has_orders or own_stop(state, key) is not None)
 
 
 def own_stop(state: State, key: Key) -> KillSwitch | None:
@@ -279,7 +279,7 @@ def count_kept(registered: list[Key]) -> i64:
 
 def has_ended(key: Key) -> bool:
     """Return whether a key has ended and no open order or kill switch refers to it."""
-    return key.revoked != 0 and key.first_order is None and key.kill_switch is None
+    return key.revoked != 0 and not key.has_orders and key.kill_switch is None
 
 
 def expire_on_time(state: State, number: i64) -> None:

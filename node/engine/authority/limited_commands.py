@@ -53,7 +53,7 @@ def check_limited(state: State, sender: Key, kind: i64, frame: bytes, offset: i6
 
 
 def check_plan(state: State, market: Market, kind: i64, frame: bytes, offset: i64) -> Code:
-    """Check that a market with a key and a closing time keeps its fees and terms, and closes.
+    """Check that a market with a key and a closing time closes, and keeps fees, delay and terms.
 
     Programs create such markets from a file, and set the times last. They cannot undo a change,
     because the same key may open the market at once.
@@ -66,7 +66,7 @@ def check_plan(state: State, market: Market, kind: i64, frame: bytes, offset: i6
     if kind == layout.MARKET_TIMES:
         closes_at = read_i64_le(frame, offset + layout.TIMES_CLOSES_AT)
         return Code.OK if 0 < closes_at <= times.closes_at else Code.NOT_PERMITTED
-    is_fixed = kind == layout.SCHEDULE_ASSIGN or kind == layout.MARKET_TERMS
+    is_fixed = kind in (layout.SCHEDULE_ASSIGN, layout.MARKET_TERMS, layout.TAKER_DELAY_SET)
     return Code.NOT_PERMITTED if is_fixed else Code.OK
 
 
@@ -131,5 +131,5 @@ def cancel_halted_orders(state: State, frame: bytes, offset: i64) -> None:
     owner = state.account(i32_at(frame, offset + layout.PAUSE_SUBJECT))
     assert owner is not None
     for account in [owner, *subaccounts_of(owner)]:
-        if account.order_count > 0:
+        if account.has_orders:
             purge_account(state, account, terms.CLOSE_BY_PAUSE)

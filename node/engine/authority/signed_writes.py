@@ -1,4 +1,4 @@
-"""Reads the signed writes of a log entry, and checks all signatures that the engine relies on.
+"""Reads the signed writes of a log entry, and checks their signatures and those of wallets.
 
 Nothing here changes the state.
 """
@@ -14,7 +14,6 @@ from quorumbook.node.domain import groups, signing
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.records.session import Session
 from quorumbook.node.engine.state.state import State
-from quorumbook.node.protocol.attestation import is_attested
 from quorumbook.node.protocol.signatures import is_signed_by
 from quorumbook.node.protocol.signed_writes import write_statement
 from quorumbook.node.wallet.signed_frames import is_authorised, is_well_formed
@@ -163,14 +162,3 @@ class Verifier:
             return Code.WRITE_NOT_CHECKED
         self.left -= 1
         return Code.OK if is_well_formed(frame) and is_authorised(frame) else Code.SIGNATURE_INVALID
-
-
-def is_forged_attestation(state: State, frame: bytes, offset: i64) -> bool:
-    """Return whether an ATTEST needs the signature of the key that it names, and lacks it.
-
-    It does not count toward the entry's limit, or a leader could have it rejected. Only resolvers
-    and operators get here.
-    """
-    if not state.signing.covers(state.log_index):
-        return False
-    return not is_attested(state.cluster_id, frame[offset : offset + layout.ATTEST_SIZE])

@@ -82,6 +82,25 @@ class EventWriter(VaultWriter):
         write_pair(out, order.position.market.number, reason)
         write_i64_le(out, leaves)
 
+    def order_delayed(self, order: Order, until_ns: i64) -> None:
+        """Report that an order waits for its market's taker delay."""
+        out = self._private(layout.DELAYED_SIZE, layout.ORDER_DELAYED, order.account)
+        write_i64_le(out, order.id)
+        write_i64_le(out, order.client_order_id)
+        write_pair(out, order.position.market.number, order.price)
+        write_i64_le(out, order.lots)
+        write_i64_le(out, until_ns)
+        write_i64_le(out, i64(order.intent) | (i64(order.time_in_force) << 16))
+
+    def delay_ended(self, order: Order, reason: i64, filled: i64) -> None:
+        """Report what an order did after its wait."""
+        out = self._private(layout.DELAY_ENDED_SIZE, layout.DELAY_ENDED, order.account)
+        write_i64_le(out, order.id)
+        write_i64_le(out, order.client_order_id)
+        write_pair(out, order.position.market.number, reason)
+        write_i64_le(out, filled)
+        write_i64_le(out, order.leaves)
+
     def deposited(self, account: Account, amount: i64, treasury: Treasury) -> None:
         """Report a credited deposit."""
         out = self._private(layout.DEPOSITED_SIZE, layout.DEPOSITED, account)
@@ -233,6 +252,11 @@ class EventWriter(VaultWriter):
         write_i64_le(out, rules.move)
         write_i64_le(out, rules.window_ns)
         write_i64_le(out, rules.pause_ns)
+
+    def taker_delay_changed(self, market: Market, delay_ns: i64) -> None:
+        """Publish how long orders wait before they take."""
+        out = self._public(layout.TAKER_DELAY_CHANGED_SIZE, layout.TAKER_DELAY_CHANGED, market)
+        write_i64_le(out, delay_ns)
 
     def market_pause_set(self, market: Market, scope: i64, level: i64) -> None:
         """Publish the pause level of a market, or of its event."""
@@ -393,6 +417,10 @@ class EventWriter(VaultWriter):
         terms.encode(
             self._venue(layout.WITHDRAWAL_TERMS_CHANGED_SIZE, layout.WITHDRAWAL_TERMS_CHANGED)
         )
+
+    def late_limit_changed(self, amount: i64) -> None:
+        """Announce the limit on late fills and cancels."""
+        write_i64_le(self._venue(layout.LATE_LIMIT_CHANGED_SIZE, layout.LATE_LIMIT_CHANGED), amount)
 
     def rules_changed(self, version: i64) -> None:
         """Announce the rules that apply from the next log entry on."""

@@ -146,12 +146,14 @@ def archive_market(state: State, market: Market, seconds: i64, quorum: i64) -> N
 
 
 def drop_restrictions(state: State, market: Market) -> None:
-    """Delete the pause, kill switch, trading limits and price window of a market."""
+    """Delete the pause, kill switch, trading limits, delay and price window of a market."""
     drop_pause(state, market.pause)
     if market.kill_switch is not None:
         state.drop_kill_switch(market.kill_switch)
     if market.trading_limits is not None:
         state.registers.bounds.drop(market.trading_limits.number)
+    if market.taker_delay is not None:
+        state.delays.markets.drop(market.number)
     if market.price_window is not None:
         state.registers.watch_pages.drop(market.number)
 

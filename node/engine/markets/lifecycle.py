@@ -18,6 +18,9 @@ from quorumbook.node.engine.matching.circuit_breaker import begin_anew, is_halte
 from quorumbook.node.engine.records.background_job import CLOSE_MARKET, REDEEM_MARKET, BackgroundJob
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.risk import trading_pauses
+from quorumbook.node.engine.risk.waiting_cancels import (
+    cancel_waiting_in,
+)
 from quorumbook.node.engine.settlement.position_changes import record_final_price
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
@@ -180,6 +183,8 @@ def set_market_state(state: State, market: Market, to: i64) -> None:
         state.touch(market.event.page)
         market.event.started = 1
     begin_anew(state, market)
+    reason = terms.CLOSE_BY_MARKET if to == terms.CLOSED else terms.CLOSE_BY_HALT
+    cancel_waiting_in(state, market, reason)
     state.touch(market.page)
     market.state = to
     state.writer.market_state(market)

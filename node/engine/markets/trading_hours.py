@@ -12,6 +12,9 @@ from quorumbook.node.engine.records.background_job import CANCEL_AT_GAME_START
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.market_rules import MarketTimes
 from quorumbook.node.engine.records.timer import CLOSING, GAME, OPENING
+from quorumbook.node.engine.risk.waiting_cancels import (
+    cancel_waiting_in,
+)
 from quorumbook.node.engine.settlement.position_changes import note_new_date
 from quorumbook.node.engine.state.state import State
 from quorumbook.node.engine.state.terms_and_keys import terms_of
@@ -113,5 +116,6 @@ def start_on_time(state: State, number: i64) -> None:
     assert times is not None
     state.touch(times.page)
     times.watermark = state.next_watermark()
+    cancel_waiting_in(state, market, terms.CLOSE_BY_GAME)
     state.jobs.add(CANCEL_AT_GAME_START, 0, number)
     set_times(state, market, times.opens_at, times.closes_at, 0)

@@ -1,4 +1,4 @@
-"""Sets a market's fees, tick sizes and minimum order sizes, by an operator's command."""
+"""Sets a market's fees, tick sizes, minimum order sizes and delay, by an operator's command."""
 
 from __future__ import annotations
 
@@ -8,7 +8,13 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.units import BPS_SCALE, MAX_LOTS, MAX_SUPPLY, PRICE_SCALE
+from quorumbook.node.domain.units import (
+    BPS_SCALE,
+    MAX_LOTS,
+    MAX_SUPPLY,
+    MAX_TAKER_DELAY_NS,
+    PRICE_SCALE,
+)
 from quorumbook.node.engine.markets.lifecycle import start_job
 from quorumbook.node.engine.records.background_job import REGRID_MARKET
 from quorumbook.node.engine.records.fee_schedule import FeeSchedule
@@ -114,6 +120,25 @@ def set_grid(state: State, frame: bytes, offset: i64, result: CommandResult) -> 
     start_job(state, market, REGRID_MARKET)
     state.writer.grid_changed(market)
     result.value = tick
+    return Code.OK
+
+
+def set_taker_delay(state: State, frame: bytes, offset: i64) -> Code:
+    """Set how long orders that arrive from now on wait before they take."""
+    number = read_i64_le(frame, offset + layout.TAKER_DELAY_SET_MARKET) & 0xFFFFFFFF
+    delay_ns = read_i64_le(frame, offset + layout.TAKER_DELAY_SET_DELAY)
+    market = state.market(number)
+    if market is None:
+        return state.no_market(number, Code.MARKET_STATE_INVALID)
+    if not market.is_alive:
+        return Code.MARKET_STATE_INVALID
+    if delay_ns < 0 or delay_ns > MAX_TAKER_DELAY_NS:
+        return Code.DELAY_OUT_OF_RANGE
+    delay = state.delays.of_market(market)
+    state.touch(market.page)
+    state.touch(delay.page)
+    delay.delay_ns = delay_ns
+    state.writer.taker_delay_changed(market, delay_ns)
     return Code.OK
 
 

@@ -17,6 +17,9 @@ from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.price_window import PriceWindow, distance, towards
 from quorumbook.node.engine.records.timer import AUCTION_START, CIRCUIT_BREAKER_END
 from quorumbook.node.engine.risk import trading_pauses
+from quorumbook.node.engine.risk.waiting_cancels import (
+    cancel_waiting_in,
+)
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
 
@@ -107,6 +110,7 @@ def trigger_circuit_breaker(state: State, market: Market, price: i64) -> None:
         shift_reference(state, market, price)
     state.touch(market.page)
     market.state = terms.HALTED
+    cancel_waiting_in(state, market, terms.CLOSE_BY_HALT)
     trading_pauses.cancel_on_pause(state, terms.PAUSE_MARKET, market.number)
     state.writer.market_paused(market, price, until_ns)
     state.writer.market_state(market)

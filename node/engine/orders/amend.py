@@ -14,6 +14,7 @@ from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.matching.matching import would_cross
 from quorumbook.node.engine.orders.cancel import find_order
+from quorumbook.node.engine.orders.delay_start import check_not_taking, not_in_book
 from quorumbook.node.engine.orders.place import (
     check_fit,
     check_form,
@@ -55,7 +56,7 @@ def amend(
     """
     order = find_active_order(state, frame, offset)
     if order is None:
-        return Code.UNKNOWN_ORDER
+        return not_in_book(state, frame, offset, result)
     if not may_change(state, request.entered_by, order):
         return Code.AGENT_NOT_ITS_ORDER
     price = read_i64_le(frame, offset + layout.AMEND_PRICE) & 0xFFFFFFFF
@@ -69,6 +70,8 @@ def amend(
     if keeps_place:
         request.group = 0  # It joins none: it is where it is.
     code = check_amendment(state, request, order, leaves, keeps_place)
+    if code is Code.OK and leaves > 0:
+        code = check_not_taking(state, request, order.position.market, result)
     if code is not Code.OK:
         return code
     result.value = order.id

@@ -11,6 +11,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.engine.orders.delay_start import not_in_book
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.risk.own_orders import may_change
@@ -61,7 +62,7 @@ def cancel(state: State, key: Key, frame: bytes, offset: i64, result: CommandRes
     """Close one resting order."""
     order = find_order(state, frame, offset)
     if order is None:
-        return Code.UNKNOWN_ORDER
+        return not_in_book(state, frame, offset, result)
     code = check_removal(state, key, order)
     if code is not Code.OK:
         return code
@@ -78,7 +79,7 @@ def reduce(state: State, key: Key, frame: bytes, offset: i64, result: CommandRes
     lots = read_i64_le(frame, offset + layout.REDUCE_LOTS)
     order = find_order(state, frame, offset)
     if order is None:
-        return Code.UNKNOWN_ORDER
+        return not_in_book(state, frame, offset, result)
     code = check_removal(state, key, order)
     if code is not Code.OK:
         return code

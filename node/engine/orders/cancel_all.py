@@ -12,14 +12,18 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.engine.orders.cancel_of_agent import PASSED_PER_ORDER, cancel_own_orders
+from quorumbook.node.engine.orders.cancel_of_agent import (
+    PASSED_PER_ORDER,
+    cancel_own_orders,
+    is_in_scope,
+)
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.background_job import CANCEL_ACCOUNT, CANCEL_POSITION
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.session import Key
-from quorumbook.node.engine.risk.own_orders import is_limited_to_own
+from quorumbook.node.engine.risk.own_orders import is_limited_to_own, may_change
 from quorumbook.node.engine.risk.trading_pauses import check_halt, check_pause
 from quorumbook.node.engine.risk.work_quotas import has_used_work_quota
 from quorumbook.node.engine.state.command_result import CommandResult
@@ -49,7 +53,35 @@ def cancel_all(state: State, key: Key, frame: bytes, offset: i64, result: Comman
     code = check_scope(state, account, market, event)
     if code is not Code.OK:
         return code
-    if key.order_count < account.order_count and is_limited_to_own(state, key):
+    code = cancel_resting(state, key, account, market, event, side, result)
+    if code is Code.OK and account.waiting_count > 0:
+        cancel_remainders(state, key, account, market, event, side)
+    return code
+
+
+def cancel_remainders(
+    state: State, key: Key, account: Account, market: i64, event: i64, side: i64
+) -> None:
+    """Keep the waiting orders in a scope from resting. They still take what they can."""
+    for waiting in state.delays.of_account(account):
+        is_meant = is_in_scope(waiting.order, market, event, side)
+        if is_meant and waiting.reason == 0 and may_change(state, key, waiting.order):
+            state.touch(waiting.page)
+            waiting.reason = terms.CLOSE_BY_CANCEL_ALL
+
+
+def cancel_resting(
+    state: State,
+    key: Key,
+    account: Account,
+    market: i64,
+    event: i64,
+    side: i64,
+    result: CommandResult,
+) -> Code:
+    """Cancel the resting orders in a scope that was checked."""
+    has_others = key.order_count < account.order_count or key.waiting_count < account.waiting_count
+    if has_others and is_limited_to_own(state, key):
         return cancel_own_orders(state, key, account, market, event, side, result)
     if market != 0:
         return cancel_in_market(state, account, state.market(market), side, result)

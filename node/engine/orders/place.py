@@ -22,6 +22,7 @@ from quorumbook.node.engine.matching.matching import (
     would_cross,
 )
 from quorumbook.node.engine.matching.order_groups import check_group, join_group
+from quorumbook.node.engine.orders.delay_start import check_wait, delay_of, start_wait
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.order import Order
@@ -63,12 +64,38 @@ def place(state: State, request: OrderRequest, result: CommandResult) -> Code:
     if code is not Code.OK:
         result.value = wait_ns(state, account, market, code)
         return code
+    if market.taker_delay is not None:
+        delay_ns = delay_of(state, request, market)
+        if delay_ns != 0:
+            return place_later(state, request, account, market, delay_ns, result)
     order = make_order(state, request, account, market)
     result.value = order.id
     state.touch_owner(order.position)
     ledger.lock(order)
     result.filled = enter(state, order)
     return Code.OK
+
+
+def place_later(
+    state: State,
+    request: OrderRequest,
+    account: Account,
+    market: Market,
+    delay_ns: i64,
+    result: CommandResult,
+) -> Code:
+    """Let a valid order wait, if its sender can tell that from an order that has not filled."""
+    if request.flags & terms.MAY_WAIT == 0:
+        result.filled = -delay_ns
+        return Code.WOULD_CROSS
+    until_ns = state.stamp_ns + delay_ns
+    code = check_wait(state, request, account, until_ns)
+    if code is Code.OK:
+        order = make_order(state, request, account, market)
+        start_wait(state, request, order, until_ns)
+        result.value = order.id
+        result.filled = -delay_ns
+    return code
 
 
 def check(state: State, request: OrderRequest, account: Account, market: Market) -> Code:
@@ -214,7 +241,8 @@ def check_conditions(state: State, request: OrderRequest) -> Code:
     """Check flags, times, the notional amount and the mode of self-trade prevention."""
     if not request.has_terms and request.time_in_force != terms.GTD:
         return Code.OK
-    if request.flags & ~KNOWN_FLAGS != 0:
+    other_flags = request.flags & ~KNOWN_FLAGS
+    if other_flags != 0 and (other_flags != terms.MAY_WAIT or state.rules_version < 5):
         return Code.FLAGS_INVALID
     if request.only_reduces and can_rest(request.time_in_force):
         return Code.FLAGS_INVALID
@@ -370,7 +398,7 @@ def make_order(state: State, request: OrderRequest, account: Account, market: Ma
     entered_by = request.entered_by
     assert entered_by is not None
     order.entered_by = entered_by
-    order.flags = i32(request.flags)
+    order.flags = i32(request.flags & KNOWN_FLAGS)
     order.due_ns = request.expiry_ns
     order.self_trade = i16(request.self_trade)
     if request.spend != 0:

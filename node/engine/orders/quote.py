@@ -17,6 +17,7 @@ from quorumbook.node.engine.markets.auction import close_inactive_orders, would_
 from quorumbook.node.engine.matching.matching import would_cross
 from quorumbook.node.engine.matching.order_groups import check_group
 from quorumbook.node.engine.orders.cancel import check_removal
+from quorumbook.node.engine.orders.delay_start import waiting_or_unknown
 from quorumbook.node.engine.orders.place import check_terms, enter, make_order
 from quorumbook.node.engine.orders.replace import take_out
 from quorumbook.node.engine.records.account import Account
@@ -209,7 +210,7 @@ def find_replaced_orders(
         result.value = number
         order = totals.account.orders_by_client.get(name)
         if order is None or order in totals.leaving or order.is_inactive(state.stamp_ns):
-            return Code.UNKNOWN_ORDER
+            return waiting_or_unknown(state, totals.account, 0, name, result)
         if (
             entered_by is not None
             and entered_by.agent is not None

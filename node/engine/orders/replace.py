@@ -15,6 +15,7 @@ from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.orders.amend import check_entry, find_active_order
+from quorumbook.node.engine.orders.delay_start import check_not_taking, not_in_book
 from quorumbook.node.engine.orders.place import check_fit, check_form, enter, make_order
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_request import OrderRequest
@@ -38,7 +39,7 @@ def replace(
     """
     old = find_active_order(state, frame, offset)
     if old is None:
-        return Code.UNKNOWN_ORDER
+        return not_in_book(state, frame, offset, result)
     if not may_change(state, request.entered_by, old):
         return Code.AGENT_NOT_ITS_ORDER
     price = read_i64_le(frame, offset + layout.REPLACE_PRICE) & 0xFFFFFFFF
@@ -51,6 +52,8 @@ def replace(
         request.expiry_ns = expiry_ns
     leaves = request.lots - (old.lots - old.leaves)
     code = check_replacement(state, request, old, leaves)
+    if code is Code.OK and leaves > 0:
+        code = check_not_taking(state, request, old.position.market, result)
     if code is not Code.OK:
         return code
     if leaves <= 0:

@@ -49,6 +49,8 @@ class Account(Record):
         self.order_count: i64 = 0
         # Of them, those on the bid side; derived.
         self.bid_count: i64 = 0
+        # Orders that wait for a taker delay, which are not among those; derived.
+        self.waiting_count: i64 = 0
         # Bids and asks with smaller ids are cancelled, even if the job has not reached them.
         self.bid_watermark: i64 = 0
         self.ask_watermark: i64 = 0
@@ -101,6 +103,11 @@ class Account(Record):
                 break
             place -= 1
         return place
+
+    @property
+    def has_orders(self) -> bool:
+        """Return whether an order rests or waits."""
+        return self.order_count + self.waiting_count > 0
 
     def encode(self, out: BytesWriter) -> None:
         """Append the record's bytes."""

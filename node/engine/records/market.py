@@ -10,7 +10,12 @@ from mypy_extensions import i64
 from quorumbook.node.domain.terms import AUCTION, CLOSED, CREATED, INDEPENDENT, RESOLVED, VOIDED
 from quorumbook.node.domain.units import MAX_SUPPLY
 from quorumbook.node.engine.records.fields import write_pair
-from quorumbook.node.engine.records.market_rules import MarketRules, MarketTerms, MarketTimes
+from quorumbook.node.engine.records.market_rules import (
+    MarketRules,
+    MarketTerms,
+    MarketTimes,
+    TakerDelay,
+)
 from quorumbook.node.engine.records.order_book import BookSide, OrderBook
 from quorumbook.node.engine.records.order_group import Membership
 from quorumbook.node.engine.records.pages import Page, Record
@@ -159,6 +164,7 @@ class Market(Record):
         # price.
         self.positions: list[Position] = []
         self.times: MarketTimes | None = None
+        self.taker_delay: TakerDelay | None = None
         self.terms: MarketTerms | None = None
         self.pause: Pause | None = None
         self.resolution: Resolution | None = None

@@ -13,6 +13,7 @@ from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.records.fee_schedule import FeeSchedule
 from quorumbook.node.engine.records.fields import i32_at, write_pair
 from quorumbook.node.engine.records.pages import Page, Record
+from quorumbook.node.engine.records.position import FlaggedOrders
 
 NO_WINDOW: Final = -1
 """A market has no challenge window of its own. 0 is one."""
@@ -73,6 +74,22 @@ def read_rules(value: bytes, offset: i64, rules: MarketRules) -> None:
     rules.move = i32_at(value, offset + records.RULES_MOVE)
     rules.window_ns = read_i64_le(value, offset + records.RULES_WINDOW)
     rules.pause_ns = read_i64_le(value, offset + records.RULES_PAUSE)
+
+
+class TakerDelay(Record):
+    """How long an order waits before it takes from a market's book."""
+
+    def __init__(self, market: i64) -> None:
+        """Create a delay of 0 that is on no page yet."""
+        self.market: i64 = market
+        self.delay_ns: i64 = 0
+        self.waiting: FlaggedOrders = FlaggedOrders()  # Derived.
+        self.page: Page | None = None
+
+    def encode(self, out: BytesWriter) -> None:
+        """Append the record's bytes."""
+        write_i64_le(out, self.market)
+        write_i64_le(out, self.delay_ns)
 
 
 class MarketTimes(Record):

@@ -48,7 +48,8 @@ _PLACES_PER_ORDER: Final = 4
 class FlaggedOrders:
     """Orders of one kind, by id and oldest first.
 
-    Of a position those with CANCEL_ON_PAUSE, of a market the market orders in its auction.
+    Of a position those with CANCEL_ON_PAUSE, of a market the market orders in its auction, or
+    those that wait.
     """
 
     def __init__(self) -> None:
@@ -159,6 +160,22 @@ class Position(Record):
         if last is not None:
             order.older = last
             last.newer = order
+
+    def sort_in(self, order: Order) -> i64:
+        """Move the order that was added last before those with larger ids; return the work."""
+        newer: list[Order] = []
+        other = order.older
+        while other is not None and other.id > order.id:
+            newer.append(other)
+            other = other.older
+        for one in reversed(newer):
+            self.unlink(one)
+            self.append(one)
+        flagged = self.flagged
+        if flagged is None or order.id not in flagged.orders:
+            return len(newer)
+        flagged.orders = {number: flagged.orders[number] for number in sorted(flagged.orders)}
+        return len(newer) + len(flagged.orders)
 
     def unlink(self, order: Order) -> None:
         """Remove an open order from its list, without leaving a reference cycle."""

@@ -135,3 +135,26 @@ class Signing(Record):
         write_pair(out, 0 if self.since_index == 0 else 1, 0)
         write_i64_le(out, self.since_index)
         write_i64_le(out, self.since_ns)
+
+
+class LateLimit(Record):
+    """The value of late fills and cancels that a node confirms by itself in 24 hours.
+
+    The engine only stores it, for `node.confirmation`.
+    """
+
+    def __init__(self, pages: Pages) -> None:
+        """Start with 0, on no page."""
+        self.amount: i64 = 0
+        self.table: PageTable = PageTable(pages, records.LATE_LIMIT)
+
+    def set(self, amount: i64) -> None:
+        """Store an amount in micro-USDC."""
+        if self.table.get(0) is not None:
+            self.table.drop(0)
+        self.table.put(0, self)
+        self.amount = amount
+
+    def encode(self, out: BytesWriter) -> None:
+        """Append the record's bytes."""
+        write_i64_le(out, self.amount)

@@ -37,6 +37,8 @@ class Key(Record):
         self.last_order: Order | None = None
         self.order_count: i64 = 0
         self.exposure: i64 = 0
+        # Its orders that wait for a taker delay; derived.
+        self.waiting_count: i64 = 0
         # Each is None unless it applies: the budget, the approval, restrictions, the kill switch.
         self.agent: Agent | None = None
         self.approval: Approval | None = None
@@ -58,6 +60,11 @@ class Key(Record):
     def counts_for_quorum(self) -> bool:
         """Return whether a resolver's attestations or a replica's reports count."""
         return self.revoked == 0 and self.kill_switch is None
+
+    @property
+    def has_orders(self) -> bool:
+        """Return whether an order that it has placed rests or waits."""
+        return self.order_count + self.waiting_count > 0
 
     def is_stopped(self) -> bool:
         """Return whether the kill switch of the key is active, or that of an agent's granter."""

@@ -236,7 +236,7 @@ def cancel_stopped_orders(state: State, scope: i64, subject: i64, by_operator: b
         key = state.key(subject)
         assert key is not None
         for agent in granted_by(state, key):
-            if agent.first_order is not None:
+            if agent.has_orders:
                 purge_key(state, agent, terms.CLOSE_BY_KEY_STOP)
         return purge_key(state, key, terms.CLOSE_BY_KEY_STOP).number
     if scope == terms.SCOPE_ACCOUNT:

@@ -53,9 +53,9 @@ def purge_session(state: State, session: Session) -> None:
     if scope == terms.SCOPE_ACCOUNT and speaks:
         account = state.account(key.account)
         assert account is not None
-        if account.order_count > 0:
+        if account.has_orders:
             purge_account(state, account, terms.CLOSE_BY_DISCONNECT)
-    elif scope != 0 and (key.first_order is not None or key.approval_count > 0):
+    elif scope != 0 and (key.has_orders or key.approval_count > 0):
         purge_key(state, key, terms.CLOSE_BY_DISCONNECT)
 
 
@@ -125,5 +125,5 @@ def fire_dead_mans_switch(state: State, number: i64) -> None:
     require(account is not None, "a deadline of no account")
     assert account is not None
     state.restrictions_of_account(account).switch_due_ns = 0
-    if account.order_count > 0:
+    if account.has_orders:
         purge_account(state, account, terms.CLOSE_BY_DEADLINE)

@@ -159,12 +159,12 @@ def cash_needed(request: OrderRequest, market: Market, lots: i64) -> i64:
 
 
 def open_orders_allowed(state: State, account: Account) -> i64:
-    """Return how many orders the account may have in the books."""
+    """Return how many orders the account may have in the books, besides those that wait."""
     most: i64 = state.limits[limits.OPEN_ORDERS_PER_ACCOUNT]
     bounds = account.trading_limits
     if bounds is not None and bounds.open_orders != NO_LIMIT:
-        return min(most, bounds.open_orders)
-    return most
+        most = min(most, bounds.open_orders)
+    return most - account.waiting_count
 
 
 def positions_allowed(state: State, account: Account) -> i64:

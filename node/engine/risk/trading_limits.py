@@ -14,6 +14,9 @@ from quorumbook.node.engine.records.fields import i32_at, number_in, scope_of, s
 from quorumbook.node.engine.records.restrictions import TradingLimits
 from quorumbook.node.engine.risk.order_purge import purge_account
 from quorumbook.node.engine.risk.pre_trade_checks import is_reduce_only
+from quorumbook.node.engine.risk.waiting_cancels import (
+    cancel_waiting,
+)
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
 
@@ -44,10 +47,12 @@ def limit_account(state: State, account: Account, wanted: TradingLimits) -> None
     free = [one for one in [account, *subaccounts_of(account)] if not is_reduce_only(one)]
     state.add_trading_limits(wanted)
     for one in free:
-        if is_reduce_only(one) and one.order_count > 0:
+        if is_reduce_only(one) and one.has_orders:
             # Which orders reduce the position depends on which ones fill. So all are cancelled, and
             # the owner can enter valid ones again.
             purge_account(state, one, terms.CLOSE_BY_REDUCE_ONLY)
+            for waiting in state.delays.of_account(one):
+                cancel_waiting(state, waiting, terms.CLOSE_BY_REDUCE_ONLY)
 
 
 def read_limits(frame: bytes, offset: i64) -> TradingLimits:

@@ -67,7 +67,7 @@ def start_exit(state: State, vault_account: VaultAccount) -> None:
     vault_account.exit_state = EXIT_PENDING
     mark_exiting(vault_account)
     for account in accounts_of(vault_account):
-        if account.order_count > 0:
+        if account.has_orders:
             purge_account(state, account, terms.CLOSE_BY_LEAVING)
     schedule_exit_job(state, vault_account)
 

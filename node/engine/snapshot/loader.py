@@ -28,6 +28,7 @@ from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.timer import DEAD_MANS_SWITCH, Timer
 from quorumbook.node.engine.snapshot.format import RECORD_SIZES, NewerRulesError, SnapshotError
 from quorumbook.node.engine.snapshot.load_archive import load_archive
+from quorumbook.node.engine.snapshot.load_delays import load_delay, load_waiting_order
 from quorumbook.node.engine.snapshot.load_fees import Agreements
 from quorumbook.node.engine.snapshot.load_markets import load_life
 from quorumbook.node.engine.snapshot.load_protection import load_protection
@@ -100,6 +101,12 @@ class Loader:
             self.load_order(value, offset)
         elif kind == records.POSITION:
             self.load_position(value, offset)
+        elif kind == records.WAITING_ORDER:
+            load_waiting_order(self.state, self.read_order(value, offset), value, offset)
+        elif kind == records.TAKER_DELAY or kind == records.DELAY_RESULT:
+            load_delay(self.state, kind, value, offset)
+        elif kind == records.LATE_LIMIT:
+            self.state.registers.late_limit.set(read_i64_le(value, offset))
         elif kind == records.PROTECTION or kind == records.VOTE or kind == records.SIGNING:
             load_protection(self.state, kind, value, offset)
         elif kind == records.TERMS or kind == records.EVENT_KEY:
@@ -283,8 +290,8 @@ class Loader:
             raise SnapshotError("a record's account or market is missing")
         return account, market
 
-    def load_order(self, value: bytes, offset: i64) -> None:
-        """Load an ORDER record; it joins its book with the others, in the order of priority."""
+    def read_order(self, value: bytes, offset: i64) -> Order:
+        """Return the order in a record, without its key, group and fee schedule."""
         account, market = self.owner(value, offset + records.ORDER_ACCOUNT)
         position = account.positions.get(market.number)
         if position is None:
@@ -306,10 +313,15 @@ class Loader:
         order.fee_rest = i32_at(value, offset + records.ORDER_FEE_REST)
         order.rebate_rest = i32(i32_at(value, offset + records.ORDER_REBATE_REST))
         order.due_ns = read_i64_le(value, offset + records.ORDER_EXPIRY)
+        order.flags = i32(i32_at(value, offset + records.ORDER_FLAGS))
+        return order
+
+    def load_order(self, value: bytes, offset: i64) -> None:
+        """Load an ORDER record; it joins its book with the others, in the order of priority."""
+        order = self.read_order(value, offset)
         group = i32_at(value, offset + records.ORDER_GROUP)
         if group != 0:
             self.grouped.append((order, group))
-        order.flags = i32(i32_at(value, offset + records.ORDER_FLAGS))
         self.agreements.add_order(i32_at(value, offset + records.ORDER_SCHEDULE))
         order.priority = read_i64_le(value, offset + records.ORDER_PRIORITY)
         self.is_requeued = self.is_requeued or order.priority != order.id

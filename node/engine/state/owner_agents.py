@@ -108,4 +108,4 @@ def has_ended(state: State, key: Key) -> bool:
         assert account is not None
         if account.cash_free > 0 or account.held_count > 0:
             return False
-    return key.first_order is None and key.kill_switch is None
+    return not key.has_orders and key.kill_switch is None

@@ -41,7 +41,7 @@ from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
 from quorumbook.node.engine.records.partitioned_dict import PartitionedDict
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.price_window import PriceWindow
-from quorumbook.node.engine.records.protection import Protection, Signing
+from quorumbook.node.engine.records.protection import LateLimit, Protection, Signing
 from quorumbook.node.engine.records.restrictions import (
     KillSwitch,
     Pause,
@@ -50,9 +50,10 @@ from quorumbook.node.engine.records.restrictions import (
     stricter,
 )
 from quorumbook.node.engine.records.session import Idleness, Key, Session
-from quorumbook.node.engine.records.timer import Timers
+from quorumbook.node.engine.records.timer import FAILOVER_PAUSE_END, Timers
 from quorumbook.node.engine.records.treasury import Treasury
 from quorumbook.node.engine.records.vault import Vault
+from quorumbook.node.engine.records.waiting_order import CANCELLED, Delays, WaitingOrder
 from quorumbook.node.engine.records.withdrawal import Withdrawals
 from quorumbook.node.engine.state.archive import Archive
 from quorumbook.node.engine.state.number_index import NumberIndex
@@ -94,6 +95,7 @@ class Registers:
         self.stop_pages: PageTable = PageTable(pages, records.STOP)
         self.stops: dict[int, KillSwitch] = {}
         self.withdrawals: Withdrawals = Withdrawals(pages, first_rules)
+        self.late_limit: LateLimit = LateLimit(pages)
         self.order_groups: OrderGroups = OrderGroups(pages)
         # Derived: the keys of replicas that are not revoked, the most markets that an event has.
         self.replica_count: i64 = 0
@@ -145,6 +147,7 @@ class State(Record):
         self.pages: Pages = Pages()
         self.jobs: JobQueue = JobQueue(self.pages)
         self.orders: Orders = Orders(self.pages)
+        self.delays: Delays = Delays(self.pages)
         self.timers: Timers = Timers(self.pages)
         self.account_pages: PageTable = PageTable(self.pages, records.ACCOUNT)
         self.event_pages: PageTable = PageTable(self.pages, records.EVENT)
@@ -488,7 +491,17 @@ class State(Record):
         timer = self.timers.first()
         if timer is not None and (due == 0 or timer.due_ns < due):
             due = timer.due_ns
+        waiting = None if self.delays.count == 0 else self.next_waiting()
+        if waiting is not None and (due == 0 or waiting.due_ns < due):
+            due = waiting.due_ns
         return due
+
+    def next_waiting(self) -> WaitingOrder | None:
+        """Return the order whose wait ends next. None trades in the pause after a failover."""
+        first = self.delays.first()
+        if first is None or first.due_ns == CANCELLED:
+            return first
+        return first if self.timers.get(FAILOVER_PAUSE_END, 0) is None else None
 
     def next_watermark(self) -> i64:
         """Return the id that all orders up to now are under."""

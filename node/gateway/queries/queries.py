@@ -37,6 +37,8 @@ _OWN: Final = frozenset(
         messages.ORDER,
         messages.ORDER_BY_CLIENT_ID,
         messages.ORDER_GROUPS,
+        messages.WAITING_ORDERS,
+        messages.DELAY_RESULT,
         messages.PREVIEWS,
         messages.PAUSES,
         messages.STOPS,

@@ -29,6 +29,8 @@ from quorumbook.node.engine.settlement import withdrawal_limits
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.interfaces import Depth, KeyView, QueryResult, SessionView
 from quorumbook.node.gateway.queries.approval_reads import find_approvals
+from quorumbook.node.gateway.queries.delay_reads import SUBJECTS as OF_DELAYS
+from quorumbook.node.gateway.queries.delay_reads import find_of_delays
 from quorumbook.node.gateway.queries.market_reads import SUBJECTS as OF_MARKETS
 from quorumbook.node.gateway.queries.market_reads import find_markets
 from quorumbook.node.gateway.queries.owner_reads import SUBJECTS as OF_OWNERS
@@ -213,6 +215,9 @@ class VenueReads:
         if subject == messages.APPROVALS:
             now_ns = max(self._venue.stamp_ns, self._wall_ns())
             return find_approvals(self._venue.state, number, now_ns, cursor, most_bytes)
+        if subject in OF_DELAYS:
+            state = self._venue.state
+            return find_of_delays(state, subject, number, identifier, cursor, most_bytes)
         if subject in OF_OWNERS:
             state = self._venue.state
             return find_of_owner(state, subject, number, identifier, cursor, most_bytes)

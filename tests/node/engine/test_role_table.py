@@ -58,10 +58,12 @@ MARKET_TERMS         operator creator           | operator creator
 SCHEDULE_CREATE      operator creator           | operator creator
 SCHEDULE_ASSIGN      operator creator           | operator creator
 GRID_SET             operator creator           | operator creator
+TAKER_DELAY_SET      operator creator           | operator creator
 GUARDS_SET           operator creator           | operator creator
 AUCTION_CALL         operator creator           | operator creator
 MARKET_TIMES         operator creator           | operator creator
 MARKET_OPEN          operator creator           | operator creator
+ATTEST_WITH_TERMS    operator resolver          | operator resolver
 ATTEST               operator resolver          | operator resolver
 DISPUTE              operator resolver stopper  | operator resolver stopper
 OUTCOME_NAME         operator                   | votes
@@ -77,6 +79,7 @@ CONFIGURE            operator                   | votes
 BOUNDS_SET           operator                   | votes
 RULES_SET            operator                   | votes
 WITHDRAW_REJECT      operator                   | votes
+LATE_LIMIT_SET       operator                   | votes
 WITHDRAWAL_TERMS_SET operator                   | votes
 PROTECT              votes                      | votes
 SIGNATURES_REQUIRE   operator                   | votes
@@ -109,6 +112,7 @@ SET_UP = (
     "SCHEDULE_ASSIGN",
     "GRID_SET",
     "GUARDS_SET",
+    "TAKER_DELAY_SET",
     "AUCTION_CALL",
     "MARKET_TIMES",
     "MARKET_TERMS",

@@ -3,6 +3,9 @@
 import struct
 from dataclasses import dataclass
 
+from blake3 import blake3
+from nacl.signing import SigningKey
+
 from tests.support.commands.basic import Command, EventCreate, MarketCreate
 
 
@@ -196,3 +199,22 @@ class MarketTerms(Command):
         """Return the frame's bytes after the sequence number."""
         numbers = (self.market, self.challenge_seconds, self.quorum)
         return struct.pack("<iii4x32s", *numbers, self.rules_hash)
+
+
+@dataclass(frozen=True)
+class AttestWithTerms(Command):
+    """An attestation for a market without rules or key, signed for the cluster of the tests."""
+
+    kind = 109
+    market: int
+    price: int
+    resolver: SigningKey
+    name: bytes
+    closed_at_ns: int
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        terms = blake3(struct.pack("<64s40xq", self.name, self.closed_at_ns)).digest()
+        said = struct.pack("<i4xi36x", self.market, self.price) + bytes(self.resolver.verify_key)
+        signed = self.resolver.sign(b"quorumbook attestation" + bytes(18) + said + terms)
+        return said + signed.signature + terms

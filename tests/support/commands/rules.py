@@ -129,3 +129,28 @@ class VotesWithdraw(Command):
     def body(self) -> bytes:
         """Return the frame's bytes after the sequence number."""
         return b""
+
+
+@dataclass(frozen=True)
+class TakerDelaySet(Command):
+    """Set how long orders wait before they take."""
+
+    kind = 108
+    market: int
+    delay_ns: int
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return struct.pack("<i4xq", self.market, self.delay_ns)
+
+
+@dataclass(frozen=True)
+class LateLimitSet(Command):
+    """Set the value of late fills and cancels that nodes confirm by themselves."""
+
+    kind = 110
+    amount: int
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return struct.pack("<q", self.amount)

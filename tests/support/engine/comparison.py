@@ -22,6 +22,7 @@ from tests.support.engine.venue_driver import (
 from tests.support.reference_model.book import WHOLE, ModelSchedule
 from tests.support.reference_model.keys import ModelKeys
 from tests.support.reference_model.records import SETTLED, Fact, Fill, ModelPosition, Outcome
+from tests.support.reference_model.taker_delay import ModelTakerDelay
 
 MASS_REASONS = (
     CloseReason.CANCEL_ALL,
@@ -57,7 +58,7 @@ class VenuePair:
         """Start both from one genesis."""
         self.start = start or genesis()
         self.engine = self.driver(self.start)
-        self.model = ModelKeys(self.start.limits, self.start.shard, OPERATOR_KEY)
+        self.model = ModelTakerDelay(self.start.limits, self.start.shard, OPERATOR_KEY)
         self.model.rules = self.model.next_rules = self.start.rules_version
         if self.start.rules_version >= 4:
             self.model.withdrawal_terms = WithdrawalTermsSet(1_000_000, 0, 24)
@@ -121,7 +122,7 @@ class VenuePair:
         self.model.end_group()
         applied = self.engine.apply_records([c.record(0, command.frame(0))])
         assert applied.replies[0].code == code, command
-        assert in_order(applied.facts) == in_order(facts + self.model.facts), command
+        assert self.facts_of(applied) == in_order(facts + self.model.facts), command
 
     def compare(
         self,
@@ -142,7 +143,16 @@ class VenuePair:
             expected = expected._replace(filled=reply.filled)
         assert (reply.code, reply.result, reply.filled) == expected, command
         assert applied.fills == fills, command
-        assert in_order(applied.facts) == in_order(facts), command
+        assert self.facts_of(applied) == in_order(facts), command
+
+    def facts_of(self, applied: Applied) -> list[Fact]:
+        """Return the engine's facts in order. Of several true reasons, the model's first counts."""
+        facts = applied.facts
+        for at, fact in enumerate(facts):
+            reasons = self.model.ended_by.get(fact.order_id, [])
+            if fact.kind == "closed" and fact.detail in reasons:
+                facts[at] = fact._replace(detail=reasons[0])
+        return in_order(facts)
 
     def pass_time(self, span_ns: int) -> None:
         """Advance time without a command, and compare the resulting events."""
@@ -150,7 +160,7 @@ class VenuePair:
         facts = self.model.begin_group(self.engine.venue.stamp_ns + span_ns)
         self.model.end_group()
         applied = self.engine.apply_records([])
-        assert in_order(applied.facts) == in_order(facts + self.model.facts)
+        assert self.facts_of(applied) == in_order(facts + self.model.facts)
         self.engine.step_ns = step_ns
 
     def check(self) -> None:
@@ -226,10 +236,13 @@ def check_conserved(engine: VenueDriver) -> None:
         orders = resting(account)
         assert len(orders) == account.order_count
         assert sum(order.is_bid for order in orders) == account.bid_count
+        waiting = [one.order for one in state.delays.of_account(account)]
+        assert len(waiting) == account.waiting_count
+        orders += waiting
         assert all(order.cash_locked == lock_of(order) for order in orders)
         assert account.cash_locked == sum(order.cash_locked for order in orders)
         for position in account.positions.values():
-            check_position(position)
+            check_position(position, [one for one in waiting if one.position is position])
         assert account.held_count == sum(one.is_held for one in account.positions.values())
     for event in filter(None, state.events):
         check_shares(event)
@@ -277,6 +290,8 @@ def check_keys(engine: VenueDriver) -> None:
             order = order.newer_of_key
         assert orders == sorted(of_key[key.number], key=lambda one: one.priority)
         assert key.order_count == len(orders)
+        orders += [one.order for one in state.delays.queue.heap if one.order.entered_by is key]
+        assert key.order_count + key.waiting_count == len(orders)
         assert key.exposure == sum(order.cash_locked for order in orders)
         if key.agent is not None:
             dearer = [max(one.price, WHOLE - one.price) * one.leaves for one in orders]
@@ -316,12 +331,16 @@ def check_groups(engine: VenueDriver, model: ModelKeys) -> None:
         assert ids == sorted((one.order_id for one in mine), reverse=True)
 
 
-def check_position(position: Any) -> None:
+def check_position(position: Any, waiting: list[Any]) -> None:
     """Check that nothing is negative, locks match sell orders, and NET accounts hold no pairs."""
     free = (position.yes_free, position.no_free)
     assert min(*free, position.yes_locked, position.no_locked) >= 0
     locked = {2: 0, 4: 0}
     working = {True: 0, False: 0}
+    for order in waiting:
+        working[order.is_bid] += order.leaves
+        if order.intent in locked:
+            locked[order.intent] += order.leaves
     for listed in (position.bids, position.asks):
         order = listed.first
         while order is not None:
@@ -347,7 +366,8 @@ def lock_of(order: Any) -> int:
     schedule = ModelSchedule(*rates)
     so_far = order.fee_whole * 10**8 + order.fee_rest
     most = so_far + schedule.worst(order.price) * order.leaves
-    return int(order.price * order.leaves + schedule.due(most) - schedule.due(so_far))
+    cost = order.price * order.leaves + schedule.due(most) - schedule.due(so_far)
+    return int(min(cost, order.budget))
 
 
 def check_book(engine: VenueDriver, market: int) -> None:

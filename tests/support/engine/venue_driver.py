@@ -101,6 +101,9 @@ def fact_of(event: Event) -> Fact | None:
     if event.kind == EventType.ORDER_RESTED:
         order, _, _, price, leaves = struct.unpack_from("<qqiiq", body)
         return Fact(account, "rested", order, price, leaves=leaves)
+    if event.kind == EventType.ORDER_DELAYED:
+        order, _, _, price, lots, until_ns = struct.unpack_from("<qqiiqq", body)
+        return Fact(account, "delayed", order, price, lots, detail=until_ns)
     if event.kind == EventType.ORDER_FILLED:
         fields = struct.unpack("<qqiiqqqqii", body)
         order, _, _, price, lots, leaves, fill_id, fee, _, liquidity = fields

@@ -12,7 +12,14 @@ from hypothesis import strategies as st
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
-from quorumbook.node.domain.terms import AccountMode, EventKind, Intent, Role, TimeInForce
+from quorumbook.node.domain.terms import (
+    AccountMode,
+    EventKind,
+    Intent,
+    OrderFlag,
+    Role,
+    TimeInForce,
+)
 from tests.support.commands import basic as c
 from tests.support.commands import orders as o
 from tests.support.commands import rules as r
@@ -78,6 +85,8 @@ class Setting:
     rules_version: int = 1
     has_subaccount: bool = False
     """Account 1 has one, which is account 5."""
+    delay_seconds: int = 0
+    """The taker delay of markets 1 and 2, under rules that have it. A step takes a second."""
 
     def genesis(self) -> Genesis:
         """Return the genesis of this setting."""
@@ -117,6 +126,8 @@ class Setting:
             for market in range(1, min(MARKETS, self.positions) + 1):
                 pair.try_execute(c.Split(account, market, 15))
         self.make_groups(pair)
+        for market in (1, 2) if self.delay_seconds and self.rules_version >= 5 else ():
+            pair.execute(r.TakerDelaySet(market, self.delay_seconds * SECOND_NS // market))
         bots = {}
         for account in (1, 3):
             pair.execute(AgentSet(account, account_flows.bot_key(account)))
@@ -171,6 +182,8 @@ class Flow(NamedTuple):
         if isinstance(command, key_flows.Leave):
             session = self.sender_of(step, command).session
             return SessionGone(session, self.pair.engine.next_sequence[session])
+        if isinstance(command, c.Place) and model.all_markets[1].taker_delay_ns:
+            command = mostly_patient(command)
         if isinstance(command, c.Place) and command.account == 2 and command.client_order_id % 2:
             # Every second order of account 2 goes to account 5, if that is a subaccount.
             sibling = model.accounts.get(5)
@@ -218,6 +231,14 @@ class Flow(NamedTuple):
             yield command, sender
 
 
+def mostly_patient(order: c.Place) -> c.Place:
+    """Give seven of eight orders the flag MAY_WAIT."""
+    if order.client_order_id % 8 == 0:
+        return order
+    termed = c.PlaceWithTerms(**vars(order))
+    return replace(termed, flags=termed.flags | OrderFlag.MAY_WAIT)
+
+
 settings_of_flows = st.builds(
     Setting,
     outcomes=st.sampled_from(
@@ -240,6 +261,7 @@ settings_of_flows = st.builds(
     called=st.sampled_from((0, 0, 1, 2)),
     rules_version=st.sampled_from(range(NEWEST_RULES, 0, -1)),
     has_subaccount=st.booleans(),
+    delay_seconds=st.sampled_from((0, 1, 4, 10)),
 )
 
 good_orders = st.builds(

@@ -164,6 +164,7 @@ class ModelMarket:
     edge_tick: int = 0
     min_lots: int = 0
     min_value: int = 0
+    taker_delay_ns: int = 0
     last_price: int = 0
     reference: int = 0
     next_reference: int = 0

@@ -212,6 +212,7 @@ class ModelTrading(ModelGroups, ModelLifecycle):
     def _check_conditions(self, command: c.PlaceWithTerms) -> None:
         at_once = command.time_in_force in AT_ONCE
         known = OrderFlag.REDUCE_ONLY | OrderFlag.CANCEL_ON_PAUSE
+        known |= OrderFlag.MAY_WAIT if self.rules >= 5 else 0
         require(not command.flags & ~known, Code.FLAGS_INVALID)
         require(at_once or not command.flags & OrderFlag.REDUCE_ONLY, Code.FLAGS_INVALID)
         self._check_expiry(command)

@@ -7,6 +7,7 @@ from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.scenarios.amounts import LOT_DIGITS, PRICE_DIGITS, TIME_DIGITS, parse
 from tests.support.scenarios.statements import NOBODY, Meaning, Names, sentence
+from tests.support.signed_writes import secret_of
 
 LEVELS = {
     "none": PauseLevel.NONE,
@@ -150,3 +151,13 @@ def _set_terms(names: Names, _: str, match: re.Match[str]) -> Meaning:
 def evidence_of(word: str | None) -> bytes:
     """Return a hash that a word stands for."""
     return (word or "").encode().ljust(32, b"\0")
+
+
+@sentence(
+    r"relays (?P<resolver>\w+): (?P<market>\w+) at (?P<price>\S+), named (?P<name>\w+), "
+    r"closed at (?P<time>\d+)"
+)
+def _attest_with_terms(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    result = (names.market(match["market"]), parse(match["price"], PRICE_DIGITS))
+    terms = (match["name"].encode(), int(match["time"]) * 10**9)
+    return Meaning(life.AttestWithTerms(*result, secret_of(match["resolver"]), *terms))

@@ -36,6 +36,9 @@ class OutcomeText:
         """Return the outcome of a single command."""
         if reply.code != Code.OK:
             code = reply.code.name
+            if reply.filled < 0:
+                is_waiting = reply.code == Code.MARKET_UNCROSSING
+                code = Code.ORDER_WAITING.name if is_waiting else f"{code} by the delay"
             if reply.code == Code.VOTES_MISSING:
                 code += f", {reply.filled} more"
             elif reply.code == Code.WITHDRAWAL_TOO_SMALL:
@@ -85,6 +88,10 @@ class OutcomeText:
         """Describe a resting order, with its size if only a part rests."""
         filled = any(fact.order_id == fill.taker_order_id for fill in self.fills.values())
         return f"rested {shares(fact.leaves)}" if filled else "rested"
+
+    def delayed(self, fact: Fact) -> str:
+        """Describe an order that waits for a taker delay."""
+        return f"delayed {shares(fact.lots)}"
 
     def reduced(self, fact: Fact) -> str:
         """Describe what is left of an order."""

@@ -76,3 +76,14 @@ def _set_rules(_: Names, __: str, match: re.Match[str]) -> Meaning:
 @sentence(r"names (?P<name>\w+) the fee account")
 def _name_fee_account(names: Names, _: str, match: re.Match[str]) -> Meaning:
     return Meaning(r.FeeAccountName(names.account(match["name"])))
+
+
+@sentence(r"delays takers in (?P<market>\w+) by (?P<seconds>\S+)")
+def _set_taker_delay(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    delay_ns = parse(match["seconds"], TIME_DIGITS)
+    return Meaning(r.TakerDelaySet(names.market(match["market"]), delay_ns))
+
+
+@sentence(r"allows late fills of (?P<amount>\S+)")
+def _set_late_limit(_: Names, __: str, match: re.Match[str]) -> Meaning:
+    return Meaning(r.LateLimitSet(parse(match["amount"], MICRO_DIGITS)))

@@ -131,7 +131,7 @@ def meaning(names: Names, speaker: str, text: str) -> Meaning:
     r"(?: of (?P<market>\w+))? @ (?P<price>\S+)(?: (?P<tif>IOC|FOK|post-only|GTD))?"
     r"(?P<terms>(?: (?:until|accept by|spending) \S+)*)(?P<reduce> reduce-only)?"
     r"(?: (?P<self>cancelling (?:itself|both)))?"
-    r"(?P<pausing> cancel on pause)?"
+    r"(?P<pausing> cancel on pause)?(?P<waiting> may wait)?"
     r"(?: in group (?P<group>-?\d+))?"
     r"(?: as (?P<label>\w+))?(?P<odd>(?: \w+=-?\d+)*)"
 )
@@ -151,6 +151,8 @@ def _place(names: Names, speaker: str, match: re.Match[str]) -> Meaning:
         terms["self_trade"] = SELF_TRADES[match["self"]]
     if match["pausing"]:
         terms["flags"] = int(OrderFlag.CANCEL_ON_PAUSE)
+    if match["waiting"]:
+        terms["flags"] = terms.get("flags", 0) | OrderFlag.MAY_WAIT
     if match["group"]:
         terms["group"] = int(match["group"])
     terms |= {name: odd[name] for name in ODD_TERMS if name in odd}

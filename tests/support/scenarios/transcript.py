@@ -51,6 +51,7 @@ from tests.support.scenarios.vault_questions import (
 from tests.support.scenarios.wallet_questions import let_key
 
 PREFIX = re.compile(r"(at sequence|in session|under rules) (-?\d+): (.*)")
+REPEATED = re.compile(r"(\d+) times: (.*)")
 ACCOUNT = re.compile(r"(\w+) opens a (NET|HOLD) account(?: with (\S+) USDC)?")
 MARKET = re.compile(r"(exclusive )?market (\w+)( .*)?")
 
@@ -92,6 +93,8 @@ class Transcript:
         for pattern, method in QUESTIONS:
             if match := pattern.fullmatch(text):
                 return method(self, *match.groups())
+        if match := REPEATED.fullmatch(text):
+            return [self.speak(match[2]) for _ in range(int(match[1]))][-1]
         if match := ACCOUNT.fullmatch(text):
             return self.open_account(*match.groups())
         if match := MARKET.fullmatch(text):

@@ -129,6 +129,7 @@ class Tour:
         if self.pair.model.rules < 4:
             self.execute(r.RulesSet(4))
         self.execute(a.WithdrawalTermsSet(minimum=2_000, fee=100, per_day=1))
+        self.execute(r.RulesSet(5), r.TakerDelaySet(market, SECOND_NS))
 
 
 def test_engine_and_reference_model_accept_a_command_of_every_kind() -> None:
@@ -144,5 +145,6 @@ def test_engine_and_reference_model_accept_a_command_of_every_kind() -> None:
     tour.pair.check()
     others = {c.Redeem.kind, r.Protect.kind, r.SignaturesRequire.kind, r.VotesWithdraw.kind}
     others |= {p.BrokerApprove.kind, p.ApprovalSet.kind, p.ApprovalEnd.kind, p.ApprovalTighten.kind}
-    others |= {*range(VAULT_BIND, VAULT_SEEN + 1), SIGNED}
+    others |= {*range(VAULT_BIND, VAULT_SEEN + 1), SIGNED, r.LateLimitSet.kind}
+    others |= {life.AttestWithTerms.kind}  # The model has no signatures.
     assert set(COMMAND_SIZES) - others == tour.accepted

@@ -1,0 +1,187 @@
+"""Lets waiting orders trade when their time has come, and closes those that were cancelled.
+
+This runs after the commands of a log entry, so a maker's cancel in the same entry is in time.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from librt.strings import BytesWriter, write_i64_le
+from mypy_extensions import i64
+
+from quorumbook.node.domain import limits, terms
+from quorumbook.node.engine.accounts.ended_approvals import return_cash_of
+from quorumbook.node.engine.matching.matching import (
+    best_crossing,
+    can_fill,
+    can_spend,
+    is_own,
+    next_crossing,
+)
+from quorumbook.node.engine.orders.place import check_uncrossed, trade
+from quorumbook.node.engine.records.fields import write_pair
+from quorumbook.node.engine.records.market import Market
+from quorumbook.node.engine.records.order import Order
+from quorumbook.node.engine.records.order_request import OrderRequest
+from quorumbook.node.engine.records.waiting_order import (
+    CANCELLED,
+    IS_CUT,
+    IS_SIZED,
+    DelayResult,
+    WaitingOrder,
+)
+from quorumbook.node.engine.settlement.exits import withdraw_if_exiting
+from quorumbook.node.engine.state.order_removal import (
+    close,
+    free_and_report,
+    reserve_client_order_id,
+)
+from quorumbook.node.engine.state.state import State
+
+OVERDUE_NS: Final = 30_000_000_000
+"""An order expires if an outage keeps it waiting for this much longer than its delay."""
+VISITS_PER_ITEM: Final = 8
+"""Resting orders that may be visited for one item of the budget of background work."""
+
+
+def end_due_waits(state: State) -> None:
+    """End the waits that are over, earliest first, as far as one entry's budget allows."""
+    items: i64 = state.limits[limits.SWEEP_ITEMS_PER_GROUP]
+    most = state.work_done + items * VISITS_PER_ITEM
+    while state.work_done < most:
+        waiting = state.next_waiting()
+        if waiting is None or waiting.due_ns > state.stamp_ns:
+            return
+        state.work_done += VISITS_PER_ITEM
+        reason = why_not_trade(state, waiting)
+        if reason != 0 or cancel_own_makers(state, waiting.order):
+            end_wait(state, waiting, reason)
+
+
+def close_waiting_in(state: State, market: Market, budget: i64) -> i64:
+    """Close the cancelled waiting orders of a closed market; return the rest of the budget."""
+    delay = market.taker_delay
+    if delay is not None:
+        for order in delay.waiting.oldest(state.next_watermark(), budget):
+            waiting = state.delays.get(order.id)
+            end_wait(state, waiting, waiting.reason)
+            budget -= 1
+    return budget
+
+
+def why_not_trade(state: State, waiting: WaitingOrder) -> i64:
+    """Return why a due order is closed without a fill, or 0. A market's timers may be late."""
+    order = waiting.order
+    now_ns = state.stamp_ns
+    if waiting.due_ns == CANCELLED:
+        return waiting.reason
+    if 0 < order.due_ns <= now_ns or waiting.due_ns < now_ns - OVERDUE_NS:
+        return terms.CLOSE_BY_EXPIRY
+    times = order.position.market.times
+    if times is not None and (times.are_over(now_ns) or 0 < times.starts_at <= now_ns):
+        return terms.CLOSE_BY_MARKET if times.are_over(now_ns) else terms.CLOSE_BY_GAME
+    vault = state.vault
+    return terms.CLOSE_BY_PAUSE if vault is not None and vault.is_behind else 0
+
+
+def cancel_own_makers(state: State, taker: Order) -> bool:
+    """Cancel the owner's orders that `taker` could meet; return false if there may be more.
+
+    Otherwise the owner could place orders that stop it, absorb it, or use up its fill limit.
+    """
+    visits: i64 = state.limits[limits.FILLS_PER_ORDER]
+    cancels = visits
+    needed = taker.leaves
+    makers = taker.position.market.makers_for(taker.is_bid)
+    level = best_crossing(makers, taker.book_price)
+    while level is not None:
+        price = level.price
+        maker = level.head
+        while maker is not None:
+            if visits == 0 or needed <= 0 or cancels == 0:
+                return cancels > 0
+            state.work_done += 1
+            behind = maker.behind
+            is_active = not maker.is_inactive(state.stamp_ns)
+            if is_own(maker.account, taker.account, True):
+                ended = maker.close_reason(state.stamp_ns)
+                close(state, maker, terms.CLOSE_BY_SELF_TRADE if is_active else ended)
+                cancels -= 1
+            else:
+                visits -= 1
+                # An order of a group may fill less than its size.
+                needed -= maker.leaves if is_active and maker.membership is None else 0
+            maker = behind
+        level = next_crossing(makers, taker.book_price, price)
+    return True
+
+
+def end_wait(state: State, waiting: WaitingOrder, reason: i64) -> None:
+    """Match an order unless there is a reason against it, and rest or close its remainder."""
+    order = waiting.order
+    state.delays.remove(waiting)
+    state.touch_all(order.position)
+    if reason == 0:
+        is_killed = order.time_in_force == terms.FOK and not fills_completely(state, waiting)
+        reason = terms.CLOSE_BY_IMMEDIATE if is_killed else trade(state, order)
+    if reason == 0:
+        reason = why_not_rest(state, waiting)
+    filled = order.lots - order.leaves
+    if order.leaves == 0:
+        reason = 0
+        reserve_client_order_id(state, order)
+    elif reason != 0:
+        reserve_client_order_id(state, order)
+        free_and_report(state, order, order.leaves, reason)
+    else:
+        order.priority = state.next_order_id()
+        state.rest(order)
+        state.work_done += order.position.sort_in(order)
+        check_uncrossed(order)
+    report_result(state, order, reason, filled)
+    # An approval may have ended meanwhile, or an exit begun. Both collect only free funds.
+    return_cash_of(state, order.entered_by)
+    withdraw_if_exiting(state, order.account)
+
+
+def fills_completely(state: State, waiting: WaitingOrder) -> bool:
+    """Return whether a fill-or-kill order can still fill."""
+    order = waiting.order
+    market = order.position.market
+    request = OrderRequest()
+    request.follow(order)
+    if waiting.spend == 0:
+        return can_fill(state, market, order.account, request)
+    request.spend = waiting.spend
+    request.is_sized = waiting.sizing & IS_SIZED != 0
+    request.is_cut = waiting.sizing & IS_CUT != 0
+    # `can_spend` computes with the market's fees, and the order pays those of its arrival.
+    has_same_fees = order.schedule is market.rules.schedule
+    return has_same_fees and can_spend(state, request, order.account, market)
+
+
+def why_not_rest(state: State, waiting: WaitingOrder) -> i64:
+    """Return what would have cancelled the order during its wait if it had rested, or 0."""
+    order = waiting.order
+    if waiting.reason != 0:
+        return waiting.reason
+    if order.is_inactive(state.stamp_ns):
+        return order.close_reason(state.stamp_ns)
+    return 0 if order.position.market.is_on_grid(order.price) else terms.CLOSE_BY_GRID
+
+
+def report_result(state: State, order: Order, reason: i64, filled: i64) -> None:
+    """Publish what an order did, and keep that for clients that follow no stream."""
+    state.writer.delay_ended(order, reason, filled)
+    out = BytesWriter()
+    write_i64_le(out, order.id)
+    write_i64_le(out, order.client_order_id)
+    write_pair(out, order.account.number, order.position.market.number)
+    write_i64_le(out, reason)
+    write_i64_le(out, filled)
+    write_i64_le(out, order.leaves)
+    write_i64_le(out, state.log_index)
+    write_i64_le(out, state.stamp_ns)
+    state.delays.add_result(DelayResult(out.getvalue()))
+    state.delays.forget_results(state.stamp_ns)
