@@ -146,8 +146,9 @@ class CommandRefusedError(ClientError):
 class OutcomeUnknownError(ClientError):
     """No reply came in time. The command may have been executed, or may still be.
 
-    The client keeps asking for the reply. To find out what happened, query the order by its client
-    order ID, or follow your executions. `sequence` is the command's number in the session.
+    The client sends a cancel again until it has a reply, but soon stops sending an order. To find
+    out what happened, query the order by its client order ID, or follow your executions.
+    `sequence` is the command's number in the session.
     """
 
     def __init__(self, sequence: int, reason: str) -> None:

@@ -72,14 +72,14 @@ class OrderEntry:
         self._new_id = id_source(random)
         self._random = random
         self._lone = lone
-        self._delayed = delayed
+        self.delayed = delayed
         self.sender = sender
         """For programs that encode commands themselves: see `CommandSender.submit`."""
 
     def in_slot(self, slot: int) -> OrderEntry:
         """Return these methods for a broker that acts under the owners' approvals in a slot."""
         _SLOT.check("slot", slot)
-        return OrderEntry(SlotSender(self.sender, slot), self._random, None, self._delayed)
+        return OrderEntry(SlotSender(self.sender, slot), self._random, None, self.delayed)
 
     @checks_itself
     async def place(  # noqa: PLR0913 - an order has as many terms as it has
@@ -147,7 +147,7 @@ class OrderEntry:
         if not isinstance(spend, int):
             spend = money_units(spend, "spend")
         name = self._new_id() if client_order_id is None else client_order_id
-        delayed = self._delayed
+        delayed = self.delayed
         if is_plain and (delayed is None or not delayed.may_wait):
             try:
                 if self._lone is not None:
@@ -174,9 +174,9 @@ class OrderEntry:
         `reply` is from `place(..., wait=False)`. Results are kept for 10 minutes.
         """
         check_kind(reply, Reply, "reply")
-        if not reply.is_waiting or self._delayed is None:
+        if not reply.is_waiting or self.delayed is None:
             raise ArgumentError("reply", reply, "that of a waiting order: see `is_waiting`")
-        return await self._delayed.result_of(reply, self.sender.owner(account), 0)
+        return await self.delayed.result_of(reply, self.sender.owner(account), 0)
 
     async def place_many(
         self, orders: Iterable[NewOrder], *, account: int | None = None
@@ -194,9 +194,9 @@ class OrderEntry:
             if isinstance(one.market, str):
                 rows[number] = replace(one, market=await self.sender.names.market(one.market))
         checked_orders = [self._terms_of(owner, one) for one in rows]
-        if self._delayed is None:
+        if self.delayed is None:
             return await self.sender.execute_many(writes_of(checked_orders, may_wait=False))
-        return await self._delayed.place_many(self.sender, checked_orders)
+        return await self.delayed.place_many(self.sender, checked_orders)
 
     def _terms_of(self, owner: int, one: NewOrder) -> OrderTerms | ClientError:
         """Return the terms of an order of a batch, or what is wrong with them."""
