@@ -16,6 +16,7 @@ from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.commands import rules as r
+from tests.support.commands.lifecycle import Attest
 from tests.support.engine.protected_venue import KEYS, ProtectedVenue
 
 EXPECTED = """
@@ -138,6 +139,8 @@ def sample(name: str, role: Role, first: int = OWN) -> c.Command:
     if name == "STOP_LIFT":
         own = role is Role.TRADER
         return a.StopLift(OWN, Scope.ACCOUNT, OWN) if own else a.StopLift(0, Scope.MARKET, 1)
+    if name == "ATTEST":
+        return Attest(first, 0, KEYS[role])
     kind = COMMANDS[name]
     return VALID.get(name) or c.Shaped(kind, CLIENT_COMMAND_SIZES[kind], first)
 

@@ -7,10 +7,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorumbook.client.commands.resolving import Attestation
+from quorumbook.client.commands.resolving import Attestation, attested_terms
+from quorumbook.client.record_types.life_records import parse_terms
+from quorumbook.client.record_types.records import parse_markets
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.terms import Role
+from quorumbook.node.engine.markets.market_terms import terms_in_force
+from quorumbook.node.engine.queries import record_bytes
+from quorumbook.node.protocol.command_frames import renumber
 from quorumbook.node.protocol.encoding import encode_key_register
 from quorumbook.node.protocol.signature_cases import CASES, misjudged_cases
 from quorumbook.node.protocol.signatures import is_signed_by
@@ -202,11 +207,24 @@ def test_operator_cannot_attest_in_a_resolvers_name() -> None:
     venue.require_signatures()
     genuine = Attestation(resolver, bytes(16), 1, 10_000, bytes(32), 0).frame()
     forged = genuine[:24] + bytes(4) + genuine[28:]
-    frames = [forged, genuine[:8] + (2).to_bytes(8, "little") + genuine[16:]]
+    market = venue.venue.market(1)
+    assert market is not None
+    record, terms = record_bytes(market), record_bytes(terms_in_force(venue.venue.state, market))
+    digest = attested_terms(parse_markets(record)[0], parse_terms(terms))
+    named = Attestation(resolver, bytes(16), 1, 10_000, bytes(32), terms=digest).frame()
+    lost = Attestation(resolver, bytes(16), 1, 10_000, bytes(32), terms=bytes(32)).frame()
+    sent = (forged, genuine, lost, lost[:-32] + digest, named)
+    frames = [renumber(one, sequence) for sequence, one in enumerate(sent, 1)]
 
     write = signed_write(operator, bytes(16), session, frames, venue.venue.stamp_ns)
 
-    assert codes(venue, write.records) == [Code.ATTESTATION_NOT_SIGNED, OK]
+    assert codes(venue, write.records) == [
+        Code.ATTESTATION_NOT_SIGNED,
+        Code.NOT_PERMITTED,
+        Code.ATTESTED_TERMS_DIFFER,
+        Code.ATTESTATION_NOT_SIGNED,
+        OK,
+    ]
 
 
 def test_two_histories_never_have_one_digest() -> None:

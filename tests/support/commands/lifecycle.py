@@ -215,6 +215,6 @@ class AttestWithTerms(Command):
     def body(self) -> bytes:
         """Return the frame's bytes after the sequence number."""
         terms = blake3(struct.pack("<64s40xq", self.name, self.closed_at_ns)).digest()
-        said = struct.pack("<i4xi36x", self.market, self.price) + bytes(self.resolver.verify_key)
-        signed = self.resolver.sign(b"quorumbook attestation" + bytes(18) + said + terms)
-        return said + signed.signature + terms
+        fields = struct.pack("<i4xi36x", self.market, self.price) + bytes(self.resolver.verify_key)
+        signed = self.resolver.sign(b"quorumbook attestation" + bytes(18) + fields + terms)
+        return fields + signed.signature + terms

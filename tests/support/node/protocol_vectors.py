@@ -190,7 +190,8 @@ def records(transcript: Transcript, full: set[str]) -> Iterator[tuple[str, bytes
     reads = VenueReads(driver.venue)
     for subject, name in RECORDS.items():
         for number in range(4) if f"{name} record" not in full else ():
-            answer = reads.find(subject, number, 0, 0, 10_000)
+            order_id = 2 if subject == Subject.DELAY_RESULT else 0
+            answer = reads.find(subject, number, order_id, 0, 10_000)
             if answer is not None and answer.record_count:
                 yield f"{name} record", answer.records[: answer.record_size]
     for market in reads.current_markets:

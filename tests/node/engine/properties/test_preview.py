@@ -1,6 +1,7 @@
 """A preview predicts the result of an order and changes nothing."""
 
 import struct
+from dataclasses import replace
 
 from hypothesis import given, settings
 
@@ -39,7 +40,7 @@ def with_terms(order: c.Place) -> c.PlaceWithTerms:
 @settings(max_examples=FEWER)
 @given(setting=settings_of_flows, steps=flows)
 def test_order_result_matches_its_preview(setting: Setting, steps: list[Step]) -> None:
-    flow = setting.start()
+    flow = replace(setting, delay_seconds=0).start()  # A preview leaves a taker delay out.
     flow.pair.engine.step_ns = 0  # An order has the same timestamp as its preview.
     for step in steps:
         flow.pair.pass_time(SECOND_NS)
