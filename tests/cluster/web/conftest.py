@@ -4,19 +4,24 @@ It stops after them: four idle clusters would take a third of two cores from the
 """
 
 import secrets
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from functools import cache
 from pathlib import Path
 from typing import Final
 
 import pytest
 
 from quorumbook.client import Client, SyncClient
+from quorumbook.cluster.deploy.kinds import Kind
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.settlement.bound_vault import deposit
+from tests.support.exchanges import running_exchange
 from tests.support.terminal import Terminal, settle
-from tests.support.web.browser import Browser, Wallet
+from tests.support.web.browser import Browser, Wallet, approve
+from tests.support.web.venue_kinds import kind_for
 from tests.support.web.web_process import fast_requests
 
 WALLETS: Final = 30
@@ -34,6 +39,9 @@ class Venue:
             *("up", "--web", "--profile", "dev", "--detach", *options),
             *("--base-port", str(free_base_port())),
         )
+        self._open_first_market()
+
+    def _open_first_market(self) -> None:
         self.url: str = self.terminal("status")["web"][0]["url"]
         event = self.terminal("event", "create", "Weather", "--independent")["event"]
         self.event: int = event
@@ -85,15 +93,49 @@ class Venue:
         return browser
 
 
+class SharedVenue(Venue):
+    """An exchange of a named kind. In a real one, each wallet has approved the web process."""
+
+    def __init__(self, terminal: Terminal, kind: Kind) -> None:
+        """Use an exchange that runs."""
+        self.terminal, self._wallets, self._kind = terminal, [], kind
+        self._open_first_market()
+
+    def account(self, name: str) -> Path:
+        """Return the private key file of a named account, opening the account if needed."""
+        key = super().account(name)
+        self._approved(Wallet(bytes.fromhex(key.read_text().strip().removeprefix("0x"))))
+        return key
+
+    def wallet(self) -> Wallet:
+        """Return a wallet that owns an account with 1,000 USDC and has not traded."""
+        return self._approved(super().wallet())
+
+    def _approved(self, wallet: Wallet) -> Wallet:
+        if self._kind is Kind.REAL:
+            answer = approve(self.await_account(wallet), wallet, budget="1000000")
+            assert answer.status < 300, answer
+        return wallet
+
+
 @pytest.fixture(scope="package")
-def venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
-    """Start a cluster with a web process, and remove it afterwards."""
-    data = tmp_path_factory.mktemp("web") / "cluster"
-    try:
-        yield Venue(data)
-    finally:
-        if data.exists():
-            stop_all(Terminal(data).deployment)
+def venues(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Callable[[Kind], Venue]]:
+    """Return a function that gives the exchange of a kind, and starts it at the first call."""
+
+    @cache
+    def start(kind: Kind) -> Venue:
+        exchange = running_exchange(tmp_path_factory.mktemp(kind) / "cluster", kind, web=True)
+        return SharedVenue(ending.enter_context(exchange), kind)
+
+    # Playwright's event loop may run in this thread.
+    with ExitStack() as ending, ThreadPoolExecutor(1) as thread:
+        yield lambda kind: thread.submit(start, kind).result()
+
+
+@pytest.fixture(scope="module")
+def venue(request: pytest.FixtureRequest, venues: Callable[[Kind], Venue]) -> Venue:
+    """Return the shared exchange of the kind that this file's tests use."""
+    return venues(Kind(getattr(request, "param", kind_for(request.path))))
 
 
 @pytest.fixture(params=["fast", "ordinary"])

@@ -18,6 +18,7 @@ from tests.cluster.web.conftest import Venue
 from tests.support.paths import ROOT
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser, Wallet
+from tests.support.web.venue_kinds import on_trial
 
 pytestmark = pytest.mark.integration
 
@@ -240,6 +241,7 @@ def test_market_name_with_markup_is_served_as_plain_json(venue: Venue) -> None:
     assert answer.headers["x-content-type-options"] == "nosniff"
 
 
+@on_trial  # The operator makes the API key.
 def test_first_order_in_the_web_docs_is_accepted(venue: Venue) -> None:
     page = (ROOT / "docs" / "traders" / "web-api.md").read_text()
     block = page.partition("```bash\n")[2].partition("```")[0]

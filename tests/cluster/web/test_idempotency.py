@@ -6,7 +6,6 @@ from contextlib import closing
 
 import pytest
 
-from quorumbook.client import Client, SyncClient
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.web.http.problems import Problem, refused
@@ -192,8 +191,7 @@ def test_retry_gets_the_original_response_after_the_market_closes(
     alice, market = venue.trader(), venue.open_market("Closing")
     order = {**ORDER, "market": market}
     first = alice("POST", "/v1/orders", order, Idempotency_Key="one").json
-    with SyncClient(lambda: Client.local(venue.terminal.data)) as operator:
-        operator.admin.close_market(market)
+    venue.terminal("market", "close", str(market))
     again = through(second_url, alice)("POST", "/v1/orders", order, Idempotency_Key="one")
     assert again.json == {**first, "repeated": True}
 

@@ -10,6 +10,7 @@ from nacl.signing import SigningKey
 from tests.cluster.web.conftest import Venue
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
+from tests.support.web.venue_kinds import on_trial
 
 pytestmark = pytest.mark.integration
 
@@ -45,6 +46,7 @@ class TestWallet:
             assert self("eth_getTransactionReceipt", sent)["status"] == "0x1", one["what"]
 
 
+@on_trial  # Withdrawal keys end with signed commands.
 def test_new_wallet_deposits_and_withdraws_with_a_registered_key(venue: Venue) -> None:
     alice = Browser(venue.url)
     wallet = TestWallet(alice)

@@ -12,6 +12,7 @@ from quorumbook.cluster.local.side_processes import running
 from tests.cluster.web.conftest import Venue
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
+from tests.support.web.venue_kinds import on_trial
 
 pytestmark = pytest.mark.integration
 
@@ -92,6 +93,7 @@ def test_uuid_names_an_order_in_any_letter_case(venue: Venue) -> None:
     assert [one["client_order_id"] for one in results] == names
 
 
+@on_trial  # An approval cannot reset a group.
 def test_group_fills_up_to_its_limit_and_takes_orders_again_after_a_reset(venue: Venue) -> None:
     alice, bob, market = venue.trader(), venue.trader(), venue.open_market("Grouped")
 
@@ -131,6 +133,7 @@ def test_group_fills_up_to_its_limit_and_takes_orders_again_after_a_reset(venue:
         ("DELETE", "2", None, 404),
     ],
 )
+@on_trial  # An approval cannot reset a group.
 def test_wrong_request_about_a_group_is_rejected(
     venue: Venue, method: str, path: str, body: object, status: int
 ) -> None:

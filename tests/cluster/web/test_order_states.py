@@ -21,6 +21,7 @@ from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_polymarket_api import Program, channel
 from tests.cluster.web.test_streams import Stream, order, stream
 from tests.support.web.browser import Browser
+from tests.support.web.venue_kinds import on_trial
 
 
 def header(sequence: int) -> Header:
@@ -71,6 +72,7 @@ def last_change(own: Stream, log_index: int) -> tuple[dict[str, Any], int]:
 
 
 @pytest.mark.integration
+@on_trial  # The operator amends a trader's order.
 def test_both_streams_agree_with_rest_after_each_change(venue: Venue) -> None:
     market, wallet, bob = venue.open_market("Amended"), venue.wallet(), venue.trader()
     program, alice = Program(venue, wallet), Browser(venue.url)

@@ -62,10 +62,10 @@ class Chain:
 
 @pytest.fixture(scope="module", autouse=True)
 def venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
-    """Return a protected exchange with a relayer. It starts before the browser's event loop."""
+    """Return a real exchange with a relayer. It starts before the browser's event loop."""
     data = tmp_path_factory.mktemp("relayed") / "cluster"
     try:
-        yield Venue(data, "--claimer", "--protect", "--withdrawal-delay", "0")
+        yield Venue(data, "--claimer", "--kind=real", "--withdrawal-delay", "0")
     finally:
         if data.exists():
             stop_all(Terminal(data).deployment)

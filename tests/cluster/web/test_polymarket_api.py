@@ -13,6 +13,7 @@ import pytest
 from websockets.sync.client import ClientConnection, connect
 
 from quorumbook.client import Client, SyncClient
+from quorumbook.cluster.venue.roles import agree
 from quorumbook.cluster.web.login.exchange_orders import ExchangeOrder, OrderDomain
 from quorumbook.cluster.web.polymarket.identifiers import condition_text, order_text
 from quorumbook.cluster.web.polymarket.typed_data import AMOY, login_digest
@@ -166,7 +167,8 @@ def test_resting_order_is_still_reported_during_a_halt(venue: Venue) -> None:
             refused = alice("DELETE", "/order", {"orderID": first["orderID"]}).json
             assert "halted" in refused["not_canceled"][first["orderID"]]
         finally:
-            operator.admin.pause(PauseScope.MARKET, PauseLevel.NONE, market)
+            resumed = (PauseScope.MARKET, PauseLevel.NONE, market)
+            agree(venue.terminal.data, lambda client: client.admin.pause(*resumed))
     canceled = alice("DELETE", "/order", {"orderID": first["orderID"]}).json
     assert canceled == {"canceled": [first["orderID"]], "not_canceled": {}}
 

@@ -12,6 +12,7 @@ import pytest
 from websockets.frames import Opcode
 
 from quorumbook.client import Client, SyncClient
+from quorumbook.cluster.venue.roles import agree
 from quorumbook.cluster.web.stream.cancel_on_disconnect import LISTED_MIN
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 from tests.cluster.web.conftest import Venue
@@ -293,7 +294,8 @@ def test_disconnect_during_a_halt_cancels_when_it_ends(
             settle(lambda: "cancel_on_disconnect_delayed" in log.read_text())
             assert open_ids(bot) == {name}
         finally:
-            operator.admin.pause(PauseScope.MARKET, PauseLevel(0), order["market"])
+            resumed = (PauseScope.MARKET, PauseLevel.NONE, order["market"])
+            agree(venue.terminal.data, lambda client: client.admin.pause(*resumed))
     settle(lambda: not open_ids(bot))
 
 

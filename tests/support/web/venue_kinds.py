@@ -3,6 +3,10 @@
 from pathlib import Path
 from typing import Final
 
+import pytest
+
+on_trial: Final = pytest.mark.parametrize("venue", ["trial"], indirect=True)
+"""For one test in the files below."""
 _REAL: Final = {
     "test_api",
     "test_batches",
@@ -15,12 +19,8 @@ _REAL: Final = {
     "test_order_lookups",
     "test_order_states",
     "test_polymarket_api",
-    "test_polymarket_filters",
-    "test_polymarket_streams",
     "test_public_positions",
     "test_request_input",
-    "test_same_meaning",
-    "test_shares",
     "test_stream_orders",
     "test_streams",
     "test_websocket_protocol",
@@ -32,3 +32,8 @@ that has approved nothing."""
 def kind_for(file: Path) -> str:
     """Return `real` or `trial`."""
     return "real" if file.stem in _REAL else "trial"
+
+
+def kind_of(test: pytest.Item) -> str:
+    """Return the same for one test."""
+    return "trial" if on_trial.mark in test.own_markers else kind_for(test.path)
