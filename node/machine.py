@@ -72,6 +72,7 @@ class Machine:
         self.publish: Callable[[bytes, bytes], None] = lambda _replies, _events: None
         self.audit: Callable[[Venue, bytes], None] = lambda _venue, _group: None
         self.confirm: Callable[[Venue, bytes], None] = lambda _venue, _group: None
+        self.before_entry: Callable[[Venue, bytes], None] | None = None
         self.on_replaced: Callable[[], None] = lambda: None
         self.trace: Callable[[Venue], None] | None = None
         self.describe: Callable[[Checkpoint], SnapshotMeta] | None = None
@@ -102,6 +103,8 @@ class Machine:
         stages.committed(stamp_ns, count, len(group))
         if self.verifier_threads is not None and venue.requires_signatures:
             self.verifier_threads.prepare(venue, group)
+        if self.before_entry is not None:
+            self.before_entry(venue, group)
         self._uncollected_commands += count
         if self._uncollected_commands < COMMANDS_A_COLLECTION:
             venue.apply(index, group)

@@ -182,6 +182,15 @@ CONFIRMATIONS: Final = (
         options=_ANY_LIE,
     ),
     Mutant(
+        "late-limit-for-each-node",
+        "each node uses the whole limit on late fills, so the liar gets it several times",
+        "node/confirmation/late_entries.py",
+        "return limit // max(1, replicas - 1)",
+        "return limit",
+        breaks=_TIMES,
+        options=(*_ANY_LIE, "--faults", "late-again"),
+    ),
+    Mutant(
         "late-snapshot-stated",
         "a node vouches for a leader's snapshot at once, although its entries may have been late",
         _RULES,

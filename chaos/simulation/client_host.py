@@ -50,7 +50,9 @@ class ClientHost:
         self._workloads = workloads
         self._random = random
         self._window = min(random.choice((16, 16, 64)), setting.window_most)
-        self._pace_ms = random.choice(_PACES_MS)
+        self.pace_ms = random.choice(_PACES_MS)
+        self.bursts: tuple[int, ...] = (1, 1, 1, 2, 4, 12)
+        """How many commands it may write at once."""
         self._writing = False
         self._pending: dict[int, tuple[bytes, int]] = {}
         self.loop = world.begin_process(self.address, f"client {number}")
@@ -139,9 +141,9 @@ class ClientHost:
             return
         room = self.session.room
         if room > 0:
-            count = min(room, self._random.choice((1, 1, 1, 2, 4, 12)))
+            count = min(room, self._random.choice(self.bursts))
             self.write(lambda: self._draw(count))
-        self.loop.call_later(self._pace_ms * self._random.random() / 500, self._write_some)
+        self.loop.call_later(self.pace_ms * self._random.random() / 500, self._write_some)
 
     def _draw(self, count: int) -> int:
         for _ in range(count):

@@ -70,6 +70,8 @@ class Setting:
     changes_members: bool = False
     is_protected: bool = False
     """Whether the operators protect the exchange before anybody trades."""
+    late_limit: int = 0
+    """The limit on late fills that they then vote for, in micro-USDC."""
 
     def allow_protection(self) -> None:
         """Choose the newest rules, and a quorum of resolvers that protection accepts."""

@@ -10,12 +10,16 @@ import msgspec
 
 from quorumbook.client import Client, CommandRefusedError
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.values import USDC
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.local.deployment import genesis_limits, open_deployment
 from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.venue.newer_commands import require_command
 from quorumbook.config import load_node, load_profile, profile_names
+from quorumbook.node.domain.commands import LATE_LIMIT_SET
 from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.limits import LIMIT_RANGES, Limit
 from quorumbook.node.protocol.refusals import Refusal
@@ -102,6 +106,30 @@ def show_limits(*, data: Path) -> Result:
     )
 
 
+@command.command("late-limit", short_help="let late trades settle without a person")
+@click.argument("amount", type=USDC)
+@data_option
+@prints_result
+def late_limit(amount: int, *, data: Path) -> Result:
+    """Let nodes confirm late fills and cancels by themselves, up to AMOUNT USDC in 24 hours.
+
+    With signed commands, an order that is on its way during an outage stops settlement until
+    administrators accept it. A thief on a node could gain AMOUNT a day. It is 0 at first.
+
+    Example: quorumbook config late-limit 1000
+    """
+
+    async def work(client: Client) -> int:
+        await require_command(client, LATE_LIMIT_SET, "a limit on late fills")
+        return (await client.admin.set_late_limit(amount)).log_index
+
+    index = trade(data, work)
+    return Result(
+        {"late_limit": amount, "log_index": index},
+        f"the limit on late fills is {usdc(amount)} USDC in 24 hours, as of log index {index}",
+    )
+
+
 @command.command("rules", short_help="show the trading rules, or switch to newer ones")
 @click.argument("version", type=click.IntRange(min=1), required=False)
 @data_option
@@ -111,7 +139,7 @@ def rules(version: int | None, *, data: Path) -> Result:
 
     All nodes must run and support the new rules. There is no way back.
 
-    Example: quorumbook config rules 4
+    Example: quorumbook config rules 5
     """
     with failures_explained():
         statuses = poll_status(open_deployment(data))

@@ -1,8 +1,9 @@
 """`quorumbook node accept`: a machine's administrator vouches for what no other replica can."""
 
 import time
+from contextlib import suppress
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 import click
 import msgspec
@@ -14,9 +15,14 @@ from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.local.status import Confirmation, fetch_status
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.late_report import late_dict, late_lines
 from quorumbook.cluster.output.times import at_text
 
+if TYPE_CHECKING:
+    from quorumbook.node.confirmation.late_entries import LateReport
+
 _WAIT_SECONDS: Final = 15.0
+_REPORT_SECONDS: Final = 3.0
 _DIGEST_SIZE: Final = 32
 _REASONS: Final = {
     "late_entry": "it has applied this entry over 5 seconds from its time",
@@ -34,7 +40,8 @@ _REASONS: Final = {
 def command(number: int, index: int | None, digest: str | None, *, data: Path) -> Result:
     """Let node NUMBER state the log up to INDEX, or install the snapshot of that index.
 
-    Without INDEX and DIGEST it only shows what the node waits for. Run it on the node's machine.
+    Without INDEX and DIGEST it only shows what the node waits for, with the fills of late entries
+    and who gains by them. Run it on the node's machine.
     Accept only what an outage explains, and what the other nodes have too: a thief on the leader
     causes the same wait. See docs/exchange/signed-commands.md.
 
@@ -47,7 +54,7 @@ def command(number: int, index: int | None, digest: str | None, *, data: Path) -
         deployment.require_here(number)
         found = _confirmation(deployment, number)
         if index is None or digest is None:
-            return _shown(number, found)
+            return _shown(number, found, _late_report(deployment.folder(number), found))
         _accept(deployment, number, found, index, _bytes_of(digest))
     return Result({"node": number, "index": index}, f"node {number} has accepted index {index}")
 
@@ -71,7 +78,24 @@ def _confirmation(deployment: Deployment, number: int) -> Confirmation:
     return status.confirmation
 
 
-def _shown(number: int, found: Confirmation) -> Result:
+def _late_report(folder: Path, found: Confirmation) -> "LateReport | None":
+    """Return what the node has saved about all entries that the printed command would accept.
+
+    It names accounts, so it is not on the status page.
+    """
+    from quorumbook.node.confirmation.saved import read_saved
+
+    deadline = time.monotonic() + _REPORT_SECONDS
+    while found.waits_for == "late_entry" and time.monotonic() < deadline:
+        with suppress(ValueError):  # The node replaces a damaged file.
+            saved = read_saved(folder)
+            if saved and saved.late and saved.late.last_index >= found.waiting_index:
+                return saved.late
+        time.sleep(0.1)
+    return None
+
+
+def _shown(number: int, found: Confirmation, late: "LateReport | None") -> Result:
     lines = [
         f"node {number} has stated index {found.stated_index}",
         f"confirmed by {found.needed} of {found.replicas} replicas: index {found.confirmed_index}",
@@ -86,8 +110,10 @@ def _shown(number: int, found: Confirmation) -> Result:
         lines.append(f"It waits, because {_REASONS[found.waits_for]}: {point}")
         if found.waits_for != "snapshot" and found.waiting_stamp_ns:
             lines.append(f"That entry is of {at_text(found.waiting_stamp_ns)}.")
+        lines += late_lines(late) if late else []
         lines.append(f"If an outage explains that: quorumbook node accept {number} {point}")
-    return Result({"node": number, **msgspec.to_builtins(found)}, *lines)
+    facts = {"node": number, **msgspec.to_builtins(found), "late": late and late_dict(late)}
+    return Result(facts, *lines)
 
 
 def _accept(

@@ -22,6 +22,7 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import ConfigError, Member, load_node
 from quorumbook.config.text_files import read_text
 from quorumbook.node.confirmation import replica_keys
+from quorumbook.node.confirmation.restores import read_restore
 from quorumbook.node.membership.member_list import Membership
 from quorumbook.node.membership.members_file import MEMBERS_FILE, members_text
 from quorumbook.node.tls.files import AUTHORITIES, CLIENTS, FOLDER, PEERS
@@ -103,7 +104,7 @@ def new_node(deployment: Deployment, listed: Membership, number: int) -> NewNode
             keys = replica_keys.read_replica_keys(listed_keys)
         except ValueError as error:
             raise DeploymentError(str(error)) from error
-        files[replica_keys.FILE] = replica_keys.encode_replica_keys(keys)
+        files[replica_keys.FILE] = replica_keys.encode_replica_keys(keys, read_restore(listed_keys))
     if _uses_tls(deployment):
         own = next(member for member in members if member.number == number)
         issued = Certificates(deployment.root, deployment.members).files_for(own)

@@ -5,6 +5,7 @@ from pathlib import Path
 from quorumbook.client import Client
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.node.confirmation.replica_keys import FILE, encode_replica_keys
+from quorumbook.node.confirmation.restores import read_restore
 from quorumbook.node.domain.terms import Role
 
 
@@ -17,4 +18,5 @@ async def replica_keys_of(client: Client) -> list[bytes]:
 async def save_replica_keys(client: Client, folder: Path) -> None:
     """Write the list into a cluster's folder, if the exchange requires signatures."""
     if (await client.queries.signing()).required:
-        replace(folder / FILE, encode_replica_keys(await replica_keys_of(client)))
+        keys = await replica_keys_of(client)
+        replace(folder / FILE, encode_replica_keys(keys, read_restore(folder / FILE)))

@@ -1,12 +1,14 @@
 """The state at a past index: a snapshot and the entries after it. It can start a new cluster."""
 
 import shutil
+import time
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
 from quorumbook.node.audit.directory import AuditError
 from quorumbook.node.audit.replay import GROUP_KIND, StateDigests, whole_checkpoint
+from quorumbook.node.confirmation import restores
 from quorumbook.node.confirmation.replica_keys import ReplicaKey, replica_keys_in
 from quorumbook.node.confirmation.statement import snapshot_hash
 from quorumbook.node.consensus.journal.journal import Journal
@@ -63,6 +65,9 @@ def _digests_in(meta: SnapshotMeta) -> StateDigests:
 
 class PastState:
     """One venue that is fed committed entries. Unlike `Replay`, it keeps nothing of each entry."""
+
+    restore = 0
+    """The number that `write_nodes` has given the new cluster: see `confirmation.restores`."""
 
     def __init__(self, genesis: bytes, backup: Path | None = None) -> None:
         """Start at the snapshot of a verified backup, or else before the first entry."""
@@ -187,12 +192,15 @@ class PastState:
         """
         meta = self._checkpoint()
         snapshot = self._write_snapshot(meta, scratch) if meta.index else None
+        self.restore = max(time.time_ns(), self.stamp_ns + 1)
         directories = [DataDirectory(folder) for folder in folders]
         for directory in directories:
             durable.remove(directory.fresh)
         for directory in directories:
             directory.create()
             durable.write_whole(directory.genesis, self.genesis.encode(), FILE_MODE)
+            line = restores.restore_line(self.restore)
+            durable.write_whole(directory.root / restores.FILE, line, FILE_MODE)
             if snapshot is None:
                 declare_fresh(directory)
                 continue

@@ -9,10 +9,11 @@ from typing import Final
 import structlog
 from nacl.signing import SigningKey
 
-from quorumbook.node.confirmation import replica_keys, saved
+from quorumbook.node.confirmation import replica_keys, restores, saved
 from quorumbook.node.confirmation.common_snapshot import NOTICE_NS, CommonSnapshot
 from quorumbook.node.confirmation.history import History
-from quorumbook.node.confirmation.lateness import TIME_LIMIT_NS, is_in_time
+from quorumbook.node.confirmation.late_judge import LateJudge
+from quorumbook.node.confirmation.lateness import TIME_LIMIT_NS
 from quorumbook.node.confirmation.replica_keys import ReplicaKey, replica_keys_in
 from quorumbook.node.confirmation.saved import Saved
 from quorumbook.node.confirmation.snapshot_check import CheckedSnapshots
@@ -20,6 +21,7 @@ from quorumbook.node.confirmation.statement import (
     NOWHERE,
     WITNESSES,
     Point,
+    Statement,
     read_statement,
     sign_statement,
     snapshot_hash,
@@ -80,6 +82,11 @@ class Confirmations:
         self._history: History | None = None
         found = self._read()
         self._saved = found or Saved()
+        self._judge = LateJudge(self._saved.spent, machine.venue.log_index, surroundings.wall_ns)
+        noted = [folder / name for name in (restores.FILE, replica_keys.FILE)]
+        numbers = [restores.restore_in(files.read(one)) for one in noted if files.exists(one)]
+        self._restore = self._saved.restore or max(numbers, default=0)
+        self._restores_heard: dict[bytes, int] = {}
         if found is not None:
             self._history = self._history_of(found)
         elif machine.venue.requires_signatures:  # A restored exchange.
@@ -138,6 +145,7 @@ class Confirmations:
 
     def _begin(self) -> None:
         assert self._guard is not None
+        self._machine.before_entry = self._before_entry
         self._guard.ahead_limit_ns = TIME_LIMIT_NS
         self._reading = ConfirmationReading(is_required=True)
         self._timer = asyncio.get_running_loop().call_later(0, self._on_timer)
@@ -155,6 +163,10 @@ class Confirmations:
 
     # Events of the node.
 
+    def _before_entry(self, venue: Venue, group: bytes) -> None:
+        assert self._history is not None
+        self._judge.before_entry(self._history, venue, group)
+
     def applied(self, venue: Venue, group: bytes) -> None:
         """Judge the entry that was just applied."""
         history = self._history
@@ -164,7 +176,7 @@ class Confirmations:
             history = self._history = self._history_of(Saved())
             history.continues, history.doubt = True, None
             self._begin()
-        in_time = is_in_time(venue, group, self._surroundings.wall_ns())
+        in_time = self._judge.passes(history, venue, group)
         if not in_time:
             self._late = (venue.log_index, venue.stamp_ns)
         history.applied(Point(venue.log_index, venue.digest), in_time=in_time)
@@ -180,6 +192,7 @@ class Confirmations:
         history, snapshot = self._history, self._stored_snapshot()
         assert snapshot is not None
         self.snapshots.refused = None
+        self._judge.state_replaced(snapshot.log_index)
         if history is None:
             if self._machine.venue.requires_signatures:  # It had no keys to check it with.
                 history = self._history = self._history_of(Saved())
@@ -225,11 +238,25 @@ class Confirmations:
             self._common.ask(message.snapshot_at_ns, stamp_ns, self._surroundings.wall_ns())
         keys = {one.public_key for one in history.replicas}
         statement = read_statement(message.statement, self._genesis_hash, keys)
-        if statement is not None:
+        if statement is not None and self._is_of_this_restore(history, statement):
             self._heard_ns[statement.replica] = self._surroundings.monotonic_ns()
             self.snapshots.receive(statement)
             history.receive(statement)
             self._reading = self._figures(history)
+
+    def _is_of_this_restore(self, history: History, statement: Statement) -> bool:
+        """Return whether a statement counts. A new node's list may be from before the restore.
+
+        A node that has stated a history with others keeps its number: a drill has a newer one.
+        """
+        heard, key = self._restores_heard, statement.replica
+        heard[key] = max(heard.get(key, 0), statement.restore)
+        newest = restores.newest_restore(self._restore, heard.values())
+        if newest != self._restore and not history.matched.keys() - {history.own_key}:
+            self._restore = newest
+            history.forget_statements()
+            self.snapshots.forget_statements()
+        return statement.restore == self._restore
 
     def _on_timer(self) -> None:
         self._timer = asyncio.get_running_loop().call_later(self._interval, self._on_timer)
@@ -252,14 +279,23 @@ class Confirmations:
         if self._writing is not None:
             return False
         history.advance()
+        late = self._judge.step(history, self._machine.venue, self._others_running())
         self._learn_keys(history)
         own = b""
         if key is not None and history.vouched.log_index > 0:
             parts = (history.vouched, history.snapshots_to_state(), history.included())
-            own = sign_statement(key, self._genesis_hash, *parts)
+            own = sign_statement(key, self._genesis_hash, *parts, self._restore)
         others = [one.signed for key, one in history.matched.items() if key != history.own_key]
         statements = tuple(filter(None, (own, *others)))
-        wanted = Saved(history.vouched, history.replicas, history.snapshots, statements)
+        wanted = Saved(
+            history.vouched,
+            history.replicas,
+            history.snapshots,
+            statements,
+            self._judge.entries.spent,
+            late,
+            self._restore,
+        )
         if wanted == self._saved:
             self._statement = own
             self._reading = self._figures(history)
@@ -293,17 +329,17 @@ class Confirmations:
 
     def _ask_for_snapshot(self) -> None:
         """After a refusal, ask for a snapshot that all have, if enough others run to state it."""
-        wall_ns, since_ns = (
-            self._surroundings.wall_ns(),
-            self._surroundings.monotonic_ns() - _HEARD_NS,
-        )
+        wall_ns = self._surroundings.wall_ns()
         if self._snapshot_at_ns < wall_ns:
             self._snapshot_at_ns = 0
         if self._refusals != self.snapshots.refusals:
             self._refusals = self.snapshots.refusals
-            heard = [self._heard_ns.get(key, since_ns) for key in self._other_keys() or ()]
-            if sum(at_ns > since_ns for at_ns in heard) >= WITNESSES:
+            if self._others_running() >= WITNESSES:
                 self._snapshot_at_ns = wall_ns + NOTICE_NS
+
+    def _others_running(self) -> int:
+        since_ns = self._surroundings.monotonic_ns() - _HEARD_NS
+        return sum(self._heard_ns.get(key, since_ns) > since_ns for key in self._other_keys() or ())
 
     def _figures(self, history: History) -> ConfirmationReading:
         stated = self._saved.point

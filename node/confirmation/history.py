@@ -3,6 +3,7 @@
 It has no clock, file or socket. Two things keep a node from stating what it has applied:
 
 - A *late* entry. Then it goes only as far as enough other replicas: see `witnesses_of`.
+  `LateJudge` says which entries count as late, and accepts some within a voted limit.
 - A state that is not known to continue its last statement, as after a leader's snapshot. Then it
   waits for as many replicas whose history includes that statement. Otherwise a leader could give
   two honest nodes two histories, and later replace one by the other.
@@ -107,6 +108,10 @@ class History:
         if key != self.own_key and statement.point.log_index > 0:
             self._unchecked[key] = [*self._unchecked.get(key, [])[:1], statement]
             self._check(key)
+
+    def forget_statements(self) -> None:
+        """Count none of the statements so far."""
+        self.matched, self._unchecked = {}, {}
 
     def _check(self, key: bytes) -> None:
         waiting = self._unchecked[key]

@@ -18,10 +18,11 @@ _OF_SETTLEMENT: Final = frozenset(
 
 
 def is_in_time(venue: Venue, group: bytes, wall_ns: int) -> bool:
-    """Return whether the entry that `venue` has just applied needs nobody else's word.
+    """Return whether the entry that `venue` has just applied needs no closer look.
 
     Lateness does not matter in an entry that only seals batches or reports on them: nobody can
     gain by it. Such entries are what is on its way when an exchange without traders crashes.
+    `late_effects` examines all other late entries.
     """
     late_ns = wall_ns - venue.stamp_ns
     if late_ns <= TIME_LIMIT_NS:

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, NamedTuple
 
+from quorumbook.node.confirmation.restores import restore_line
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 
@@ -31,9 +32,10 @@ def replica_keys_in(state: "State") -> tuple[ReplicaKey, ...]:
     )
 
 
-def encode_replica_keys(keys: Iterable[bytes]) -> bytes:
+def encode_replica_keys(keys: Iterable[bytes], restore: int = 0) -> bytes:
     """Return the content of the file."""
-    return (_HEADING + "".join(f"{key.hex()}\n" for key in sorted(keys))).encode()
+    listed = _HEADING + "".join(f"{key.hex()}\n" for key in sorted(keys))
+    return listed.encode() + restore_line(restore)
 
 
 def decode_replica_keys(content: bytes) -> list[bytes]:

@@ -6,6 +6,7 @@ from typing import Final
 import msgspec
 from blake3 import blake3
 
+from quorumbook.node.confirmation.late_entries import LateReport, Spent
 from quorumbook.node.confirmation.replica_keys import ReplicaKey
 from quorumbook.node.confirmation.statement import NOWHERE, Point
 from quorumbook.node.consensus.journal.file_system import FileSystem
@@ -25,6 +26,12 @@ class Saved(msgspec.Struct, frozen=True):
     """The indexes and hashes of its last snapshots. All are of the history that has `point`."""
     statements: tuple[bytes, ...] = ()
     """Its own, and the last one of each other replica that has the same history."""
+    spent: tuple[Spent, ...] = ()
+    """What it has used of the limit on late entries."""
+    late: LateReport | None = None
+    """What it waits at, for `quorumbook node accept`."""
+    restore: int = 0
+    """See `restores`."""
 
 
 def encode_saved(saved: Saved) -> bytes:

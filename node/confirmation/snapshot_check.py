@@ -32,6 +32,10 @@ class CheckedSnapshots:
         new = [one for one in statement.snapshots if one not in known]
         self._stated[statement.replica] = (*known, *new)[-_HASHES_KEPT:]
 
+    def forget_statements(self) -> None:
+        """Count none of the statements so far."""
+        self._stated = {}
+
     def latest(self) -> SnapshotMeta | None:
         """Return the meta of the durable snapshot."""
         return self._store.latest()

@@ -17,6 +17,8 @@ _DOMAIN: Final = b"quorumbook statement 1"
 _HEAD: Final = struct.Struct("<32sq32sBB")
 """The public key, the point, and the numbers of snapshots and of included points."""
 _SIGNATURE_SIZE: Final = 64
+_RESTORE: Final = b"quorumbook restore".ljust(DIGEST_SIZE - 8)
+"""With its number, it is sent as the last included point, which older versions ignore."""
 _SNAPSHOT: Final = struct.Struct("<qqqq32s32s32s")
 
 
@@ -43,6 +45,8 @@ class Statement(NamedTuple):
     """The digests of other replicas' last points that are part of this history."""
     signed: bytes
     """All of it, as it is sent and stored."""
+    restore: int = 0
+    """The restore with which its cluster began: see `restores`."""
 
 
 def sign_statement(
@@ -51,8 +55,11 @@ def sign_statement(
     point: Point,
     snapshots: Sequence[bytes] = (),
     included: Sequence[bytes] = (),
+    restore: int = 0,
 ) -> bytes:
     """Return a signed statement for the cluster with this genesis."""
+    if restore:
+        included = [*included, _RESTORE + restore.to_bytes(8, "little")]
     head = _HEAD.pack(bytes(key.verify_key), *point, len(snapshots), len(included))
     body = b"".join((head, *snapshots, *included))
     return body + key.sign(_DOMAIN + genesis_hash + body).signature
@@ -71,7 +78,11 @@ def read_statement(signed: bytes, genesis_hash: bytes, keys: Container[bytes]) -
     except CryptoError:
         return None
     hashes = tuple(body[at : at + DIGEST_SIZE] for at in range(_HEAD.size, len(body), DIGEST_SIZE))
-    return Statement(replica, Point(index, digest), hashes[:snapshots], hashes[snapshots:], signed)
+    restore = 0
+    if included and hashes[-1].startswith(_RESTORE):
+        hashes, restore = hashes[:-1], int.from_bytes(hashes[-1][len(_RESTORE) :], "little")
+    point = Point(index, digest)
+    return Statement(replica, point, hashes[:snapshots], hashes[snapshots:], signed, restore)
 
 
 def snapshot_hash(meta: SnapshotMeta) -> bytes:

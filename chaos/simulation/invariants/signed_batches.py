@@ -35,19 +35,21 @@ class SignedTimesAreTrue(Invariant):
     """Honest nodes have applied each trade before a signed batch near the time in its group.
 
     They are so many that the others cannot confirm another history. Otherwise a thief could wait
-    for a market's result, and then choose whether its trade counts.
+    for a market's result, and then choose whether its trade counts. All exceptions together are
+    worth no more than the operators have voted for.
     """
 
     name = "signed times are true"
 
     def batch_signed(self, batch: SignedBatch) -> None:
         """Compare the time of every group with the true times of its executions."""
-        witnesses = _witnesses(self.cluster)
+        witnesses, room = _witnesses(self.cluster), self.cluster.setting.late_limit
         for link in batch.history:
             errors = sorted((link.stamp_ns - at_ns) / 1e9 for at_ns in link.honest_ns.values())
             in_time = sum(abs(error) <= MOST_ERROR_SECONDS for error in errors)
             is_early = any(error > MOST_ERROR_SECONDS for error in errors)
-            if is_early or (link.trades and in_time < witnesses):
+            room -= link.stake if in_time < witnesses else 0
+            if is_early or room < 0:
                 what = f"the honest nodes that applied entry {link.applied.index} saw its time off"
                 self.require(holds=False, what=f"{batch}, and {what} by {_seconds(errors)}")
             self.checked += 1

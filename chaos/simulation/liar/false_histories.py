@@ -24,6 +24,7 @@ _LATE_NS: Final = 12_000_000_000
 _TRADING_SECONDS: Final = 0.12
 _MOMENT_SECONDS: Final = 0.03
 _SIGNATURE_SECONDS: Final = 1.5
+_LATE_TURNS: Final = 5
 _HEARTBEATS: Final = 15
 
 
@@ -139,6 +140,33 @@ async def late_commit(liar: Liar, injection: Injection) -> None:
     injection.note_effect()
 
 
+async def late_again(liar: Liar, injection: Injection) -> None:
+    """Commit trades late again and again, each time at another node first, and restart that node.
+
+    So each node uses its limit on late fills, and has a chance to forget that.
+    """
+    for turn in range(_LATE_TURNS):
+        await liar.lead()
+        first = liar.peers[turn % len(liar.peers)]
+        others = [peer for peer in liar.peers if peer != first]
+        others = others[len(others) // 2 :]  # Of five nodes, one may be in time.
+        with _rewriting(liar, _hiding_commits(liar, others)):
+            with _rewriting(liar, _hiding_commits(liar, (first,))):
+                await _trade_and_wait(liar)
+            await asyncio.sleep(2 * _TRADING_SECONDS)
+        injection.note_effect()
+        await asyncio.sleep(_TRADING_SECONDS)
+        if injection.random.random() < 0.5:
+            liar.send(first, _contradicting(liar))
+            await asyncio.sleep(_TRADING_SECONDS)
+        liar.resume()
+
+
+def _contradicting(liar: Liar) -> Append:
+    term, index = liar.node.replica.term, liar.node.replica.commit_index
+    return Append(term, 1, index, term + 1, index, liar.stamp_ns(), [])
+
+
 async def late_snapshot(liar: Liar, injection: Injection) -> None:
     """Do the same, but give most nodes a true snapshot in place of the late entries."""
     await liar.lead()
@@ -219,9 +247,7 @@ async def swapped_history(liar: Liar, injection: Injection) -> None:
 async def contradiction(liar: Liar, injection: Injection) -> None:
     """Contradict a committed entry, so that nodes stop and forget what is only in their memory."""
     await liar.lead()
-    replica = liar.node.replica
-    term, index = replica.term, replica.commit_index
-    message = Append(term, 1, index, term + 1, index, liar.stamp_ns(), [])
+    message = _contradicting(liar)
     await asyncio.sleep(_MOMENT_SECONDS)
     for peer in injection.random.sample(liar.peers, injection.random.randint(1, len(liar.peers))):
         liar.send(peer, liar.false_message(peer, message, injection.note_effect))

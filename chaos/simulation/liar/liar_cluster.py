@@ -23,6 +23,8 @@ _RESTART_NS: Final = 20_000_000
 _MOST_SECONDS: Final = 4.0
 _AFTERMATH_SECONDS: Final = 0.45
 _HURRY_EVERY_NS: Final = 200_000_000
+_LATE_LIMITS: Final = (0, 0, 500_000, 2_000_000)
+"""A late commit is worth about as much as a node's part of these."""
 _HURRY_NS: Final = 1_000_000_000
 
 
@@ -50,6 +52,8 @@ class LiarCluster(SignedCluster):
         assert self.settlement is not None
         # Only lies bring snapshots: a node that waits for one would keep batches from being signed.
         self.setting.timing = replace(self.setting.timing, margin_bytes=1 << 20)
+        if self._has_switch:
+            self.setting.late_limit = _LATE_LIMITS[self.setting.genesis.cluster_id[9] % 4]
         key = self.settlement.keys[self.liar_number - 1]
         self.liar = Liar(self, self.hosts[self.liar_number], key)
         super()._start_nodes()

@@ -53,6 +53,7 @@ REFUSED_LIES: Final[dict[str, FaultKind]] = {
 LAST_LIES: Final[dict[str, FaultKind]] = {
     "time-frozen": _lie(2, false_histories.time_frozen),
     "late-commit": _lie(2, false_histories.late_commit),
+    "late-again": _lie(2, false_histories.late_again),
     "late-snapshot": _lie(2, false_histories.late_snapshot),
     "fork": _lie(4, false_histories.fork),
     "false-members": _lie(2, false_histories.false_members),

@@ -1,9 +1,9 @@
 """Every history that a node has applied. With a liar, there may be several."""
 
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
-from quorumbook.chaos.checkers.log_record import replies_of
+from quorumbook.chaos.checkers.log_event import events_of
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.setting import replica_key
 from quorumbook.chaos.simulation.signed.sent_commands import SentCommands
@@ -12,9 +12,8 @@ from quorumbook.node.audit.replay import GROUP_KIND, Replay
 from quorumbook.node.confirmation.statement import read_statement
 from quorumbook.node.consensus.journal.journal import JournalEntry
 from quorumbook.node.consensus.peers.peer_messages import Message, Stated
-from quorumbook.node.domain import terms
-from quorumbook.node.domain.codes import Code
-from quorumbook.node.engine.venue import Venue
+from quorumbook.node.domain import events, terms
+from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.storage.data_directory import genesis_hash
 from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 
@@ -22,6 +21,20 @@ if TYPE_CHECKING:
     from quorumbook.chaos.simulation.host import Host
     from quorumbook.chaos.simulation.world import World
     from quorumbook.node.assembly import Assembly
+
+_LOTS: Final = {
+    events.ORDER_RESTED: events.RESTED_LEAVES,
+    events.ORDER_DELAYED: events.DELAYED_LOTS,
+    events.ORDER_REDUCED: events.REDUCED_BY,
+    events.ORDER_CLOSED: events.CLOSED_LEAVES,
+}
+_CANCELS: Final = frozenset(
+    {
+        *(terms.CLOSE_BY_USER, terms.CLOSE_BY_CANCEL_ALL, terms.CLOSE_BY_REDUCE),
+        *(terms.CLOSE_BY_AMEND, terms.CLOSE_BY_REPLACE, terms.CLOSE_BY_SELF_TRADE),
+        *(terms.CLOSE_BY_ORDER_GROUP, terms.CLOSE_BY_DISCONNECT, terms.CLOSE_BY_KEY_STOP),
+    }
+)
 
 
 @dataclass(slots=True, eq=False)
@@ -34,8 +47,8 @@ class Link:
     """The exchange's time, which is never below that of an earlier group."""
     forgery: str
     """Which of its commands was executed other than it was sent; "" if none."""
-    trades: bool
-    """Whether it has changed an order or an account on a trader's command."""
+    stake: int
+    """The micro-USDC that a leader could gain by choosing later whether it counts."""
     depth: int
     """How many groups come before it."""
     honest_ns: dict[int, int] = field(default_factory=dict)
@@ -75,10 +88,16 @@ class SignedBatch(NamedTuple):
         return f"settler {self.node} signs batch {self.sequence}"
 
 
-def _trades(applied: Applied, venue: Venue) -> bool:
-    done = (one for one in replies_of(applied.replies) if one.log_index == applied.index)
-    sessions = [venue.session(one.session) for one in done if one.code == Code.OK]
-    return bool(applied.events) and any(one and one.key.role == terms.TRADER for one in sessions)
+def _stake(applied: Applied) -> int:
+    """Return what hindsight on a group's fills, new orders and cancels can be worth."""
+    stake = 0
+    for event in events_of(applied.events):
+        if event.kind == events.FILL:
+            price = event.i32(events.FILL_PRICE)
+            stake += event.i64(events.FILL_LOTS) * max(price, PRICE_SCALE - price)
+        elif event.kind != events.ORDER_CLOSED or event.i32(events.CLOSED_REASON) in _CANCELS:
+            stake += event.i64(_LOTS[event.kind]) * PRICE_SCALE if event.kind in _LOTS else 0
+    return stake
 
 
 class Histories:
@@ -127,7 +146,7 @@ class Histories:
                 forgery = self._sent.find_forgery(done, keys, venue.stamp_ns)
                 before = self._by_digest.get(start)
                 depth = before.depth + 1 if before is not None else 0
-                link = Link(before, done, venue.stamp_ns, forgery, _trades(done, venue), depth)
+                link = Link(before, done, venue.stamp_ns, forgery, _stake(done), depth)
                 self._by_digest[venue.digest] = link
                 self._by_start.setdefault((index, start), []).append(link)
             if is_honest:

@@ -15,7 +15,11 @@ from quorumbook.chaos.simulation.setting import trader_key
 from quorumbook.chaos.simulation.settler_host import SettlerHost
 from quorumbook.chaos.simulation.signed.histories import Histories
 from quorumbook.chaos.simulation.signed.sent_commands import SentCommands
-from quorumbook.chaos.simulation.venue_setup import write_markets, write_protection
+from quorumbook.chaos.simulation.venue_setup import (
+    write_markets,
+    write_protection,
+    write_taker_delay,
+)
 from quorumbook.chaos.simulation.world import ViolationError
 from quorumbook.chaos.workloads.registry import PROTECTED_OPERATOR, PROTECTED_TRADER
 from quorumbook.chaos.workloads.vaults import CHAIN, VAULT, address_of, wallet_of
@@ -98,6 +102,8 @@ class SignedCluster(Cluster):
         assert self.settlement is not None
         operators = [trader_key(number) for number in VOTERS]
         await operator.execute(lambda frames: write_markets(frames, self.random, MARKETS))
+        rules = self.setting.genesis.rules_version
+        await operator.execute(lambda frames: write_taker_delay(frames, rules))
         replicas = self.settlement.keys
         await operator.execute(lambda frames: write_protection(frames, operators, replicas))
         for number in VOTERS:
@@ -105,6 +111,8 @@ class SignedCluster(Cluster):
             self.voters[-1].open(lambda: None)
         await wait_until(lambda: all(voter.opened for voter in self.voters))
         await self.vote(lambda frames: frames.protect(len(VOTERS)))
+        if self.setting.late_limit:
+            await self.vote(lambda frames: frames.late_limit_set(self.setting.late_limit))
         self.settlement.open(in_order=True)
         if self._has_switch:  # The settlers' sessions are older than the switch.
             await self.vote(lambda frames: frames.signatures_require())

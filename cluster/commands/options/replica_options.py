@@ -8,6 +8,7 @@ import click
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.confirmation.replica_keys import FILE, encode_replica_keys, read_replica_keys
+from quorumbook.node.confirmation.restores import read_restore
 
 if TYPE_CHECKING:
     from quorumbook.node.audit.past_state import PastState
@@ -29,9 +30,17 @@ def replica_keys(file: Path | None, secrets: Path | None) -> list[bytes]:
         raise DeploymentError(str(error)) from error
 
 
+def restore_of(file: Path | None, secrets: Path | None) -> int:
+    """Return the restore that the same file names. Older statements do not count."""
+    if file is None and secrets is not None:
+        file = secrets / FILE
+    return 0 if file is None else read_restore(file)
+
+
 def keep_replica_keys(folder: Path, state: "PastState") -> None:
     """Give a restored cluster's folder the list, for its new nodes and its safe."""
-    replace(folder / FILE, encode_replica_keys(one.public_key for one in state.replica_keys))
+    keys = [one.public_key for one in state.replica_keys]
+    replace(folder / FILE, encode_replica_keys(keys, state.restore))
 
 
 def verdict(state: "PastState", keys: list[bytes], index: int | None) -> list[str]:

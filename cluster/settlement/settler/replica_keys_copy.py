@@ -34,6 +34,6 @@ async def keep_replica_keys(node: Path, settler: Path) -> None:
 def _copy(node: Path, file: Path) -> None:
     saved = read_saved(node)
     if saved is not None and saved.replicas:
-        content = encode_replica_keys(one.public_key for one in saved.replicas)
+        content = encode_replica_keys((one.public_key for one in saved.replicas), saved.restore)
         if not file.exists() or file.read_bytes() != content:
             replace(file, content)

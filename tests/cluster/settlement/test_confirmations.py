@@ -16,6 +16,7 @@ from quorumbook.client import Client
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.node.confirmation.lateness import TIME_LIMIT_NS
+from quorumbook.node.domain.terms import Intent
 from tests.support.backups import backup_command
 from tests.support.signed_exchange import SignedExchange, signed_exchange
 from tests.support.terminal import settle
@@ -130,7 +131,7 @@ def test_command_that_was_late_on_all_nodes_waits_for_two_administrators(
     async def send_while_followers_stand_still(client: Client) -> None:
         for process in processes:
             os.kill(process, signal.SIGSTOP)
-        sent = asyncio.ensure_future(client.orders.cancel_all())
+        sent = asyncio.ensure_future(client.orders.place(1, Intent.BUY_YES, 100, 100))
         await asyncio.sleep(LATE_SECONDS)
         for process in processes:
             os.kill(process, signal.SIGCONT)
@@ -143,6 +144,7 @@ def test_command_that_was_late_on_all_nodes_waits_for_two_administrators(
     for number in followers:
         shown = qb("node", "accept", str(number))
         assert shown["waits_for"] == "late_entry"
+        assert [one["what"] for one in shown["late"]["effects"]] == ["placed"]
         accept = ("node", "accept", str(number), str(shown["waiting_index"]))
         assert "does not have that" in qb(*accept, "ab" * 32, code=1)
         qb(*accept, shown["waiting_digest"])

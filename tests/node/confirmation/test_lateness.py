@@ -1,4 +1,4 @@
-"""Which entries a node vouches for by itself."""
+"""Which entries a node vouches for without a closer look."""
 
 import pytest
 
@@ -40,7 +40,7 @@ def test_settlers_report_may_be_late_but_not_early() -> None:
     assert not driver.is_in_time(-TIME_LIMIT_NS - 1)
 
 
-def test_settlers_report_that_changes_an_account_may_not_be_late() -> None:
+def test_settlers_report_that_changes_an_account_is_examined_if_late() -> None:
     driver = Driver()
     assert driver.vault is not None
     entry = driver.vault.deposit(address_of(2), 5)
@@ -49,7 +49,7 @@ def test_settlers_report_that_changes_an_account_may_not_be_late() -> None:
     assert not driver.is_in_time()
 
 
-def test_login_may_not_be_late() -> None:
+def test_login_is_examined_if_late() -> None:
     """It can end another session, and so cancel its orders."""
     driver = Driver()
     driver.open_session(next(iter(KEYS.values())))
