@@ -42,6 +42,8 @@ _BY_CODE: Final = {
         "Correct that value. A price is in USDC a share, such as 0.62. Round shares down to at "
         "most 2 decimals, and `spend` to 6."
     ),
+    "order_waiting": "It may still trade. See list_orders and list_fills in a few seconds.",
+    "order_cannot_wait": "Choose a price that reaches no order of yours or of your owner.",
     "spend_invalid": "`spend` is only for a buy. To sell, give `shares`.",
     "nothing_to_reduce": "See list_positions, and list_orders for shares on offer.",
     **dict.fromkeys(

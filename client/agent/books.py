@@ -27,12 +27,12 @@ class Book(NamedTuple):
 
 
 async def open_orders(api: WebApi, market: int = 0) -> list[Json]:
-    """Return all open orders of the agent, or those in one market. Raises ApiError."""
+    """Return the agent's orders in all books, or in that of one market. Raises ApiError."""
     found: list[Json] = []
     cursor = None
     while True:
         page = await api.get("/v1/orders", market=market, limit=_PAGE, cursor=cursor)
-        found += page["data"]
+        found += [one for one in page["data"] if "waits_until" not in one]
         if not (cursor := page["next_cursor"]):
             return found
 

@@ -110,8 +110,10 @@ class ClosingTool:
             sales.append(sale)
         return answer(
             notice=UNTRUSTED_NOTICE if sales else None,
-            closed=all(one.get("unsold_shares") == "0" for one in sales),
+            closed="waiting" not in cancelled
+            and all(one.get("unsold_shares") == "0" for one in sales),
             cancelled_orders=cancelled["cancelled"],
+            can_still_trade_after_delay=cancelled.get("waiting"),
             sales=sales,
             note=None if sales else "You hold no shares there.",
         )

@@ -100,6 +100,7 @@ def whole_market(market: Json, event: Json, pauses: list[Json]) -> Json:
         event=market["event"],
         last_yes_price=market["last_price"],
         tick=market["tick"],
+        taker_delay_ms=market.get("taker_delay_ms") or None,
         least_shares=market["least_shares"],
         taker_fee_bps=market["fee"]["taker_bps"],
         volume_shares=market["volume"],

@@ -162,6 +162,7 @@ class ReadingTools:
         orders = [
             {**_order_terms(one), "open_shares": one["remaining"], "filled_shares": one["filled"]}
             | {"expires": utc(one["expires_at"])}
+            | ({"in_taker_delay_until": utc(one["waits_until"])} if "waits_until" in one else {})
             for one in found["data"]
         ]
         return page("orders", orders, found["next_cursor"])

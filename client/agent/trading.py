@@ -35,6 +35,10 @@ REST_MINUTES: Final = 10
 REST_MINUTES_MAX: Final = 24 * 60
 _AMOUNT_MAX: Final = 1e9
 _STOPS_AT_OWN: Final = "An order stops where it meets one of your owner, or one of your own."
+_DELAYED: Final = (
+    "The order waits {:g} s before it trades, and cannot be cancelled then. Offers can be "
+    "withdrawn meanwhile, so it may fill less."
+)
 _EXPIRED: Final = (
     "The ticket has expired, and this call has placed nothing. If you confirmed it before, look at "
     "list_orders and list_fills. Otherwise call prepare_order again."
@@ -89,6 +93,7 @@ class TradingTools:
         )
         ticket, preview = await _previewed(api, ticket)
         shown = await api.get(f"/v1/markets/{market}")
+        delay_ms = shown.get("taker_delay_ms", 0) if preview["filled"] != "0" else 0
         buys_shares = side == "buy" and preview["filled"] != "0"
         return answer(
             notice=UNTRUSTED_NOTICE,
@@ -100,6 +105,7 @@ class TradingTools:
             would_rest_shares=preview["rests"],
             **_would_not_fill(ticket, preview),
             **fills_money(preview),
+            taker_delay=_DELAYED.format(delay_ms / 1_000) if delay_ms else None,
             payout_if_it_wins_usdc=preview["filled"] if buys_shares else None,
             expires=utc(ticket.expires_at * 1_000),
             ticket=ticket.write(self._exchange.key),
@@ -140,7 +146,9 @@ class TradingTools:
         # The key of a whole account would cancel its owner's orders.
         await self._exchange.budget()
         done = await self._write("DELETE", "/v1/orders", market=market)
-        return answer(cancelled_orders=done["cancelled"])
+        return answer(
+            cancelled_orders=done["cancelled"], can_still_trade_after_delay=done.get("waiting")
+        )
 
     async def tighten_limits(
         self,
@@ -225,6 +233,8 @@ class TradingTools:
             return fields
         if not ticket.expires_at:
             return fields | {"note": "The unfilled shares were cancelled. Nothing stays on offer."}
+        if reason := placed.get("after_delay", {}).get("reason"):
+            return fields | {"note": f"The rest was cancelled in the taker delay: {reason}."}
         api = WebApi(self._exchange.http, self._exchange.key, retry_seconds=0)
         try:
             rest = await api.get(f"/v1/orders/{placed['order_id']}")

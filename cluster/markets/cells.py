@@ -33,6 +33,12 @@ _PARTS: Final = {"": 1, "USDC": 1, "%": 100, "cents": 100, "bps": BPS_SCALE}
 _QUANTITY: Final = re.compile(r"(?:(us\$|usdc?|\$)\s*)?(.*?\d[.,]?)\s*(\D*)", re.DOTALL)
 _OF_PRICES: Final = ("%", "cents", "bps", "USDC")
 _SMALL: Final = re.compile(r"\d(?:[.,]\d+)?[eE]-\d\d?", re.ASCII)
+DELAY_UNITS: Final = {
+    **dict.fromkeys(("ms", "msec", "millisecond", "milliseconds"), 1_000_000),
+    **dict.fromkeys(("s", "sec", "secs", "second", "seconds"), NANOSECONDS_PER_SECOND),
+}
+_DELAY: Final = re.compile(r"([\d.,]{1,12})\s*([a-z]+)", re.ASCII)
+_DELAY_SECONDS_MAX: Final = 10
 _CHALLENGE_DAYS_MAX: Final = 30
 _FRACTION_MAX: Final = Decimal("0.1")
 """A fee of 0.5 is more likely half a percent than half of the trade."""
@@ -110,6 +116,19 @@ def read_challenge(text: str, unit: str = "") -> int:
     if span_ns > _CHALLENGE_DAYS_MAX * 86_400 * NANOSECONDS_PER_SECOND:
         raise ValueError(f"{text!r} is longer than {_CHALLENGE_DAYS_MAX} days")
     return span_ns
+
+
+def read_taker_delay(text: str, unit: str = "") -> int:
+    """Return a delay such as 250ms or 1.25s."""
+    found = _DELAY.fullmatch((text + unit if text[-1:].isdigit() else text).casefold())
+    if text.casefold() in {"0", "off", "none"}:
+        return 0
+    if found is None or found[2] not in DELAY_UNITS:
+        raise ValueError(f"{text!r} is not a delay like 250ms or 1.25s")
+    delay_ns = int(written_number(found[1], "") * DELAY_UNITS[found[2]])
+    if delay_ns > _DELAY_SECONDS_MAX * NANOSECONDS_PER_SECOND:
+        raise ValueError(f"{text!r} is longer than {_DELAY_SECONDS_MAX} seconds")
+    return delay_ns
 
 
 def read_quorum(text: str) -> int:

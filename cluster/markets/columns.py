@@ -31,7 +31,7 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 _T = TypeVar("_T")
 SHARED: Final = (
     *("category", "description", "rules", "source", "picture", "tick", "fees", "challenge"),
-    *("quorum", "price", "liquidity", "above", "ties", "timezone"),
+    *("quorum", "price", "liquidity", "above", "ties", "timezone", "taker_delay"),
 )
 TIMES: Final = ("opens", "closes", "starts")
 FIRST_TITLES: Final = ("event_was", "market_was")
@@ -173,6 +173,7 @@ class Row:
             price=price,
             liquidity=liquidity,
             is_challenge_given=bool(self.text("challenge")),
+            taker_delay_ns=self.measure("taker_delay", cells.read_taker_delay, 0),
         )
 
     def source(self, *, needs_start: bool = False) -> Mapping[str, object] | None:

@@ -7,14 +7,14 @@ from datetime import tzinfo
 from difflib import get_close_matches
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.cells import UNITS
+from quorumbook.cluster.markets.cells import DELAY_UNITS, UNITS
 from quorumbook.cluster.markets.columns import FIRST_TITLES, OF_ROWS, TIMES, Customs
 from quorumbook.cluster.markets.model import Place
 from quorumbook.cluster.parsing.written_durations import UNIT_SECONDS
 from quorumbook.cluster.parsing.written_times import written_zone
 
 _REMARK: Final = re.compile(r"(.*?)_?[(\[]_?(.*?)_?[)\]]")
-_SUFFIX: Final = re.compile(r"(time_zone|[a-z]+)[,:]?(?:_|(?=[%$\u00a2]))(.+)")
+_SUFFIX: Final = re.compile(r"(time_zone|taker_delay|[a-z]+)[,:]?(?:_|(?=[%$\u00a2]))(.+)")
 _OTHER_NAMES: Final = {"image": "picture", "time_zone": "timezone", "fee": "fees"}
 _UNITS: Final[dict[str, Collection[str]]] = {
     **{
@@ -28,6 +28,7 @@ _UNITS: Final[dict[str, Collection[str]]] = {
         }.items()
     },
     "challenge": UNIT_SECONDS,
+    "taker_delay": DELAY_UNITS,
     "quorum": (),
 }
 """For each column of numbers, the units that its heading may name."""

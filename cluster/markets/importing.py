@@ -19,6 +19,7 @@ from quorumbook.cluster.markets.pictures import load_pictures
 from quorumbook.cluster.markets.resolvers.trials import try_new_sources
 from quorumbook.cluster.markets.series import is_period
 from quorumbook.cluster.markets.source import repair_text, require_test_money
+from quorumbook.cluster.markets.subsidy_warnings import subsidy_warnings
 from quorumbook.cluster.markets.texts import CatalogueAccess, is_corrected, planned_entry
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.market_table import RESOLVED
@@ -77,6 +78,8 @@ async def plan_import(client: Client, file: MarketsFile, catalogue: CatalogueAcc
     await _check_room(client, new, status)
     selling = {one.event.period.series for one in running if one.event.period}
     planned.notes += await try_new_sources(file, new, selling)
+    planned.notes += subsidy_warnings(file, new, status.rules_version)
+    planned.notes += await _other_delays(client, listings)
     planned.notes += [*_differences(listings, entries), *planned.unserved]
     wanted = [market for one in listings for market in _without_picture(one, entries)]
     planned.pictures, failed = await asyncio.to_thread(load_pictures, [*wanted, *samples])
@@ -243,6 +246,18 @@ def _differences(listings: list[Listing], entries: dict[Key, Entry]) -> Iterator
             where = f"{market.place.file}, line {market.place.line}: market {found.number}"
             if other:
                 yield f"{where} keeps what it has as {', '.join(other)}"
+
+
+async def _other_delays(client: Client, listings: list[Listing]) -> list[str]:
+    return [
+        f"{plan.place.of('taker_delay')}: market {found.number} keeps the delay that it has; "
+        "`quorumbook market delay` changes it"
+        for one in listings
+        for plan in one.plan.markets
+        if plan.terms.taker_delay_ns and plan.name not in one.unfinished
+        if (found := one.markets.get(plan.name)) and found.state not in RESOLVED
+        if await client.queries.taker_delay(found.number) != plan.terms.taker_delay_ns
+    ]
 
 
 def _without_picture(one: Listing, entries: dict[Key, Entry]) -> Iterator[MarketPlan]:

@@ -22,6 +22,7 @@ from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
+RULES_WITH_DELAY: Final = 5
 _MARGINS_SECONDS: Final = (1, 4, 16)
 """A time must be in the log's future when its command arrives, however long that takes."""
 
@@ -165,7 +166,12 @@ async def withdraw(client: Client, number: int) -> bool:
 
 
 async def _finish(client: Client, number: int, market: MarketPlan) -> None:
-    least_seconds = (await client.queries.status()).limits[Limit.CHALLENGE_SECONDS]
+    status, delay_ns = await client.queries.status(), market.terms.taker_delay_ns
+    least_seconds = status.limits[Limit.CHALLENGE_SECONDS]
+    # An upgraded exchange that runs a shipped file must go on listing under its old rules.
+    has_delays = status.rules_version >= RULES_WITH_DELAY
+    if has_delays and await client.queries.taker_delay(number) != delay_ns:
+        await client.admin.set_taker_delay(number, delay_ns)
     await client.admin.set_market_terms(
         number,
         challenge_seconds=max(least_seconds, market.terms.challenge_ns // NANOSECONDS_PER_SECOND),

@@ -64,6 +64,7 @@ class Terms:
     """The most that the market maker may lose; with 0 it stays away."""
     is_challenge_given: bool = field(default=False, compare=False)
     """If not, the exchange's own window counts where that is longer."""
+    taker_delay_ns: int = 0
 
 
 @dataclass(frozen=True, slots=True)

@@ -31,6 +31,7 @@ from quorumbook.cluster.markets.pictures import load_picture
 from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls
 from quorumbook.cluster.markets.resolvers.trials import Trials
 from quorumbook.cluster.markets.series import Series
+from quorumbook.cluster.markets.subsidy_warnings import subsidy_warnings
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.error_hints import advised
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
@@ -152,6 +153,9 @@ class Scheduler(Collector):
                 async with self._connect() as client:
                     await require_rules(client, "a series")
                     await refuse_edited_rules(client, self._file, catalogue)
+                    rules = (await client.queries.status()).rules_version
+                for note in subsidy_warnings(self._file, (), rules):
+                    _log.warning("markets_file_note", note=note)
             except DatabaseError:
                 catalogue = None
             except MarketsFileError:

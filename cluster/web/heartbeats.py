@@ -18,6 +18,7 @@ from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.catalogue import heartbeats as table
 from quorumbook.cluster.catalogue.heartbeats import Heartbeat
 from quorumbook.cluster.catalogue.store import Store, now_ms
+from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.cluster.web.login.tables import slot_of
 from quorumbook.cluster.web.venue.exchange import Exchange
 from quorumbook.cluster.web.views.order_tags import NEVER, is_of_key, is_renewable, renewable_expiry
@@ -128,7 +129,7 @@ class Heartbeats:
         key, exchange = beat.api_key, self._exchange
         orders = exchange.orders_in(slot_of(key))
         try:
-            found = await exchange.client.queries.open_orders(beat.account)
+            found, _ = await live_orders(exchange.client.queries, beat.account)
             if self._sent_at.get(key, 0) > beat.sent_at:
                 return False  # A later heartbeat came, which the database has not taken.
             ids = [one.order_id for one in found if is_of_key(key, one.expiry_ns)]

@@ -3,6 +3,9 @@
 One-minute periods of a random feed run in simulated time, on the real engine and with the maker's
 own code for prices, orders and its ledger. The trader knows the feed's true volatility, pays no
 fee, and takes each order that is in its favour. It acts before and after each pass of the maker.
+
+With `--prices`, the feed is a recording, and a trader who is one second ahead pays a fee of 1%.
+It runs without and with a taker delay. `following_cluster` does the same on a real cluster.
 """
 
 import argparse
@@ -10,6 +13,7 @@ import math
 import sys
 from collections.abc import Iterator
 from itertools import count
+from pathlib import Path
 from random import Random
 from statistics import fmean, stdev
 from typing import Final, NamedTuple
@@ -17,28 +21,39 @@ from typing import Final, NamedTuple
 from quorumbook.client.commands.batch import NewOrder
 from quorumbook.client.event_types.events import iterate_events
 from quorumbook.client.record_types.records import OrderRecord, parse_orders
+from quorumbook.cluster.markets.cells import read_taker_delay
 from quorumbook.cluster.markets.maker.ladder import Grid
 from quorumbook.cluster.markets.maker.ledger import Ledger
-from quorumbook.cluster.markets.maker.prices import STEPS, Prices, chance, step_for
+from quorumbook.cluster.markets.maker.prices import STEPS, Prices, step_for
 from quorumbook.cluster.markets.maker.spreads import Situation, spread_changes
 from quorumbook.cluster.markets.maker_settings import MakerSettings
 from quorumbook.cluster.markets.model import MarketPlan, Rule
 from quorumbook.cluster.output.console import print_lines, print_table
 from quorumbook.node.domain.groups import NEWEST_RULES
-from quorumbook.node.domain.terms import Intent, TimeInForce
+from quorumbook.node.domain.terms import Intent, OrderFlag, TimeInForce
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.event_routes import select_events
+from tests.benchmarks.recorded_prices import (
+    PAST_SECONDS,
+    SECONDS,
+    chances_of,
+    limit_for,
+    read_levels,
+    recorded_period,
+)
 from tests.support.commands import basic as c
+from tests.support.commands.rules import TakerDelaySet
 from tests.support.engine.venue_driver import VenueDriver, address_of, genesis, key_of
 
 SECOND_NS: Final = 10**9
-SECONDS: Final = 60
 LIQUIDITY: Final = 500 * 10**6
 DELAY_NS: Final = 25_000_000
 """From a new value until the maker's orders are in the book."""
 VOLATILITY: Final = 0.0005 / math.sqrt(SECONDS)
+ALL_LOTS: Final = 10**6
+"""No less than the maker ever offers on one side."""
 _MAKER, _TRADER = 1, 2
 _CASH: Final = 10**12
 _BEGINS: Final = 1_800_000_000
@@ -53,6 +68,8 @@ class Scenario(NamedTuple):
     """By how many seconds the trader is ahead of the feed."""
     swing: float = 0
     """The standard deviation of the logarithm of the volatility, which changes each period."""
+    fee_bps: int = 0
+    taker_delay_ns: int = 0
 
 
 SAME_TIME: Final = Scenario("sees the feed at the same time")
@@ -76,7 +93,7 @@ class Result(NamedTuple):
 class Simulation:
     """The engine with the maker's and the trader's account."""
 
-    def __init__(self, scenario: Scenario, seed: int) -> None:
+    def __init__(self, scenario: Scenario, seed: int, recorded: list[float] | None = None) -> None:
         """Give the maker the past values that it reads at its start."""
         self._scenario, self._random = scenario, Random(seed)
         self._driver = VenueDriver(genesis(rules_version=NEWEST_RULES))
@@ -91,9 +108,11 @@ class Simulation:
         self._level, self._swing = 0.0, 0.0
         for back in range(STEPS, -1, -1):
             self._level += self._random.gauss(0, VOLATILITY * math.sqrt(step_ns / SECOND_NS))
+            if recorded:
+                self._level = recorded[PAST_SECONDS - back * step_ns // SECOND_NS]
             self._prices.add_past(_BEGINS * SECOND_NS - back * step_ns, self._level)
         self._now_ns = _BEGINS * SECOND_NS
-        self._market = 0
+        self._market, self._recorded = 0, recorded
         self.quoted_ns = 0
         self.expected_loss = 0.0
 
@@ -103,17 +122,26 @@ class Simulation:
         rule = Rule({}, None, 0, start_ns, start_ns + SECONDS * SECOND_NS)
         plan = MarketPlan("", "", opens_ns=start_ns, closes_ns=rule.end_ns)
         market = self._market = self._market + 1
-        self._apply(c.EventCreate(), c.MarketCreate(market, 100), c.MarketOpen(market))
+        self._apply(
+            c.EventCreate(),
+            c.MarketCreate(market, 100, taker_fee_bps=self._scenario.fee_bps),
+            TakerDelaySet(market, self._scenario.taker_delay_ns),
+            c.MarketOpen(market),
+        )
+        holding = self._ledger.holding(market)
         levels, chances = self._walk()
         for second in range(SECONDS):
             opinion = chances[second + self._scenario.ahead]
+            held_cash, lots = holding.cash, holding.lots
             self._trade(opinion)
             self._prices.add(self._now_ns, levels[second], self._now_ns)
             self._now_ns += DELAY_NS
             self._requote(rule, levels[0], _SETTINGS.leaves_at(plan, rule.end_ns))
             self._trade(opinion)
-            self.quoted_ns += (SECOND_NS - DELAY_NS) * self._is_quoted()
-            self._now_ns += SECOND_NS - DELAY_NS
+            self._end_second()
+            self.expected_loss += (
+                held_cash - holding.cash + (lots - holding.lots) * 10_000 * opinion
+            )
         price = round(10_000 * chances[-1])
         self._apply(c.MarketClose(market))
         self._apply(c.MarketResolve(market, price))
@@ -121,25 +149,34 @@ class Simulation:
         assert loss == -self._ledger.holdings.pop(market).profit(price) <= LIQUIDITY
         return loss
 
+    def _end_second(self) -> None:
+        """Go on to the next value, with a log entry wherever a taker delay can end."""
+        begins_ns, delay_ns = self._now_ns - DELAY_NS, self._scenario.taker_delay_ns
+        ends = {delay_ns % SECOND_NS, (delay_ns + DELAY_NS) % SECOND_NS, SECOND_NS}
+        for offset_ns in sorted(one for one in ends if one > DELAY_NS):
+            self.quoted_ns += (begins_ns + offset_ns - self._now_ns) * self._is_quoted()
+            self._now_ns = begins_ns + offset_ns
+            if offset_ns < SECOND_NS:
+                self._apply()
+
     def _walk(self) -> tuple[list[float], list[float]]:
         """Return the level and the true chance of YES for each second, and for the end."""
+        if self._recorded:
+            return recorded_period(self._recorded, PAST_SECONDS + (self._market - 1) * SECONDS)
         self._swing = 0.98 * self._swing + self._random.gauss(0, 0.2 * self._scenario.swing)
         volatility, levels = VOLATILITY * math.exp(self._swing), [self._level]
         for _ in range(SECONDS):
             levels.append(levels[-1] + self._random.gauss(0, volatility))
         self._level = levels[-1]
-        chances = [
-            chance((level - levels[0]) / (volatility * math.sqrt(SECONDS - second)))
-            for second, level in enumerate(levels[:-1])
-        ]
-        return levels, [*chances, levels[-1] >= levels[0]]
+        return levels, chances_of(levels, volatility)
 
     def _requote(self, rule: Rule, threshold: float, leaves_ns: int) -> None:
         resting, holding = self._resting(), self._ledger.holding(self._market)
         cancels, orders = [one.order_id for one in resting], []
         if not self._prices.obstacle(self._now_ns):
             outlook, times = self._prices.outlook(rule, threshold), (self._now_ns, leaves_ns)
-            now = Situation(self._market, LIQUIDITY, Grid(100), 0, outlook, holding, *times)
+            grid = Grid(100, 0, self._scenario.fee_bps)
+            now = Situation(self._market, LIQUIDITY, grid, 0, outlook, holding, *times)
             now = now._replace(schedule=resting[0].schedule) if resting else now
             cancels, placements = spread_changes(now, _SETTINGS, resting)
             orders = [one.order for one in placements]
@@ -153,18 +190,12 @@ class Simulation:
 
     def _trade(self, opinion: float) -> None:
         """Send an order for all that is cheap. The engine decides whether that has expired."""
-        commands = []
-        for one in self._resting():
-            is_yes = one.intent == Intent.BUY_YES
-            if one.price > 10_000 * (opinion if is_yes else 1 - opinion):
-                intent = Intent.BUY_NO if is_yes else Intent.BUY_YES
-                terms = (intent, 10_000 - one.price, one.leaves, next(self._ids), TimeInForce.IOC)
-                commands.append(c.Place(_TRADER, self._market, *terms))
-        if commands:
-            holding = self._ledger.holding(self._market)
-            cash, lots = holding.cash, holding.lots
-            self._apply(*commands)
-            self.expected_loss += cash - holding.cash + (lots - holding.lots) * 10_000 * opinion
+        resting = self._resting()
+        for intent, worth in ((Intent.BUY_YES, opinion), (Intent.BUY_NO, 1 - opinion)):
+            limit = limit_for(worth, self._scenario.fee_bps)
+            if any(one.intent != intent and 10_000 - one.price <= limit for one in resting):
+                terms = (self._market, intent, limit, ALL_LOTS, next(self._ids), TimeInForce.IOC)
+                self._apply(c.PlaceWithTerms(_TRADER, *terms, flags=OrderFlag.MAY_WAIT))
 
     def _is_quoted(self) -> bool:
         resting = self._resting()
@@ -199,9 +230,11 @@ def _deep_prices(resting: list[OrderRecord], intent: Intent) -> Iterator[int]:
             yield one.price
 
 
-def simulate(scenario: Scenario, periods: int, seed: int = 1) -> Result:
+def simulate(
+    scenario: Scenario, periods: int, seed: int = 1, recorded: list[float] | None = None
+) -> Result:
     """Return the maker's results over so many periods."""
-    simulation = Simulation(scenario, seed)
+    simulation = Simulation(scenario, seed, recorded)
     losses = [simulation.period() / LIQUIDITY for _ in range(periods)]
     quoted = simulation.quoted_ns / (periods * SECONDS * SECOND_NS)
     expected, error = simulation.expected_loss / LIQUIDITY / periods, stdev(losses) / periods**0.5
@@ -209,23 +242,35 @@ def simulate(scenario: Scenario, periods: int, seed: int = 1) -> Result:
 
 
 def main() -> None:
-    """Fail if the first trader wins over 2% a period, or the maker quotes under 80% of the time."""
+    """Fail if the first trader wins over 2% a period, or the maker quotes too seldom."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--periods", type=int, default=1_000)
     parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--prices", type=Path, help="CSV with `time` in Unix seconds, and `price`")
+    parser.add_argument("--delay", type=read_taker_delay, default="1.25s", help="for takers")
     options = parser.parse_args()
+    waits = AHEAD._replace(name="is ahead, and has a taker delay", taker_delay_ns=options.delay)
+    scenarios, periods, recorded = [SAME_TIME, SWINGING, AHEAD, waits], options.periods, None
+    if options.prices:
+        recorded = read_levels(options.prices)
+        scenarios = [one._replace(fee_bps=100) for one in (waits, AHEAD)]
+        periods = min(periods, (len(recorded) - PAST_SECONDS - 1) // SECONDS)
+    if periods < 2:
+        parser.error("two periods are needed, and 21 minutes of prices before them")
     results = {}
-    for scenario in (SAME_TIME, SWINGING, AHEAD):
-        print_lines(f"{options.periods:,} periods with a trader who {scenario.name}", err=True)
-        results[scenario] = simulate(scenario, options.periods, options.seed)
+    for scenario in scenarios:
+        print_lines(f"{periods:,} periods with a trader who {scenario.name}", err=True)
+        results[scenario] = simulate(scenario, periods, options.seed, recorded)
     rows = [
         (one.name, f"{expected:.1%}", f"{loss:.1%} ± {error:.1%}", f"{worst:.0%}", f"{quoted:.1%}")
         for one, (expected, loss, error, worst, quoted) in results.items()
     ]
     headings = ("the trader", "expected", "paid", "worst", "quoted")
     print_table("the maker's loss in a period, as a share of its liquidity", headings, rows)
-    first = results[SAME_TIME]
-    if max(first.expected, first.loss) > 0.02 or first.quoted < 0.8:
+    first, second, *_ = results.values()
+    if max(first.expected, first.loss) > 0.02 or first.quoted < (
+        second.quoted if recorded else 0.8
+    ):
         sys.exit(1)
 
 

@@ -25,6 +25,7 @@ from quorumbook.cluster.markets.maker_settings import MakerSettings
 from quorumbook.cluster.markets.model import Rule
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.source import Source, source_in_use
+from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
@@ -142,8 +143,8 @@ class Follower:
 
     async def _pass(self, listed: Listed, rule: Rule, feed: Feed) -> Outcome:
         number, queries, ledger = listed.number, self._queries, self._books.ledger
-        resting, market, times, rules, status = await asyncio.gather(
-            queries.open_orders(market=number),
+        (resting, _), market, times, rules, status = await asyncio.gather(
+            live_orders(queries, market=number),
             queries.market(number),
             queries.market_times(number),
             queries.rules(number),
@@ -174,6 +175,7 @@ class Follower:
 
     def _note(self, number: int, outcome: Outcome) -> None:
         outcome.rejections.pop(Code.EXPIRY_INVALID, None)  # The next value is due already.
+        outcome.rejections.pop(Code.ORDER_WAITING, None)  # Its price holds until its expiry.
         last = self.outcomes.get(number)
         for code in outcome.rejections.keys() - (last.rejections.keys() if last else ()):
             _log.info("maker_order_rejected", market=number, code=code.name)

@@ -1,9 +1,10 @@
 """Brings the maker's orders in line with its positions. It keeps no state of its own.
 
-Orders fill at any moment, also while this reads and writes. Two rules keep the bound on the loss:
+Orders fill at any moment, also while this reads and writes. Three rules keep the bound on the loss:
 
 1. Orders are read before positions. A fill in between then looks like an order too many.
 2. Where an order has to go, none is placed until the state was read again.
+3. None is placed while one waits for a taker delay: that one cannot be cancelled.
 
 So all that can still fill is part of one ladder, which was computed for a position that existed.
 """
@@ -15,6 +16,7 @@ from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
 from quorumbook.client import Client, ClientError, RejectedError, Reply
+from quorumbook.client.commands.batch import NewOrder, run_all
 from quorumbook.client.record_types.life_records import TimesRecord
 from quorumbook.client.record_types.records import MarketRecord, OrderRecord, PositionRecord
 from quorumbook.cluster.markets.directory import Listed
@@ -76,6 +78,8 @@ class Quoter:
         """Events that refuse conversions, such as those with an unnamed outcome."""
         self._with_start: set[int] = set()
         """Markets that had a start. The log forgets it when the game begins."""
+        self._delayed: set[int] = set()
+        """Markets in which an order waited when this pass began."""
         self.placed = 0
         self.is_stopped = False
         """Whether no market should have a ladder."""
@@ -83,6 +87,7 @@ class Quoter:
     async def requote(self, groups: Sequence[Group]) -> list[Outcome]:
         """Make one pass over each group."""
         numbers = [one.number for group in groups for one in group.members]
+        self._delayed = {one.market for one in await self._queries.waiting_orders()}
         found = await asyncio.gather(*(self._queries.open_orders(market=one) for one in numbers))
         orders = dict(zip(numbers, found, strict=True))
         positions = {one.market: one for one in await self._queries.positions()}
@@ -134,6 +139,8 @@ class Quoter:
             todo.placements.extend(placements)
         if todo.cancels:
             await self._cancel(todo.cancels, outcome)
+        elif self._delayed & markets.keys():
+            outcome.waiting += 1
         elif todo.placements:
             await self._place(todo.placements, outcome)
         return outcome
@@ -227,9 +234,18 @@ class Quoter:
             for one, code in zip(placements, codes, strict=True)
             if code is Code.WOULD_CROSS and one.taking
         ]
-        for reply in await self._client.orders.place_many(taking) if taking else ():
+        for reply in await run_all(map(self._take, taking)) if taking else ():
             _count(reply, outcome)
             outcome.changed |= isinstance(reply, Reply) and reply.filled > 0
+
+    async def _take(self, one: NewOrder) -> Reply:
+        """Send an order that may take. Waiting for its delay would hold up other quotes."""
+        return await self._client.orders.place(
+            *(one.market, one.intent, one.price, one.lots),
+            time_in_force=one.time_in_force,
+            expiry_ns=one.expiry_ns,
+            wait=False,
+        )
 
     async def _free_collateral(
         self,

@@ -70,7 +70,7 @@ async def preview(tables: Iterable[Matches]) -> tuple[list[EventPlan], list[str]
                 others = second and await fixtures_around(sources, second, now_ns, table.ahead_ns)
             except SourceFailedError as error:
                 raise table.place.error("source", str(error)) from error
-            coming = []
+            coming: list[Fixture] = []
             for one in table.coming(found, now_ns):
                 if second and not counterpart(one, second, (others or {}).values()):
                     notes.append(not_paired(one, second))

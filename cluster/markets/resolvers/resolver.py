@@ -11,7 +11,7 @@ import structlog
 from nacl.signing import SigningKey
 
 from quorumbook.client import Client, ClientError, RejectedError
-from quorumbook.client.commands.resolving import Attestation
+from quorumbook.client.commands.resolving import Attestation, attested_terms
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.cluster.markets.directory import Directory, Listed
@@ -59,6 +59,7 @@ _READ_PAUSE_MAX_SECONDS: Final = 60.0
 _TRIAL_SECONDS: Final = 15.0
 """A source that is read sooner than this is not tried before."""
 _RULES_WITH_HOLDS: Final = 4
+_RULES_WITH_ATTESTED_TERMS: Final = 5
 _OVERTAKEN: Final = frozenset(
     {
         Code.MARKET_STATE_INVALID,
@@ -432,7 +433,13 @@ class Resolver:
 
     async def _attest(self, case: Case, finding: Finding, turn: int) -> None:
         number, cluster_id = case.listed.number, self._client.cluster_id
-        signed = Attestation(self._key, cluster_id, number, finding.price, finding.evidence, turn)
+        queries, terms = self._client.queries, b""
+        if (await queries.status()).rules_version >= _RULES_WITH_ATTESTED_TERMS:
+            sold = await queries.market_terms(number)
+            terms = attested_terms(case.listed.record, sold) if sold else b""
+        signed = Attestation(
+            self._key, cluster_id, number, finding.price, finding.evidence, turn, terms=terms
+        )
         try:
             await self._client.resolving.attest(signed)
         except RejectedError as error:

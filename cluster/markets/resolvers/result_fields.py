@@ -49,6 +49,7 @@ def read_result(entry: object, provider: Provider, teams: tuple[Team, ...]) -> s
 
 
 def _by_scores(entry: object, provider: Provider) -> dict[str, str]:
+    scores: list[str] = []
     for pair in provider.scores:
         try:
             scores = [text_at(entry, pointer) for pointer in pair]

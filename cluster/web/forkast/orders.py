@@ -5,9 +5,10 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from quorumbook.client import ClientError
+from quorumbook.client import ClientError, RejectedError
 from quorumbook.client.history.records import OrderState, PastOrder
 from quorumbook.client.record_types.records import OrderRecord
+from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.cluster.web.forkast.signed_order import (
     DOMAIN_NAME,
     LIMIT,
@@ -15,12 +16,12 @@ from quorumbook.cluster.web.forkast.signed_order import (
     read_order,
 )
 from quorumbook.cluster.web.forkast.times import moment
-from quorumbook.cluster.web.http.problems import invalid, problem_of, refused
+from quorumbook.cluster.web.http.problems import Problem, invalid, problem_of, refused
 from quorumbook.cluster.web.login.exchange_orders import OrderDomain
 from quorumbook.cluster.web.login.wallet_login import read_address
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
-from quorumbook.cluster.web.trading.acting import act
+from quorumbook.cluster.web.trading.acting import act, still_waiting
 from quorumbook.cluster.web.trading.placing import place_order
 from quorumbook.cluster.web.venue.tokens import outcome_of, token_of
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
@@ -105,9 +106,10 @@ class OrdersAnswer(msgspec.Struct, frozen=True):
 
 
 class Cancelled(msgspec.Struct, frozen=True):
-    """How many orders left the book."""
+    """How many orders left the book, and how many can still trade after a taker delay."""
 
     cancelled: int
+    waiting: int | msgspec.UnsetType = msgspec.UNSET
 
 
 class MarketQuery(msgspec.Struct, frozen=True, rename="camel"):
@@ -124,6 +126,10 @@ async def place(call: Call, body: OrderBody) -> bytes:
 
     async def work() -> bytes:
         placed = await place_order(call, terms, may_repeat=True)
+        end = placed.after_delay
+        if end and end.rested == placed.filled == "0" and end.reason not in {"immediate", "spent"}:
+            message = f"the order was cancelled during its delay: {end.reason}"
+            raise Problem(422, "cancelled_in_delay", message)
         view = PlacedOrder(
             placed.order_id,
             placed.filled,
@@ -145,11 +151,8 @@ async def list_orders(call: Call, query: OrdersQuery) -> OrdersAnswer:
         raise invalid("address", "orders of other wallets are not public")
     market, _ = outcome_of(query.outcome_id)
     await services.fresh()
-    found = [
-        one
-        for one in await services.exchange.client.queries.open_orders(call.account, market=market)
-        if _token(one) == query.outcome_id
-    ]
+    orders, _ = await live_orders(services.exchange.client.queries, call.account, market)
+    found = [one for one in orders if _token(one) == query.outcome_id]
     found.sort(key=lambda one: -one.order_id)
     begin = (query.page - 1) * query.limit
     past = await services.past.try_ask(
@@ -178,7 +181,7 @@ async def cancel_market(call: Call, query: MarketQuery) -> Cancelled:
     reply = await act(
         call, lambda orders: orders.cancel_all(query.market_id, account=call.account), "cancel"
     )
-    return Cancelled(reply.filled)
+    return Cancelled(reply.filled, len(await still_waiting(call, query.market_id)) or msgspec.UNSET)
 
 
 @operations.post("/forkast/v1/order/cancel-order/{outcome_id:int}/all", weight=Weight.CANCEL)
@@ -186,7 +189,7 @@ async def cancel_outcome(call: Call) -> Cancelled:
     """Cancel all orders for one outcome."""
     client, outcome_id = call.services.exchange.client, call.path["outcome_id"]
     market, _ = outcome_of(outcome_id)
-    found = await client.queries.open_orders(call.account, market=market) if market else []
+    found = (await live_orders(client.queries, call.account, market)).orders if market else []
     if not found:
         await call.services.markets.load_markets([market])
         if market not in call.services.markets.markets:
@@ -195,10 +198,13 @@ async def cancel_outcome(call: Call) -> Cancelled:
     replies = await act(
         call, lambda orders: orders.cancel_many(mine, account=call.account), "cancel"
     )
-    for one in replies:
+    waiting = [one for one in replies if isinstance(one, RejectedError) and one.delay_ns]
+    for one in (one for one in replies if one not in waiting):
         if isinstance(one, ClientError) and problem_of(one).http_status != 404:  # Filled meanwhile.
             raise one
-    return Cancelled(sum(not isinstance(one, ClientError) for one in replies))
+    return Cancelled(
+        sum(not isinstance(one, ClientError) for one in replies), len(waiting) or msgspec.UNSET
+    )
 
 
 async def order_domain(services: Services) -> OrderDomain:

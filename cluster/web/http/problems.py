@@ -133,6 +133,8 @@ def _of_rejection(error: RejectedError) -> Problem:
     name, why = code_name(error.code), error.explanation
     if why == EXPLANATIONS.get(error.code):  # Others have figures, such as the least withdrawal.
         why = explain(error.code)
+    if error.code is Code.ORDER_WAITING:  # What is left after the delay can be cancelled.
+        return refused(name, why, http_status=409, wait_ms=-(-error.delay_ns // 10**6))
     if error.wait_ns:
         wait_ms = -(-error.wait_ns // 10**6)  # Rounds up.
         status = 429 if "RATE" in error.code.name else 503

@@ -1,5 +1,6 @@
 """What an account has: balances, open orders, trades."""
 
+from collections.abc import Collection
 from typing import Annotated, Final, Literal, NamedTuple
 
 import msgspec
@@ -9,6 +10,7 @@ from quorumbook.client.history import History
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.history.records import FillRecord
 from quorumbook.client.record_types.records import OrderRecord
+from quorumbook.cluster.venue.live_orders import live_order, live_orders
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket.account_views import (
     OrderView,
@@ -17,6 +19,7 @@ from quorumbook.cluster.web.polymarket.account_views import (
     open_order,
     past_order,
     trade_view,
+    waiting_order,
 )
 from quorumbook.cluster.web.polymarket.cursors import (
     LIMIT,
@@ -127,9 +130,10 @@ async def list_orders(call: Call, query: OrdersQuery) -> Listed[OrderView]:
     wanted = _filter_of(call, query)
     queries = call.services.exchange.client.queries
     name, before = read_order(query.id), read_number(query.next_cursor)
+    orders, waiting = await live_orders(queries, call.account, wanted.market)
     found = [
         one
-        for one in await queries.open_orders(call.account, market=wanted.market)
+        for one in orders
         if (not query.id or (name is not None and name.names(one)))
         and wanted.has(one)
         and (not before or one.order_id < before)
@@ -137,20 +141,18 @@ async def list_orders(call: Call, query: OrdersQuery) -> Listed[OrderView]:
     found.sort(key=lambda one: -one.order_id)
     shown = found[:LIMIT]
     cursor = str(shown[-1].order_id) if len(found) > len(shown) else ""
-    return Listed.of(await _open_orders(call, shown), write_cursor(cursor))
+    return Listed.of(await _open_orders(call, shown, waiting), write_cursor(cursor))
 
 
 @operations.get("/polymarket/data/order/{order}", Access.READ)
 async def get_order(call: Call) -> OrderView:
     """Get an order, by its id or by the hash of what was signed. Old ones need the history."""
-    services, record = call.services, None
+    services = call.services
     name, queries = read_order(call.path["order"]), services.exchange.client.queries
-    if name is not None and name.order_id:
-        record = await queries.order(name.order_id, call.account)
-    elif name is not None:
-        record = await queries.order_by_client_id(name.client_order_id, call.account)
-    if record is not None:
-        return (await _open_orders(call, [record]))[0]
+    if name is not None:
+        record, until_ns = await live_order(queries, call.account, **name._asdict())
+        if record is not None:
+            return (await _open_orders(call, [record], [record.order_id] if until_ns else []))[0]
     if name is not None and name.order_id:
         await wait_for_account(services, call.account)
         page = await services.past.ask_if_recorded(
@@ -215,11 +217,16 @@ def _filter_of(call: Call, query: OrdersQuery) -> _Filter:
     return _Filter(market or (token.market if token else 0), token)
 
 
-async def _open_orders(call: Call, orders: list[OrderRecord]) -> list[OrderView]:
+async def _open_orders(
+    call: Call, orders: list[OrderRecord], waiting: Collection[int]
+) -> list[OrderView]:
     filled = {one.order_id: one.lots - one.leaves for one in orders}
     origins = await origins_of(call.services, call.account, filled)
     return [
-        open_order(call.services.key, _owner(call), one, origins[one.order_id]) for one in orders
+        (waiting_order if one.order_id in waiting else open_order)(
+            call.services.key, _owner(call), one, origins[one.order_id]
+        )
+        for one in orders
     ]
 
 

@@ -20,7 +20,7 @@ from quorumbook.cluster.web.polymarket.markets import KnownMarket
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.web.views.order_tags import shown_expiry
 from quorumbook.contracts.addresses import checksummed
-from quorumbook.node.domain.terms import CloseReason, Liquidity, MatchKind
+from quorumbook.node.domain.terms import CloseReason, Liquidity, MatchKind, TimeInForce
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 _AT_ONCE: Final = frozenset({CloseReason.IMMEDIATE, CloseReason.SPENT})
@@ -119,6 +119,13 @@ def open_order(key: ServerKey, owner: Owner, one: OrderRecord, origin: Origin) -
         created_at=origin.opened_ns // NANOSECONDS_PER_SECOND,
         associate_trades=origin.trades,
     )
+
+
+def waiting_order(key: ServerKey, owner: Owner, one: OrderRecord, origin: Origin) -> OrderView:
+    """Return an order that is in a taker delay."""
+    view = open_order(key, owner, one, origin)
+    kind = {TimeInForce.IOC: "FAK", TimeInForce.FOK: "FOK"}.get(TimeInForce(one.time_in_force))
+    return msgspec.structs.replace(view, status="DELAYED", order_type=kind or view.order_type)
 
 
 def past_order(key: ServerKey, owner: Owner, one: PastOrder, trades: list[str]) -> OrderView:

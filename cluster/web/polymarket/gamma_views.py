@@ -60,7 +60,7 @@ async def market_view(services: Services, row: Row) -> Json:
         "umaResolutionStatus": row.resolution_status,
         "orderPriceMinTickSize": float(known.tick_text),
         "orderMinSize": known.least_lots / SHARE,
-        "secondsDelay": 0,
+        "secondsDelay": known.delay_seconds,
         "bestBid": bid / PRICE_SCALE,
         "bestAsk": ask / PRICE_SCALE,
         "spread": (ask - bid) / PRICE_SCALE,

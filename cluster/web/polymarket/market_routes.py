@@ -176,7 +176,7 @@ async def _market(services: Services, number: int) -> Json:
         "enable_order_book": True,
         "end_date_iso": moment_text(times.closes_at_ns) if times else None,
         "game_start_time": moment_text((times.starts_at_ns if times else 0) or about.game_start_ns),
-        "seconds_delay": 0,
+        "seconds_delay": known.delay_seconds,
         "minimum_order_size": known.least_lots / SHARE,
         "minimum_tick_size": known.tick / PRICE_SCALE,
         "maker_base_fee": known.fee_of(is_maker=True),

@@ -74,6 +74,11 @@ class KnownMarket(NamedTuple):
         return self.schedule is None or self.schedule.shape == FeeShape.SHAPED
 
     @property
+    def delay_seconds(self) -> int:
+        """Return the taker delay. Clients read a whole number, so it is rounded up."""
+        return -(-self.details.taker_delay_ns // 10**9)
+
+    @property
     def least_lots(self) -> int:
         """Return the smallest order."""
         rules = self.details.rules

@@ -9,7 +9,8 @@ from msgspec import Meta
 from msgspec.json import decode, encode
 
 from quorumbook.client import ClientError, RejectedError
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, problem_of
+from quorumbook.cluster.venue.live_orders import live_orders
+from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, explain, problem_of
 from quorumbook.cluster.web.polymarket.identifiers import (
     order_text,
     read_condition,
@@ -22,7 +23,7 @@ from quorumbook.cluster.web.polymarket.markets import known_market
 from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_order
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
-from quorumbook.cluster.web.trading.acting import act
+from quorumbook.cluster.web.trading.acting import act, still_waiting
 from quorumbook.cluster.web.trading.placing import place_order
 from quorumbook.cluster.web.views.amounts import SHARES_PLACES, read_amount
 from quorumbook.cluster.web.views.meaning import OrderTerms
@@ -164,9 +165,8 @@ async def cancel_market_orders(call: Call, body: OrdersOf) -> Canceled:
         token = read_token(call.services.key, body.asset_id)
         if body.market and read_condition(body.market) != token.market:
             raise Problem(400, "market_invalid", "this asset_id belongs to another market")
-        found = await call.services.exchange.client.queries.open_orders(
-            call.account, market=token.market
-        )
+        queries = call.services.exchange.client.queries
+        found, _ = await live_orders(queries, call.account, token.market)
         own = [one.order_id for one in found if token_of(one.intent, one.market) == token]
         return await _cancel(call, map(order_text, own))
     market = read_condition(body.market or "")
@@ -247,6 +247,11 @@ def _shown(terms: OrderTerms, placed: Placed) -> PlacedOrder:
     at_once = terms.time_in_force in {TimeInForce.IOC, TimeInForce.FOK}
     if at_once and not lots:
         raise Problem(400, "no_match", _NO_MATCH)
+    if placed.after_delay and placed.after_delay.rested == "0":
+        if not lots:
+            message = f"the order was canceled during its delay: {placed.after_delay.reason}"
+            raise Problem(400, "canceled_in_delay", message)
+        at_once = True
     money, shares = (placed.cost or "", placed.filled) if lots else ("", "")
     buys = side_of(terms.intent) == "BUY"
     return PlacedOrder(
@@ -292,4 +297,7 @@ async def _cancel_all(call: Call, market: int) -> Canceled:
     if call.caller.slot:  # A key with a budget cancels only its own orders.
         left = await client.queries.open_orders(call.account, market=market)
         kept = {one.order_id for one in left}
-    return Canceled([order_text(one.order_id) for one in found if one.order_id not in kept], {})
+    return Canceled(
+        [order_text(one.order_id) for one in found if one.order_id not in kept],
+        {order_text(one): explain(Code.ORDER_WAITING) for one in await still_waiting(call, market)},
+    )

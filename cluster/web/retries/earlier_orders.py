@@ -4,15 +4,18 @@ import asyncio
 import time
 from typing import Final
 
-from quorumbook.client import ClientError, RejectedError
+import msgspec
+
+from quorumbook.client import ClientError, RejectedError, Reply
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
 from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS
 from quorumbook.cluster.web.retries.order_feed import CHECK_SECONDS, OrderFeed
 from quorumbook.cluster.web.retries.past_orders import PastOrder, PastOrders
+from quorumbook.cluster.web.venue.account_feed import FILLS_SECONDS
 from quorumbook.cluster.web.venue.exchange import Exchange
 from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.views.meaning import Order
-from quorumbook.cluster.web.views.order_views import Money, Placed, placed_for
+from quorumbook.cluster.web.views.order_views import Placed, fills_money
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
@@ -36,17 +39,18 @@ class EarlierOrders:
         self._searched = feed if may_repeat else None
         self._knows_all = False
 
-    def answer(self, order: Order, *, is_own_id: bool) -> Placed | None:
+    async def answer(self, order: Order, *, is_own_id: bool) -> Placed | None:
         """Return the first answer to an order that was placed in the last minutes. Raises Problem.
 
         An id that the client chose itself may come again with other terms: the exchange decides.
         """
         feed = self._searched
         past = feed.recent_orders.get(order.client_order_id) if feed else None
-        if past is None:
+        if feed is None or past is None:
             return None
         if past.matches(order):
-            return past.answer(order)
+            past = await _with_result(self._exchange, feed, past)
+            return past.answer(order.client_order_id, order.time_in_force)
         if not is_own_id:
             message = "this request came before with other terms"
             raise Problem(422, "idempotency_key_reused", message)
@@ -60,7 +64,7 @@ class EarlierOrders:
         if self._searched is not None and not self._knows_all:
             await self._searched.learn_all()
             self._knows_all = True
-        return self.answer(order, is_own_id=is_own_id)
+        return await self.answer(order, is_own_id=is_own_id)
 
     def note_sent(self, order: Order) -> None:
         """Note that this process sends an order."""
@@ -83,7 +87,10 @@ class EarlierOrders:
                 return None
             message = "an order with this id exists, but its result cannot be read now: ask again"
             raise Problem(504, "outcome_unknown", message, status=UNKNOWN) from failure
-        return past.answer(order) if past is not None and past.matches(order) else None
+        if past is None or not past.matches(order):
+            return None
+        past = await _with_result(self._exchange, feed, past)
+        return past.answer(order.client_order_id, order.time_in_force)
 
     async def _find(self, feed: OrderFeed, name: int, error: RejectedError) -> PastOrder | None:
         exchange, is_known = self._exchange, error.code is Code.CLIENT_ORDER_ID_IN_USE
@@ -113,8 +120,31 @@ async def answer_since(
         past = await _older_order(exchange, feed, name, since_ns)
     if past is None:
         return None
-    money = Money(past.filled, past.value, past.fee)
-    return placed_for(past.log_index, past.order_id, name, past.intent or 0, money, repeated=True)
+    return (await _with_result(exchange, feed, past)).answer(name)
+
+
+async def _with_result(exchange: Exchange, feed: OrderFeed, past: PastOrder) -> PastOrder:
+    """Return an order once its taker delay has ended. Raises OutcomeUnknownError."""
+    if not past.delay_ns:
+        return past
+    reply = Reply(
+        session=0,
+        sequence=0,
+        log_index=past.log_index,
+        code=Code.OK,
+        result=past.order_id,
+        filled=-past.delay_ns,
+    )
+    end = await exchange.client.orders.result_of(reply, account=feed.account)
+    money = fills_money(await feed.fills(end.order_id, end.log_index, end.filled, FILLS_SECONDS))
+    return msgspec.structs.replace(
+        past,
+        log_index=end.log_index,
+        filled=end.filled,
+        value=money.value,
+        fee=money.fee,
+        delay_end=end,
+    )
 
 
 async def _older_order(

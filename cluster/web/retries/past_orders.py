@@ -8,12 +8,15 @@ import msgspec
 
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import (
+    DelayEnded,
     OrderAmended,
     OrderClosed,
+    OrderDelayed,
     OrderFilled,
     OrderRested,
 )
 from quorumbook.client.record_types.records import OrderRecord
+from quorumbook.cluster.web.views.delay_results import DelayEnd, after_delay
 from quorumbook.cluster.web.views.order_views import Money, Order, Placed, placed_for
 from quorumbook.node.domain.terms import CloseReason, Liquidity, OrderFlag
 
@@ -39,6 +42,9 @@ class PastOrder(msgspec.Struct, gc=False):
     fee: int = 0
     is_own: bool = False
     """Whether this process has sent it."""
+    delay_ns: int = 0
+    """Its taker delay, while it waits."""
+    delay_end: DelayEnd | None = None
 
     @classmethod
     def of_open_order(cls, one: OrderRecord, log_index: int) -> "PastOrder":
@@ -56,11 +62,12 @@ class PastOrder(msgspec.Struct, gc=False):
             and (may_be_cut or self.lots == order.lots)
         )
 
-    def answer(self, order: Order) -> Placed:
-        """Return the answer for a request that repeats this order."""
+    def answer(self, client_order_id: int | None, time_in_force: int = 0) -> Placed:
+        """Return the answer for a request that repeats this order. Raises RejectedError."""
         money = Money(self.filled, self.value, self.fee)
-        names = (self.log_index, self.order_id, order.client_order_id)
-        return placed_for(*names, order.intent, money, repeated=True)
+        names = (self.log_index, self.order_id, client_order_id)
+        placed = placed_for(*names, self.intent or 0, money, repeated=True)
+        return after_delay(placed, self.delay_end, time_in_force) if self.delay_end else placed
 
 
 class PastOrders:
@@ -102,7 +109,24 @@ class PastOrders:
                 self._amended = event.order_id, event.header.log_index
             elif isinstance(event, _OrderEvent) and self._is_arrival(event) and self._take(event):
                 arrived.append((event.client_order_id, self._orders[event.client_order_id]))
+            elif isinstance(event, OrderDelayed):
+                arrived.append((event.client_order_id, self._begin_delay(event)))
+            elif isinstance(event, DelayEnded):
+                self._end_delay(event)
         return arrived
+
+    def _begin_delay(self, event: OrderDelayed) -> PastOrder:
+        header, name = event.header, event.client_order_id
+        where = (event.order_id, header.log_index, header.stamp_ns, event.market)
+        order = self._orders[name] = PastOrder(*where, event.lots, event.intent, event.price)
+        order.delay_ns = event.until_ns - header.stamp_ns
+        self._orders.move_to_end(name)
+        return order
+
+    def _end_delay(self, event: DelayEnded) -> None:
+        order = self._orders.get(event.client_order_id)
+        if order is not None and order.order_id == event.order_id:
+            order.log_index, order.delay_ns, order.delay_end = event.header.log_index, 0, event
 
     def add_earlier(self, earlier: "PastOrders") -> None:
         """Take the orders that arrived before these."""
@@ -129,7 +153,7 @@ class PastOrders:
             where = (event.order_id, header.log_index, header.stamp_ns, event.market)
             order = self._orders[name] = PastOrder(*where, filled + event.leaves)
             self._orders.move_to_end(name)
-        if order.log_index != header.log_index:
+        if order.log_index != header.log_index and not order.delay_ns:
             return False
         if isinstance(event, OrderRested):
             order.intent, order.price = event.intent, event.price

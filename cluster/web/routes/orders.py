@@ -10,6 +10,7 @@ from msgspec import Meta
 from quorumbook.client import ClientError, NewOrder
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord
+from quorumbook.cluster.venue.live_orders import live_order, live_orders
 from quorumbook.cluster.web.http.lists import Page, PageQuery, paginate
 from quorumbook.cluster.web.http.problems import not_found, problem_of
 from quorumbook.cluster.web.retries import order_id_for_key
@@ -21,6 +22,7 @@ from quorumbook.cluster.web.trading.acting import (
     note_rejection,
     refusal_of,
     require_admission,
+    still_waiting,
 )
 from quorumbook.cluster.web.trading.placing import (
     TERMS,
@@ -102,6 +104,7 @@ async def create_order(call: Call, body: OrderRequest) -> Placed:
 
     It is answered when the exchange has executed it, which is final. After status `unknown`, or no
     answer at all, send the same request again with the same Idempotency-Key: the order runs once.
+    An order that waits for a taker delay is answered after that, with its result.
     """
     if body.client_order_id:
         order = body.read()
@@ -140,25 +143,28 @@ async def preview_order(call: Call, body: OrderRequest) -> Previewed:
 @operations.get("/v1/orders", Access.READ)
 async def list_orders(call: Call, query: OrdersQuery) -> Page[OpenOrder]:
     """List open orders, the newest first."""
-    found = await call.services.exchange.client.queries.open_orders(
-        call.account, market=query.market or 0
-    )
+    found, waiting = await live_orders(_queries(call), call.account, query.market or 0)
     found.sort(key=lambda one: -one.order_id)
-    return paginate(found, query, lambda one: one.order_id, open_order)
+    return paginate(
+        found,
+        query,
+        lambda one: one.order_id,
+        lambda one: open_order(one, waiting.get(one.order_id, 0)),
+    )
 
 
 @operations.get("/v1/orders/by-client-id/{client_order_id}", Access.READ)
 async def get_order_by_client_id(call: Call) -> OpenOrder:
     """Get an open order by the id that you gave it."""
     name = call.path["client_order_id"]
-    found = await _queries(call).order_by_client_id(client_id_in_path(name), call.account)
-    return with_uuid(_shown(found), name)
+    found = await live_order(_queries(call), call.account, client_order_id=client_id_in_path(name))
+    return with_uuid(_shown(*found), name)
 
 
 @operations.get("/v1/orders/{order_id:int}", Access.READ)
 async def get_order(call: Call) -> OpenOrder:
     """Get an open order."""
-    return _shown(await _queries(call).order(call.path["order_id"], call.account))
+    return _shown(*await live_order(_queries(call), call.account, call.path["order_id"]))
 
 
 @operations.patch("/v1/orders/{order_id:int}", shares_answer=True)
@@ -207,7 +213,8 @@ async def cancel_orders(call: Call, query: CancelQuery) -> CancelledAll:
     reply = await act(
         call, lambda orders: orders.cancel_all(market, event=event, account=call.account), "cancel"
     )
-    return CancelledAll(reply.log_index, reply.filled)
+    waiting = len(await still_waiting(call, market, event))
+    return CancelledAll(reply.log_index, reply.filled, waiting=waiting or msgspec.UNSET)
 
 
 @operations.post("/v1/orders/batch")
@@ -263,7 +270,7 @@ async def _use_first_key(call: Call, orders: Sequence[OrderRequest]) -> None:
 
 async def _buys_more(call: Call, price: int, lots: int) -> bool:
     """Return whether a change makes a purchase larger, or raises its price."""
-    order = await _queries(call).order(call.path["order_id"], call.account)
+    order, _ = await live_order(_queries(call), call.account, call.path["order_id"])
     if order is None:
         raise not_found("open order")
     return is_purchase(order.intent) and (price > order.price or lots > order.lots)
@@ -287,10 +294,10 @@ def _queries(call: Call) -> Queries:
     return call.services.exchange.client.queries
 
 
-def _shown(record: OrderRecord | None) -> OpenOrder:
+def _shown(record: OrderRecord | None, waits_until_ns: int) -> OpenOrder:
     if record is None:
         raise not_found("open order")
-    return open_order(record)
+    return open_order(record, waits_until_ns)
 
 
 def _client_order_id(call: Call, number: int = 0) -> int:

@@ -28,6 +28,7 @@ class VaultView(msgspec.Struct, frozen=True):
     Withdrawals of `claimed_from` USDC or more arrive by themselves; null if none do. The vault
     keeps each withdrawal for `withdrawal_seconds`; null if the server cannot tell. A deposit takes
     about `deposit_seconds`. With `relays`, the exchange pays for the gas of `POST /v1/relays`.
+    USDC that is sent straight to `address` is lost.
     """
 
     chain_id: int

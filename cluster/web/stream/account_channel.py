@@ -4,8 +4,11 @@ import asyncio
 from functools import partial
 from typing import Final, Protocol
 
+from msgspec import UNSET
+
 from quorumbook.client import ClientError
 from quorumbook.client.event_types.events import Event
+from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.cluster.web.routes.account import read_holdings
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.stream.messages import AccountSnapshot, AccountUpdate, encode
@@ -76,10 +79,12 @@ class AccountChannel:
         """Send all there is; events that it has in it already may follow, and change nothing."""
         sequence = feed.sequence
         queries = self._services.exchange.client.queries
-        orders = await queries.open_orders(self._account, linearizable=False)
+        orders, ends = await live_orders(queries, self._account, linearizable=False)
         balances, positions = await self._read_holdings()
-        shown = [open_order(one) for one in orders]
-        self._reader.send(encode(AccountSnapshot(sequence, sequence, balances, positions, shown)))
+        shown = [open_order(one) for one in orders if one.order_id not in ends]
+        waiting = [open_order(one, ends[one.order_id]) for one in orders if one.order_id in ends]
+        state = sequence, sequence, balances, positions, shown
+        self._reader.send(encode(AccountSnapshot(*state, waiting_orders=waiting or UNSET)))
         return sequence
 
     async def _send_events(self, feed: AccountFeed, sequence: int) -> int:

@@ -29,7 +29,7 @@ LISTED_MIN: Final = 1_000
 _AGAIN_SECONDS: Final = 0.5
 _REPEATS_A_SECOND: Final = 200
 """Each repeated cancel is an entry of the log, and a halt can last for hours."""
-_NOT_NOW: Final = frozenset({Code.PAUSED_HALTED, Code.MARKET_UNCROSSING})
+_NOT_NOW: Final = frozenset({Code.PAUSED_HALTED, Code.MARKET_UNCROSSING, Code.ORDER_WAITING})
 _decode: Final = msgspec.json.Decoder(Placed).decode
 _log = structlog.get_logger()
 
@@ -88,6 +88,16 @@ class CancelOnDisconnect:
         is_open = problem.status == UNKNOWN and turn not in self._earlier
         if is_open and not isinstance(turn.sent, str) and turn.sent.client_order_id:
             self._unknown.add(turn.sent.client_order_id)
+
+    async def cancel_answered(self) -> None:
+        """Cancel the orders so far, once. They must not stay for another order's taker delay."""
+        numbers = list(self._order_ids)
+        with suppress(ClientError):
+            await self._call.services.owners.current()
+            replies = await act(
+                self._call, lambda one: one.cancel_many(numbers, account=self._account), "cancel"
+            )
+            self._order_ids -= set(numbers) - _unanswered(numbers, replies)
 
     async def cancel_orders(self) -> None:
         """Return when the exchange has taken each cancel, however long it is gone or halted."""

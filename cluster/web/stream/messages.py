@@ -97,7 +97,7 @@ class TradesMessage(msgspec.Struct, frozen=True):
 
 
 class AccountSnapshot(msgspec.Struct, frozen=True):
-    """All that an account has."""
+    """All that an account has. `waiting_orders` are in a taker delay, if any are."""
 
     sequence: int
     previous: int
@@ -106,6 +106,7 @@ class AccountSnapshot(msgspec.Struct, frozen=True):
     orders: list[OpenOrder]
     type: Literal["snapshot"] = "snapshot"
     channel: Literal["account"] = "account"
+    waiting_orders: list[OpenOrder] | msgspec.UnsetType = msgspec.UNSET
 
 
 class AccountUpdate(msgspec.Struct, frozen=True):

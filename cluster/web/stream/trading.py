@@ -148,6 +148,8 @@ class Trader:
         tasks = self._trading.tasks
         turn.leave()
         try:
+            if self._running and self._on_disconnect is not None:
+                await self._on_disconnect.cancel_answered()
             if self._running:  # Their answers say which orders there are.
                 await asyncio.wait([tasks[one] for one in self._running])
             if self._on_disconnect is not None:

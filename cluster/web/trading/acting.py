@@ -8,6 +8,7 @@ asks `refusal_of` or `require_admission` first.
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
 from typing import TYPE_CHECKING, Final, TypeVar
 
 from quorumbook.client import (
@@ -80,6 +81,18 @@ async def act_once(
         if opens_position:
             await require_admission(call, action)
         return await act(call, command, action)
+
+
+async def still_waiting(call: Call, market: int = 0, event: int = 0) -> list[int]:
+    """Return the IDs of orders that a cancel has not stopped, because they are in a taker delay."""
+    services = call.services
+    with suppress(ClientError):  # The cancel has happened, so its answer must be no error.
+        found = await services.exchange.client.queries.waiting_orders(call.account, market=market)
+        if found and event:
+            await services.markets.load_events([event])
+            found = [one for one in found if one.market in services.markets.of_event.get(event, ())]
+        return [one.order_id for one in found]
+    return []
 
 
 async def refusal_of(call: Call, action: Order | str) -> Problem | None:

@@ -6,7 +6,9 @@ and call `place_order` with a client order id that is always the same for the sa
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Awaitable, Sequence
+from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Final, TypeVar
 
@@ -15,8 +17,11 @@ from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer, problem_of
 from quorumbook.cluster.web.retries import EarlierOrders
 from quorumbook.cluster.web.trading.acting import act, act_many, refusal_of
+from quorumbook.cluster.web.venue.account_feed import FILLS_SECONDS
+from quorumbook.cluster.web.views.delay_results import after_delay
 from quorumbook.cluster.web.views.meaning import Order, OrderTerms
 from quorumbook.cluster.web.views.order_views import Placed, placed_with
+from quorumbook.node.domain.terms import TimeInForce
 
 if TYPE_CHECKING:
     from quorumbook.client.commands.order_entry import OrderEntry
@@ -24,8 +29,6 @@ if TYPE_CHECKING:
     from quorumbook.cluster.web.venue.account_feed import AccountFeed
 
 _Answer = TypeVar("_Answer")
-FILLS_SECONDS: Final = 2.0
-"""An order is answered without its prices if the stream with its fills is later than this."""
 TERMS: Final = (
     *("market", "intent", "price", "lots", "time_in_force", "client_order_id", "expiry_ns"),
     *("self_trade", "spend", "flags", "group"),
@@ -51,7 +54,12 @@ async def place_order(
         outcome = await act(call, partial(_send, account, order), order)
     except RejectedError as error:
         outcome = error
-    return await _answer(earlier, order, outcome)
+    if isinstance(outcome, ClientError) or not outcome.is_waiting:
+        return await _answer(earlier, order, outcome)
+    await asyncio.sleep(outcome.delay_ns / 1e9)
+    end = await call.services.exchange.client.orders.result_of(outcome, account=account)
+    outcome = outcome._replace(log_index=end.log_index, filled=end.filled)
+    return after_delay(await _answer(earlier, order, outcome), end, order.time_in_force)
 
 
 async def place_orders(
@@ -68,17 +76,38 @@ async def place_orders(
     for order in new:
         earlier.note_sent(order)
     outcomes = await act_many(call, lambda entry: entry.place_many(new, account=account), new)
-    sent = iter(
-        [await _or_problem(_answer(earlier, *both)) for both in zip(new, outcomes, strict=True)]
-    )
+    pairs = zip(new, outcomes, strict=True)
+    results = [await _or_problem(_answer(earlier, *both)) for both in pairs]
+    if _may_wait(call.services.exchange.client.orders):
+        results = await asyncio.gather(*map(partial(_with_delay, call), new, results))
+    sent = iter(results)
     return [answer or next(sent) for answer in answers]
+
+
+async def _with_delay(
+    call: Call, order: Order, answer: Placed | ProblemAnswer
+) -> Placed | ProblemAnswer:
+    """Add how the delay of a batch's order has ended. The client's reply says only what filled."""
+    services = call.services
+    if isinstance(answer, Placed) and order.time_in_force != TimeInForce.POST_ONLY:
+        with suppress(ClientError):
+            if (await services.markets.details(order.market)).taker_delay_ns:
+                queries = services.exchange.client.queries
+                if end := await queries.delay_result(int(answer.order_id), call.account):
+                    return after_delay(answer, end, order.time_in_force)
+    return answer
+
+
+def _may_wait(orders: OrderEntry) -> bool:
+    """Return whether this process has met a market with a taker delay."""
+    return orders.delayed is not None and orders.delayed.may_wait
 
 
 async def _answer_without_sending(
     call: Call, earlier: EarlierOrders, order: Order, *, is_own_id: bool
 ) -> Placed | None:
     """Return the first answer to a retry; None for an order to send. Raises Problem."""
-    before = earlier.answer(order, is_own_id=is_own_id)
+    before = await earlier.answer(order, is_own_id=is_own_id)
     if before is not None:
         return before
     refusal = order.lateness() if type(order) is OrderTerms and order.expiration else None
@@ -115,20 +144,28 @@ async def _or_problem(work: Awaitable[_Answer]) -> _Answer | ProblemAnswer:
         return problem_of(error).answer()
 
 
-def _send(account: int, one: Order, orders: OrderEntry) -> Awaitable[Reply]:
+async def _send(account: int, one: Order, orders: OrderEntry) -> Reply:
     """Send an order. A plain one needs none of the client's checks and conversions."""
     name, sender = one.client_order_id, orders.sender
     if (
         name
         and sender.session.has_room
         and not (one.expiry_ns or one.self_trade or one.spend or one.flags or one.group)
+        and (one.time_in_force == TimeInForce.POST_ONLY or not _may_wait(orders))
     ):
         terms = (account, one.market, name, one.price, one.intent, one.time_in_force, one.lots)
         try:
-            return sender.submit(lambda frames: frames.place(*terms))
+            reply = sender.submit(lambda frames: frames.place(*terms))
         except (ValueError, OverflowError):
             pass  # A number does not fit. The client's check names it.
-    return orders.place(account=account, **{name: getattr(one, name) for name in TERMS})
+        else:
+            try:
+                return await reply
+            except RejectedError as error:
+                if not (orders.delayed and orders.delayed.needs_other_flag(error, had_flag=False)):
+                    raise
+    named = {name: getattr(one, name) for name in TERMS}
+    return await orders.place(account=account, wait=False, **named)
 
 
 async def placed(feed: AccountFeed | None, reply: Reply, client_order_id: int | None) -> Placed:

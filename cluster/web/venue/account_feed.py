@@ -21,6 +21,8 @@ PLACED_MAX: Final = 2_048
 """Orders. A stream that is further behind asks the cluster for their terms."""
 FRESH_SECONDS: Final = 2.5
 """Nodes confirm every second that no event is missing."""
+FILLS_SECONDS: Final = 2.0
+"""An order is answered without its prices if the stream with its fills is later than this."""
 _log = structlog.get_logger()
 
 

@@ -229,19 +229,22 @@ class Markets:
         if kept is not None and self._clock() - kept[0] < DETAILS_SECONDS:
             return kept[1]
         queries, state = self._client.queries, self.state(market)
-        rules, times, resolution, terms = await asyncio.gather(
+        rules, times, resolution, terms, delay_ns = await asyncio.gather(
             queries.rules(market, linearizable=False),
             queries.market_times(market, linearizable=False),
             queries.resolution(market, linearizable=False),
             read_terms(queries, market),
+            queries.taker_delay(market, linearizable=False),
         )
+        if delay_ns and self._client.orders.delayed is not None:
+            self._client.orders.delayed.may_wait = True  # Or the first taker would be sent twice.
         if self.state(market) in CLOSED_STATES:
             closed_at_ns = terms.closed_at_ns if terms else 0
             times = TimesRecord(market, 0, closed_at_ns or await self._closings.of(market), 0)
         elif times is not None:
             self._schedule.note(market, times)
             self._closings.note_schedule(market, times.closes_at_ns)
-        found = Details(rules, times, resolution, terms)
+        found = Details(rules, times, resolution, terms, delay_ns)
         if state == self.state(market):
             self._details[market] = self._clock(), found
         return found

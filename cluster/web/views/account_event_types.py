@@ -65,6 +65,21 @@ class OrderClosedEvent(_OrderEvent, tag="order_closed", kw_only=True):
     reason: str
 
 
+class OrderWaitingEvent(_OrderEvent, tag="order_waiting", kw_only=True):
+    """An order waits for a taker delay, with its funds locked. It is not in the book."""
+
+    side: Side
+    outcome: Outcome
+    price: str
+    waits_until: int
+
+
+class DelayEndedEvent(_OrderEvent, tag="delay_ended", kw_only=True):
+    """An order waits no more. This follows its other events; `remaining` is in the book."""
+
+    filled: str
+
+
 class DepositedEvent(_Event, tag="deposited", kw_only=True):
     """Cash has arrived."""
 
@@ -101,5 +116,6 @@ class OtherEvent(_Event, tag="other", kw_only=True):
 
 ACCOUNT_EVENTS: Final = (
     *(OrderOpenedEvent, OrderChangedEvent, OrderFilledEvent, OrderClosedEvent),
+    *(OrderWaitingEvent, DelayEndedEvent),
     *(DepositedEvent, WithdrawalEvent, PayoutEvent, TransferEvent, OtherEvent),
 )

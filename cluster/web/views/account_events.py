@@ -80,7 +80,17 @@ def _describe(event: Event, state: OrderState) -> dict[str, Any]:
             "reason": reason_name(event.reason),
             "remaining": shares_text(event.leaves),
         }
-    return _describe_money(event)
+    return _describe_delay(event) or _describe_money(event)
+
+
+def _describe_delay(event: Event) -> dict[str, Any]:
+    if isinstance(event, private_events.OrderDelayed):
+        terms = _terms(event.lots, None, event.price, None) | {"waits_until": event.until_ns // MS}
+        return {"kind": "order_waiting", **_order(event), **_side(event.intent), **terms}
+    if isinstance(event, private_events.DelayEnded):
+        sizes = {"filled": shares_text(event.filled), "remaining": shares_text(event.rested)}
+        return {"kind": "delay_ended", **_order(event), **sizes}
+    return {}
 
 
 def _terms(
@@ -132,6 +142,8 @@ _OrderEvent = (
     | private_events.OrderReduced
     | private_events.OrderAmended
     | private_events.OrderClosed
+    | private_events.OrderDelayed
+    | private_events.DelayEnded
 )
 
 

@@ -19,3 +19,4 @@ class Details(NamedTuple):
     resolution: ResolutionRecord | None
     terms: TermsRecord | None = None
     """None while a node of an older version answers."""
+    taker_delay_ns: int = 0

@@ -75,7 +75,8 @@ class MarketView(msgspec.Struct, frozen=True):
     be disputed for `challenge_seconds`. `rules_hash` is the SHA-256 of its rules, from the log.
     `rules_changed` says that its rules, or those of its event, are no longer those with which
     trading began. `name` is the title; `log_name` is the name in the log, of up to 64 bytes.
-    `starts_at` is when a match begins; afterwards, the time that its markets file gave.
+    `starts_at` is when a match begins; afterwards, the time that its markets file gave. An order
+    that would take from the book first waits for `taker_delay_ms`.
     """
 
     id: int
@@ -125,6 +126,7 @@ class MarketView(msgspec.Struct, frozen=True):
     """The names of YES and NO if they are the two teams of a match; else empty."""
     postponed: bool = False
     """Whether it is about a match that has no valid starting time."""
+    taker_delay_ms: int = 0
 
 
 class EventView(msgspec.Struct, frozen=True):
@@ -287,6 +289,7 @@ def market_view(known: Known) -> MarketView:
         up_or_down=about.up_or_down,
         sides=about.sides,
         postponed=about.postponed,
+        taker_delay_ms=-(-details.taker_delay_ns // MS),  # Rounds up.
     )
 
 

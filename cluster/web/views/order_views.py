@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Annotated, Final, NamedTuple, TypeVar
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from quorumbook.client import NewOrder
 from quorumbook.client.event_types.private_events import OrderFilled
@@ -151,12 +151,19 @@ class OrderChange(msgspec.Struct, forbid_unknown_fields=True):
     shares: Amount | None = None
 
 
+class AfterDelay(msgspec.Struct, frozen=True):
+    """How a taker delay has ended: the shares that entered the book, or why the rest was closed."""
+
+    rested: str
+    reason: str | None
+
+
 class Placed(msgspec.Struct, frozen=True):
     """An order that the exchange has executed.
 
     `cost` is without and `total` with the fee: what a buyer paid, or a seller received. They are
     null when nothing filled at once. `repeated`: the same request was executed before, and this is
-    its result.
+    its result. `after_delay` is there if the order has waited for a taker delay.
     """
 
     log_index: int
@@ -169,6 +176,7 @@ class Placed(msgspec.Struct, frozen=True):
     total: str | None = None
     repeated: bool = False
     status: str = "accepted"
+    after_delay: AfterDelay | UnsetType = UNSET
 
 
 class Done(msgspec.Struct, frozen=True):
@@ -180,16 +188,23 @@ class Done(msgspec.Struct, frozen=True):
 
 
 class CancelledAll(msgspec.Struct, frozen=True):
-    """`cancelled` counts the orders that left the book at once; the others trade no more."""
+    """`cancelled` counts the orders that left the book at once; the others trade no more.
+
+    Only orders in a taker delay can still trade. `waiting` counts them, if there are any.
+    """
 
     log_index: int
     cancelled: int
     status: str = "accepted"
     repeated: bool = False
+    waiting: int | UnsetType = UNSET
 
 
 class OpenOrder(msgspec.Struct, frozen=True):
-    """An order in the book; its price is that of its outcome."""
+    """An order in the book; its price is that of its outcome.
+
+    With `waits_until`, it is in a taker delay instead, and cannot be cancelled or changed.
+    """
 
     order_id: str
     client_order_id: str
@@ -204,6 +219,7 @@ class OpenOrder(msgspec.Struct, frozen=True):
     expires_at: int | None
     reduce_only: bool
     group: int | None = None
+    waits_until: int | UnsetType = UNSET
 
 
 class PreviewedFill(msgspec.Struct, frozen=True):
@@ -351,8 +367,8 @@ def placed_for(
     )
 
 
-def open_order(record: OrderRecord) -> OpenOrder:
-    """Return a resting order as the API shows it."""
+def open_order(record: OrderRecord, waits_until_ns: int = 0) -> OpenOrder:
+    """Return a resting or waiting order as the API shows it."""
     record = as_signed(record)
     side, outcome = SIDES[record.intent]
     return OpenOrder(
@@ -369,6 +385,7 @@ def open_order(record: OrderRecord) -> OpenOrder:
         record.expiry_ns // _MS or None,
         bool(record.flags & OrderFlag.REDUCE_ONLY),
         record.group or None,
+        waits_until_ns // _MS or UNSET,
     )
 
 

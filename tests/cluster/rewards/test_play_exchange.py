@@ -30,6 +30,7 @@ from tests.support.rewarded_exchange import DAY, USDC
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
 from tests.support.web.play_exchange import PlayExchange, play_exchange
+from tests.support.web.web_process import new_program
 
 __all__ = ["chromium"]
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
@@ -157,6 +158,7 @@ def test_play_payers_that_are_killed_race_or_lose_their_notes_grant_once(
     start_payer(exchange.terminal.deployment)
     settle(lambda: all(own(one)["paid"] == "18" for one in users))
     assert [cash(one) for one in users] == [GRANT + 18] * 2
+    assert own(new_program(users[0]))["paid"] == "18"
 
 
 def test_friend_comes_by_a_link_and_sees_earnings_on_a_phone(

@@ -192,7 +192,7 @@ export class MoneyPanel extends View {
       ${status.vault.relays ? html`<relay-progress></relay-progress>` : ''}
       <div id="money-panel" role="tabpanel" aria-labelledby="money-${this.tab}">${this.#form()}</div>
       ${this.#isElsewhere ? html`<small>Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.</small>` : ''}
-      ${this.#isContract && approvals()?.available === false ? html`<p>A contract wallet cannot withdraw on this page. It withdraws all its cash by calling <code>requestExit</code> on the vault, ${status.vault.address}.</p>` : ''}
+      ${this.#isContract && approvals()?.available === false ? html`<p>A contract wallet cannot withdraw on this page. It withdraws all its cash by calling <code>requestExit</code> on the vault, ${status.vault.address}. Never send USDC to that address: it would be lost.</p>` : ''}
       ${this.#isListOld ? html`<small>The state of your withdrawals cannot be read at the moment.</small>` : ''}
       ${this.#onTheWay()} ${this.#arrived()} ${this.#limit()}
     </section>`;

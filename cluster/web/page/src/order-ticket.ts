@@ -13,7 +13,7 @@ import { type Draft, firstPrice, type Kind, orderOf, stepPrice, type Unit } from
 import { joining, mayJoin } from './play';
 import { REJECTIONS } from './rejections';
 import { go } from './routes';
-import { accepted, previewRows, sentence, totals } from './order-words';
+import { accepted, delayOf, previewRows, sentence, totals } from './order-words';
 import { periodView } from './series';
 import { choice } from './tabs';
 import { linkReferrer } from './rewards';
@@ -217,7 +217,9 @@ export class OrderTicket extends View {
     >
       <div class="bar">
         <div class="name">
-          <small>${eventNameOf(market)}</small>
+          <small
+            >${[market.taker_delay_ms && `${delayOf(market)} delay`, eventNameOf(market)].filter(Boolean).join(' · ')}</small
+          >
           <h2 aria-level=${this.isSheet ? 1 : nothing}>${market.name}</h2>
         </div>
         <button type="button" class="close" popovertarget="ticket" popovertargetaction="hide" aria-label="Close">
@@ -372,6 +374,8 @@ export class OrderTicket extends View {
 
   #note(order: NewOrder | string, preview?: Preview): TemplateResult | string {
     if (exchange.stream.state !== 'live') return 'The connection broke. Your open orders stay as they are.';
+    // A preview would count the money that the waiting order has locked.
+    if (this.sending.startsWith('Waiting')) return 'Orders wait briefly here, so that speed gives nobody an advantage.';
     if (typeof order === 'string')
       return order === 'Set a price' && this.kind === 'market'
         ? 'Choose Limit, and set a price that others can accept.'
@@ -390,9 +394,13 @@ export class OrderTicket extends View {
       return `You get a test wallet with ${dollars(1000)} of play money, and this order is placed.`;
     if (this.market.state === 'auction') return 'Orders are collected now, and fill together when trading begins.';
     const [filled, rests] = [Number(preview.filled), Number(preview.rests)];
+    const short = order.spend ? Number(preview.total) < Number(order.spend) - 0.01 : filled < Number(order.shares);
+    if (filled && this.market.taker_delay_ms) {
+      const rest = rests ? ' The rest waits in the book.' : short ? ' The rest is dropped.' : '';
+      return `Fills after ${delayOf(this.market)} if still on offer. You cannot cancel meanwhile.${rest}`;
+    }
     if (rests)
       return `${filled ? `${shares(filled)} fill now. The rest waits` : 'Waits'} in the book until it fills. You can cancel it at any time.`;
-    const short = order.spend ? Number(preview.total) < Number(order.spend) - 0.01 : filled < Number(order.shares);
     return filled && short
       ? `Only this much fills at ${this.price} or better. The rest is dropped.`
       : filled
@@ -456,7 +464,8 @@ export class OrderTicket extends View {
   /** Sends a new order, or asks again for the one that was sent with `earlierKey`. */
   async #send(order: NewOrder, earlierKey?: string): Promise<void> {
     const key = earlierKey ?? newKey();
-    this.sending = 'Sending…';
+    const takes = order.time_in_force !== 'gtc' || Number(this.#preview?.value.filled);
+    this.sending = takes && this.market.taker_delay_ms ? `Waiting ${delayOf(this.market)}…` : 'Sending…';
     sessionStorage.setItem(SENT, JSON.stringify({ order, key }));
     const done = { next: 'New order', act: () => this.#startAgain() };
     try {

@@ -72,7 +72,9 @@ export function accepted(
   market: Market,
 ): { title: string; text: string; next?: string } {
   const [name, price] = [sideName(market, order.outcome), cents(order.price)];
-  const waits = order.time_in_force === 'gtc';
+  const end = placed.after_delay;
+  const waits = order.time_in_force === 'gtc' && end?.rested !== '0';
+  const wasCancelled = Boolean(end?.reason) && !['immediate', 'spent'].includes(end!.reason!);
   const rest = Number(order.shares ?? 0) - Number(placed.filled);
   if (Number(placed.filled)) {
     const paid =
@@ -89,9 +91,14 @@ export function accepted(
       : `The other ${shares(rest)} were not traded`;
     return {
       title: `◐ Partly filled: ${done.toLowerCase()} ${order.shares ? `of ${shares(order.shares)} ` : ''}${name}`,
-      text: `${paid} ${waits ? `The other ${shares(rest)} wait in the book.` : `${missing}: nobody offers more at ${price} or better.`}`,
+      text: `${paid} ${waits ? `The other ${shares(rest)} wait in the book.` : wasCancelled ? `${missing}: the order was cancelled.` : `${missing}: nobody offers more at ${price} or better.`}`,
     };
   }
+  if (wasCancelled)
+    return {
+      title: '✕ Cancelled during the delay',
+      text: 'This happens if the market closes or pauses, or a match starts. Nothing was traded and no money moved.',
+    };
   if (waits)
     return {
       title: '✓ Your order is in the book',
@@ -103,6 +110,9 @@ export function accepted(
     next: 'Change the order',
   };
 }
+
+/** "1.25 s" */
+export const delayOf = (market: Market): string => `${market.taker_delay_ms / 1000} s`;
 
 export const sentence = (text: string): string =>
   text && `${text[0]!.toUpperCase()}${text.slice(1)}${/[.!?]$/.test(text) ? '' : '.'}`;

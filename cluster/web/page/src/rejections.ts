@@ -66,6 +66,9 @@ export const REJECTIONS: Record<string, string> = {
   accept_by_passed: 'Your order arrived too late, so it was not placed. Try again.',
   would_cross: 'This order would fill at once, but it may only wait in the book. Change its price.',
   cannot_fill: 'Not enough shares are offered at this price.',
+  order_waiting: 'This order is in the market’s short delay, and cannot be cancelled until that ends.',
+  order_cannot_wait: 'This price reaches another order of yours. Cancel that one, or change the price.',
+  too_many_waiting_orders: TOO_FAST,
   nothing_to_reduce: 'You have no shares to sell here.',
   unknown_order: 'This order is no longer open: it has filled or was cancelled.',
 

@@ -14,6 +14,7 @@ export interface paths {
      * Place an order
      * @description It is answered when the exchange has executed it, which is final. After status `unknown`, or no
      *     answer at all, send the same request again with the same Idempotency-Key: the order runs once.
+     *     An order that waits for a taker delay is answered after that, with its result.
      */
     post: operations['create_order'];
     /** Cancel all orders, or all of a market or an event */
@@ -1521,7 +1522,7 @@ export interface components {
      *
      *     `cost` is without and `total` with the fee: what a buyer paid, or a seller received. They are
      *     null when nothing filled at once. `repeated`: the same request was executed before, and this is
-     *     its result.
+     *     its result. `after_delay` is there if the order has waited for a taker delay.
      */
     Placed: {
       log_index: number;
@@ -1540,6 +1541,15 @@ export interface components {
       repeated: boolean;
       /** @default accepted */
       status: string;
+      after_delay?: components['schemas']['AfterDelay'];
+    };
+    /**
+     * AfterDelay
+     * @description How a taker delay has ended: the shares that entered the book, or why the rest was closed.
+     */
+    AfterDelay: {
+      rested: string;
+      reason: string | null;
     };
     /**
      * Previewed
@@ -1579,6 +1589,8 @@ export interface components {
     /**
      * OpenOrder
      * @description An order in the book; its price is that of its outcome.
+     *
+     *     With `waits_until`, it is in a taker delay instead, and cannot be cancelled or changed.
      */
     OpenOrder: {
       order_id: string;
@@ -1595,6 +1607,7 @@ export interface components {
       reduce_only: boolean;
       /** @default null */
       group: number | null;
+      waits_until?: number;
     };
     /**
      * OrderChange
@@ -1618,6 +1631,8 @@ export interface components {
     /**
      * CancelledAll
      * @description `cancelled` counts the orders that left the book at once; the others trade no more.
+     *
+     *     Only orders in a taker delay can still trade. `waiting` counts them, if there are any.
      */
     CancelledAll: {
       log_index: number;
@@ -1626,6 +1641,7 @@ export interface components {
       status: string;
       /** @default false */
       repeated: boolean;
+      waiting?: number;
     };
     /**
      * Batch
@@ -1803,7 +1819,8 @@ export interface components {
      *     be disputed for `challenge_seconds`. `rules_hash` is the SHA-256 of its rules, from the log.
      *     `rules_changed` says that its rules, or those of its event, are no longer those with which
      *     trading began. `name` is the title; `log_name` is the name in the log, of up to 64 bytes.
-     *     `starts_at` is when a match begins; afterwards, the time that its markets file gave.
+     *     `starts_at` is when a match begins; afterwards, the time that its markets file gave. An order
+     *     that would take from the book first waits for `taker_delay_ms`.
      */
     MarketView: {
       id: number;
@@ -1855,6 +1872,8 @@ export interface components {
       sides: string[];
       /** @default false */
       postponed: boolean;
+      /** @default 0 */
+      taker_delay_ms: number;
     };
     /**
      * Proposal
@@ -3058,6 +3077,7 @@ export interface components {
      *     Withdrawals of `claimed_from` USDC or more arrive by themselves; null if none do. The vault
      *     keeps each withdrawal for `withdrawal_seconds`; null if the server cannot tell. A deposit takes
      *     about `deposit_seconds`. With `relays`, the exchange pays for the gas of `POST /v1/relays`.
+     *     USDC that is sent straight to `address` is lost.
      */
     VaultView: {
       chain_id: number;
@@ -3287,7 +3307,7 @@ export interface components {
     };
     /**
      * AccountSnapshot
-     * @description All that an account has.
+     * @description All that an account has. `waiting_orders` are in a taker delay, if any are.
      */
     AccountSnapshot: {
       sequence: number;
@@ -3305,6 +3325,7 @@ export interface components {
        * @enum {unknown}
        */
       channel: 'account';
+      waiting_orders?: components['schemas']['OpenOrder'][];
     };
     /**
      * AccountUpdate
@@ -3318,6 +3339,8 @@ export interface components {
         | components['schemas']['OrderChangedEvent']
         | components['schemas']['OrderFilledEvent']
         | components['schemas']['OrderClosedEvent']
+        | components['schemas']['OrderWaitingEvent']
+        | components['schemas']['DelayEndedEvent']
         | components['schemas']['DepositedEvent']
         | components['schemas']['WithdrawalEvent']
         | components['schemas']['PayoutEvent']
@@ -3444,6 +3467,39 @@ export interface components {
       market: number;
       remaining: string;
       reason: string;
+    };
+    /**
+     * OrderWaitingEvent
+     * @description An order waits for a taker delay, with its funds locked. It is not in the book.
+     */
+    OrderWaitingEvent: {
+      /** @enum {unknown} */
+      kind: 'order_waiting';
+      time: number;
+      log_index: number;
+      order_id: string;
+      client_order_id: string;
+      market: number;
+      remaining: string;
+      side: components['schemas']['Side'];
+      outcome: components['schemas']['Outcome'];
+      price: string;
+      waits_until: number;
+    };
+    /**
+     * DelayEndedEvent
+     * @description An order waits no more. This follows its other events; `remaining` is in the book.
+     */
+    DelayEndedEvent: {
+      /** @enum {unknown} */
+      kind: 'delay_ended';
+      time: number;
+      log_index: number;
+      order_id: string;
+      client_order_id: string;
+      market: number;
+      remaining: string;
+      filled: string;
     };
     /**
      * DepositedEvent

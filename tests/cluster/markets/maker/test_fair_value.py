@@ -30,6 +30,9 @@ def test_maker_keeps_its_money_against_a_trader_with_the_same_feed() -> None:
     same, ahead = simulate(SAME_TIME, 10), simulate(AHEAD, 5)
     assert same.expected < 0.02 < ahead.expected
     assert same.quoted > 0.7
+    delayed = simulate(AHEAD._replace(taker_delay_ns=1_250_000_000), 5)
+    assert delayed.expected < 0.02
+    assert delayed.quoted >= ahead.quoted
 
 
 def test_lead_of_one_standard_deviation_wins_five_times_in_six() -> None:

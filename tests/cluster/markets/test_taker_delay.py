@@ -1,0 +1,69 @@
+"""The column `taker_delay`, the import's warnings, and the maker in a market with a delay."""
+
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.markets.cells import read_taker_delay
+from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.cluster.markets.subsidy_warnings import subsidy_warnings
+from quorumbook.node.domain.terms import Intent
+from tests.cluster.markets.maker.test_following import FOLLOW, SIMULATED, Venue, on_price, row
+from tests.cluster.markets.resolvers.world import World, with_world
+from tests.support.markets import USDC
+from tests.support.sports import EXAMPLES
+
+DELAY = 'taker_delay = "2s"\n'
+
+
+@pytest.mark.parametrize(
+    ("heading", "cell"),
+    [("taker_delay", "1.25s"), ("Taker delay (ms)", "1250"), ("taker_delay_s", '"1,25"')],
+)
+def test_delay_is_read_with_its_unit(tmp_path: Path, heading: str, cell: str) -> None:
+    (tmp_path / "m.csv").write_text(f"event,market,{heading}\nA,A,{cell}\n")
+    (event,) = read_markets_file(tmp_path / "m.csv").events
+    assert event.markets[0].terms.taker_delay_ns == 1_250_000_000
+
+
+@pytest.mark.parametrize("text", ["250", "-1s", "11s", "1m", "soon"])
+def test_unclear_or_long_delay_is_refused(text: str) -> None:
+    with pytest.raises(ValueError, match=r"like 250ms|longer than 10"):
+        read_taker_delay(text)
+
+
+def test_missing_odds_and_old_rules_are_named() -> None:
+    old, odds = subsidy_warnings(read_markets_file(EXAMPLES / "football.toml"), (), 4)
+    assert ("config rules 5" in old, "no starting odds" in odds) == (True, True)
+    assert not list(subsidy_warnings(read_markets_file(EXAMPLES / "crypto.toml"), (), 5))
+
+
+@pytest.mark.integration
+@with_world
+async def test_import_sets_the_delay_and_warns_of_a_short_market_without(world: World) -> None:
+    text = row(DELAY, "Rain") + row("", "Fog") + row("", "Snow", closes=10**6)
+    (note,) = await world.sell(world.file(text))
+    assert "Add taker_delay" in note
+    assert [await world.queries.taker_delay(one) for one in (1, 2)] == [2 * 10**9, 0]
+    (note,) = await world.sell(world.file(text.replace('"2s"', '"3s"')))
+    assert "market 1 keeps the delay" in note
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize(
+    "text", [row(DELAY), on_price(SIMULATED) + DELAY + FOLLOW], ids=["LMSR", "follow"]
+)
+@with_world
+async def test_bound_counts_the_makers_own_waiting_orders(
+    world: World, tmp_path: Path, text: str
+) -> None:
+    venue = await Venue(world, tmp_path, text).open()
+    await venue.until(1.5)
+    await venue.stop()
+    await venue.trader.orders.place(1, Intent.BUY_YES, 6_500, 10**7)
+    venue.start()
+    await venue.until(2.5)
+    assert await world.queries.waiting_orders(1)
+    await venue.until(15)
+    assert venue.trouble() == ""
+    assert 0 < await venue.pay_out(10_000) <= 100 * USDC

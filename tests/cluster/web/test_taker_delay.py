@@ -1,0 +1,134 @@
+"""Every API, the tools for agents and the page tell the truth about an order that waits."""
+
+import secrets
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+import pytest
+from playwright.sync_api import expect
+
+from quorumbook.cluster.web.polymarket.identifiers import condition_text
+from tests.cluster.web.conftest import Venue
+from tests.cluster.web.test_agent_answers import Desk, desk, new_desk
+from tests.cluster.web.test_api import another_process
+from tests.cluster.web.test_page import Visitor, chromium
+from tests.cluster.web.test_page_events import operate
+from tests.cluster.web.test_page_trading import phone
+from tests.cluster.web.test_polymarket_api import Program, tokens
+from tests.support.agents.conversation import Conversation
+from tests.support.terminal import settle
+from tests.support.web.browser import Browser
+from tests.support.web.order_stream import order_stream
+from tests.support.web.web_process import new_program
+
+pytestmark = pytest.mark.slow
+__all__ = ["chromium", "desk", "new_desk", "phone"]
+
+
+class Delayed:
+    """A market with a delay, in which a maker offers 10 YES at 0.50."""
+
+    def __init__(self, venue: Venue, delay_ms: int = 3_500) -> None:
+        def create(admin: Any) -> tuple[int, int]:
+            name = f"Goal {secrets.token_hex(3)}?"
+            event = admin.create_event(name, exclusive=False).result
+            market = admin.create_market(event, name).result
+            admin.set_taker_delay(market, delay_ms * 10**6)
+            admin.open_market(market)
+            return event, market
+
+        self.event, self.market = operate(venue, create)
+        venue.await_open(self.market)
+        self.maker = venue.trader()
+        assert "after_delay" not in self.maker("POST", "/v1/orders", self.order(10, "no")).json
+
+    def order(self, shares: int, outcome: str = "yes", **more: str) -> dict[str, object]:
+        terms = {"side": "buy", "outcome": outcome, "price": "0.5", "shares": str(shares)}
+        return {"market": self.market, **terms, **more}
+
+
+def waiting(user: Browser) -> Any:
+    settle(lambda: user("GET", "/v1/orders").json["data"])
+    (found,) = user("GET", "/v1/orders").json["data"]
+    assert found["waits_until"]
+    return found
+
+
+def test_order_is_shown_as_waiting_and_every_answer_has_its_result(venue: Venue) -> None:
+    one, user = Delayed(venue), new_program(venue.trader())
+    assert user("GET", f"/v1/markets/{one.market}").json["taker_delay_ms"] == 3_500
+    request = "POST", "/v1/orders", one.order(15)
+    with another_process(venue) as (url, _), ThreadPoolExecutor() as beside:
+        elsewhere = Browser(url)  # That process has not met a delay yet.
+        elsewhere.key = user.key
+        first = beside.submit(elsewhere, *request, Idempotency_Key="a")
+        path = f"/v1/orders/{waiting(user)['order_id']}"
+        assert user("GET", path).json["waits_until"]
+        assert user("DELETE", path).json["code"] == "order_waiting"
+        again, placed = user(*request, Idempotency_Key="a").json, first.result().json
+    assert (placed["filled"], placed["cost"]) == ("10", "5")
+    assert placed["after_delay"] == {"rested": "5", "reason": None}
+    later = user("GET", "/v1/placed-order?idempotency_key=a&from=1").json
+    assert again == later == placed | {"repeated": True}
+    assert "waits_until" not in user("GET", path).json
+
+
+def test_cancel_all_over_a_stream_says_that_an_order_can_still_trade(venue: Venue) -> None:
+    one = Delayed(venue)
+    with order_stream(new_program(venue.trader())) as stream:
+        sent = stream.send("place", order=one.order(15))
+        assert stream("cancel_all")["waiting"] == 1
+        placed = stream.answer(sent)
+    assert (placed["filled"], placed["after_delay"]["rested"]) == ("10", "0")
+
+
+def test_maker_who_cancels_in_time_is_not_filled(venue: Venue) -> None:
+    one, user = Delayed(venue), venue.trader()
+    orders = [one.order(2, time_in_force=force) for force in ("fok", "ioc", "gtc")]
+    with ThreadPoolExecutor() as beside:
+        batch = beside.submit(user, "POST", "/v1/orders/batch", {"orders": orders})
+        alone = beside.submit(user, "POST", "/v1/orders", orders[0], Idempotency_Key="a")
+        settle(lambda: len(user("GET", "/v1/orders").json["data"]) == 4)
+        assert one.maker("DELETE", "/v1/orders").json["cancelled"] == 1
+    whole, at_once, resting = batch.result().json["results"]
+    again = user("POST", "/v1/orders", orders[0], Idempotency_Key="a").json
+    assert whole["code"] == alone.result().json["code"] == again["code"] == "cannot_fill"
+    assert (at_once["filled"], at_once["after_delay"]["reason"]) == ("0", "immediate")
+    assert (resting["filled"], resting["after_delay"]["rested"]) == ("0", "2")
+
+
+def test_polymarket_order_is_delayed_and_then_matched_or_canceled(venue: Venue) -> None:
+    one, bot = Delayed(venue), Program(venue)
+    token = tokens(bot, one.market)[0]
+    assert bot("GET", f"/markets/{condition_text(one.market)}").json["seconds_delay"] == 4
+    assert bot("POST", "/order", bot.order(token, 50, 5)).json["status"] == "matched"
+    with ThreadPoolExecutor() as beside:
+        sent = beside.submit(bot, "POST", "/order", bot.order(token, 50, 6))
+        settle(lambda: bot("GET", "/data/orders").json["data"])
+        (name,) = bot("DELETE", "/cancel-all").json["not_canceled"]
+        assert bot("GET", f"/data/order/{name}").json["status"] == "DELAYED"
+        operate(venue, lambda admin: admin.close_market(one.market))
+    assert "canceled during its delay" in sent.result().json["error"]
+
+
+def test_agent_is_told_of_the_delay_and_gets_the_result(desk: Desk) -> None:
+    desk.market = Delayed(desk.venue, 250).market
+
+    async def talk(tools: Conversation) -> None:
+        prepared = await tools("prepare_order", **desk.terms("buy", 0.5, 12))
+        assert "waits 0.25 s" in prepared["taker_delay"]
+        placed = await tools("confirm_order", ticket=prepared["ticket"])
+        assert (placed["filled_shares"], placed["open_shares"]) == ("10", "2")
+
+    desk.run(talk)
+
+
+def test_page_names_the_delay_before_and_during_the_wait(phone: Visitor) -> None:
+    one, page = Delayed(phone.venue), phone.page
+    page.goto(f"/events/{one.event}")
+    page.locator(".buy button").first.click()
+    page.locator("#amount").fill("2")
+    expect(page.locator("#ticket .note")).to_contain_text("Fills after 3.5 s")
+    page.locator("#ticket .send").click()
+    expect(page.locator("#ticket .send")).to_have_text("Waiting 3.5 s…")
+    expect(page.locator("#ticket .answer")).to_contain_text("Bought 4 YES", timeout=30_000)
