@@ -36,7 +36,7 @@ from tests.benchmarks.recorded_prices import (
     recorded_period,
 )
 from tests.cluster.markets.test_up_markets import started
-from tests.support.markets import serving
+from tests.support.markets import serving_in_thread
 from tests.support.sports import EXAMPLES
 
 _DELAYS: Final = {"delayed": "1.25s", "plain": "0"}
@@ -143,19 +143,15 @@ def _deep_price(bids: list[tuple[int, int]]) -> int:
     )
 
 
-def _on_cluster(run: Run, url: str) -> None:
+def _on_cluster(run: Run) -> None:
     with ExitStack() as ending:
+        url = ending.enter_context(serving_in_thread(run.answer))
         folder = Path(ending.enter_context(TemporaryDirectory()))
         (file := folder / "markets.toml").write_text(run.settings(url))
         terminal = ending.enter_context(started(folder, file, "--chain", "none"))
         terminal("account", "create", "fast", "--deposit", "1000000")
         directory = Directory(read_markets_file(file))
         trade(terminal.data, lambda client: run.trade(client, directory), "fast")
-
-
-async def _serve(run: Run) -> None:
-    async with serving(run.answer) as url:
-        await asyncio.to_thread(_on_cluster, run, url)
 
 
 def main() -> None:
@@ -166,7 +162,7 @@ def main() -> None:
     parser.add_argument("--stretches", type=int, default=3)
     options = parser.parse_args()
     run = Run(read_levels(options.prices), options.stretches, options.minutes)
-    asyncio.run(_serve(run))
+    _on_cluster(run)
     quoted = {kind: fmean(samples) for kind, samples in run.quoted.items()}
     rows = [
         (one, *(f"{of[one]:.1%}" for of in (run.expected, run.paid, quoted))) for one in _DELAYS

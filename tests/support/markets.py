@@ -1,12 +1,14 @@
 """Three nodes in one process with the markets of a file, for resolvers and the market maker."""
 
 import asyncio
+import threading
 import time
-from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
-from contextlib import AsyncExitStack, asynccontextmanager
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterator
+from contextlib import AsyncExitStack, asynccontextmanager, contextmanager
 from functools import wraps
 from inspect import Signature
 from pathlib import Path
+from queue import SimpleQueue
 from tempfile import TemporaryDirectory
 from typing import Any
 
@@ -162,3 +164,23 @@ async def serving(handler: Handler) -> AsyncIterator[str]:
         yield f"http://127.0.0.1:{runner.addresses[0][1]}"
     finally:
         await runner.cleanup()
+
+
+@contextmanager
+def serving_in_thread(handler: Handler) -> Iterator[str]:
+    """Do the same for a caller that blocks."""
+    urls: SimpleQueue[str] = SimpleQueue()
+    ended = threading.Event()
+
+    async def serve() -> None:
+        async with serving(handler) as url:
+            urls.put(url)
+            await asyncio.to_thread(ended.wait)
+
+    thread = threading.Thread(target=asyncio.run, args=(serve(),))
+    thread.start()
+    try:
+        yield urls.get(timeout=60)
+    finally:
+        ended.set()
+        thread.join()
