@@ -23,13 +23,21 @@ from quorumbook.node.confirmation.statement import (
 )
 
 _DOWNLOADS: Final = 4
+_OLDER: Final = (
+    "statements from before the last restore do not count. To go back to that history on purpose, "
+    "give --replicas the replicas.txt of that time"
+)
 
 
 class ConfirmedLog:
     """Follows one replay at a time, and finds the last entry that enough replicas have stated."""
 
-    def __init__(self, store: Store, keys: Collection[bytes], warn: Callable[[str], None]) -> None:
-        """Count only the statements that one of `keys` has signed."""
+    def __init__(
+        self, store: Store, keys: Collection[bytes], warn: Callable[[str], None], restore: int = 0
+    ) -> None:
+        """Count only the statements that one of `keys` has signed, and none before `restore`."""
+        self._restore: Final = restore
+        self._has_older = False
         self.keys: Final = frozenset(keys)
         self._store: Final = store
         self._warn: Final = warn
@@ -61,7 +69,12 @@ class ConfirmedLog:
         with ThreadPoolExecutor(_DOWNLOADS) as threads:
             found = {signed for some in threads.map(self._download, names) for signed in some}
         for signed in found:
-            if (statement := read_statement(signed, genesis_hash, self.keys)) is not None:
+            statement = read_statement(signed, genesis_hash, self.keys)
+            if statement is not None and statement.restore < self._restore:
+                if not self._has_older:
+                    self._warn(_OLDER)
+                self._has_older = True
+            elif statement is not None:
                 self._points[statement.point].add(statement.replica)
                 self._digests[statement.point.log_index].add(statement.point.digest)
                 for snapshot in statement.snapshots:

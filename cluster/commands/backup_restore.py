@@ -23,6 +23,7 @@ from quorumbook.cluster.commands.options.replica_options import (
     keep_replica_keys,
     replica_keys,
     replicas_option,
+    restore_of,
     verdict,
 )
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
@@ -55,6 +56,7 @@ class _NewCluster(NamedTuple):
     base_port: int | None
     replicas: list[bytes]
     to_confirmed: bool
+    last_restore: int
 
 
 @click.command("restore", short_help="restore one node, or a new cluster at a point in time")
@@ -131,7 +133,10 @@ def restore(  # noqa: PLR0913 - one argument for each option
             keys = replica_keys(replicas, None if unverified and not confirmed else secrets)
             if confirmed and not keys:
                 raise click.UsageError("--confirmed needs --replicas, or replicas.txt in --secrets")
-            options = _NewCluster(to_index, to_time, secrets, halted, base_port, keys, confirmed)
+            last = restore_of(replicas, secrets)
+            options = _NewCluster(
+                to_index, to_time, secrets, halted, base_port, keys, confirmed, last
+            )
             return _restore_cluster(backup, target, options, scratch, choice)
         return _restore_node(backup, target, scratch, choice)
 
@@ -189,12 +194,12 @@ def _restore_cluster(
     from quorumbook.cluster.backups import restoring
     from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
 
-    index, time_ns, secrets, halted, base_port, replicas, to_confirmed = options
+    index, time_ns, secrets, halted, base_port, replicas, to_confirmed, last_restore = options
     plan = Plan(3, DEFAULT_BASE_PORT if base_port is None else base_port, "default")
     store, is_verified = choice.open(address, restores=True)
     keys = restoring.read_secrets(secrets) if secrets is not None else {}
     restoring.require_same_server_key(target, keys)
-    confirmed = ConfirmedLog(store, replicas, warn) if replicas else None
+    confirmed = ConfirmedLog(store, replicas, warn, last_restore) if replicas else None
     with (
         locked(target),
         scratch_folder(scratch) as folder,

@@ -12,6 +12,7 @@ from quorumbook.cluster.backups.statements import StatementCopy, statement_files
 from quorumbook.cluster.backups.store import open_store
 from quorumbook.cluster.service.backup_progress import read_progress
 from quorumbook.node.audit.past_state import JournalEntry, PastState
+from quorumbook.node.confirmation import restores
 from quorumbook.node.confirmation.replica_keys import ReplicaKey, encode_replica_keys
 from quorumbook.node.confirmation.saved import FILE, Saved, encode_saved
 from quorumbook.node.confirmation.statement import Point, sign_statement, snapshot_hash
@@ -96,6 +97,14 @@ def test_restore_ends_at_the_entry_that_all_three_have_stated(folder: Path) -> N
 
     result = restore(folder, "--latest")
     assert (result["log_index"], result["confirmed_index"]) == (30, 25)
+
+
+def test_statements_from_before_a_restore_confirm_no_later_one(folder: Path) -> None:
+    restore(folder, "--to-index", 22)
+    number = restores.read_restore(folder / "new" / "node-1" / restores.FILE)
+    (folder / "replicas.txt").write_bytes(encode_replica_keys(PUBLIC, number))
+    restore(folder, "--confirmed", code=1)
+    assert not (folder / "new" / "node-1").exists()
 
 
 def test_forged_log_and_snapshot_are_left_out(
