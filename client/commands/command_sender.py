@@ -49,6 +49,7 @@ class CommandSender:
         self._waiters = waiters
         self._reply_seconds = reply_seconds
         self._accept = session.accepted
+        waiters.on_given_up, session.before_resending = session.give_up, waiters.forget_cancelled
 
     @property
     def account(self) -> int:

@@ -30,6 +30,7 @@ class ReplyWaiters:
         self.timer_at = inf
         self.log_index = 0
         """Of the newest reply that a call has got."""
+        self.on_given_up: Callable[[int], None] = lambda _sequence: None
 
     def take_replies(self, frames: bytes) -> None:
         """Pass replies to the calls that wait for them."""
@@ -90,7 +91,7 @@ class ReplyWaiters:
                 self.waiting[sequence] = (future, now + seconds, seconds, accept)
                 earliest = min(earliest, now + seconds)
             else:
-                del self.waiting[sequence]
+                self.forget(sequence)
                 _fail(future, OutcomeUnknownError(sequence, f"no reply within {seconds} s"))
         if earliest < inf:
             self._set_timer(loop, earliest)
@@ -103,7 +104,14 @@ class ReplyWaiters:
 
     def forget(self, sequence: int) -> None:
         """Stop waiting for the reply to `sequence`."""
-        self.waiting.pop(sequence, None)
+        if self.waiting.pop(sequence, None) is not None:
+            self.on_given_up(sequence)
+
+    def forget_cancelled(self) -> None:
+        """Do that for the futures of `outcome_of` that their callers have cancelled."""
+        for sequence, (future, _, _, accept) in list(self.waiting.items()):
+            if accept is not None and future.cancelled():
+                self.forget(sequence)
 
     async def reply_to(self, sequence: int, seconds: float) -> Reply:
         """Return the reply to `sequence`, or raise OutcomeUnknownError after `seconds`."""

@@ -6,7 +6,7 @@ Pure bookkeeping.
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from quorumbook.node.protocol.command_frames import bytes_of_frames
@@ -142,6 +142,20 @@ class ResendQueue:
                     chunks[place] = Chunk(first, count, frames[:start] + frame + frames[end:])
                     return True
         return False
+
+    def change_waiting(self, sequences: set[int], change: Callable[[int, bytes], bytes]) -> None:
+        """Replace the frames of some commands that are not sent on this connection yet."""
+        chunks, self._waiting = self._waiting, deque()
+        for chunk in chunks:
+            if sequences.isdisjoint(range(chunk.first, chunk.end)):
+                self._waiting.append(chunk)
+                continue
+            frames, start = [], 0
+            for sequence in range(chunk.first, chunk.end):
+                end = start + (field_i32(chunk.frames, start) & 0x7FFFFFFF)
+                frame, start = chunk.frames[start:end], end
+                frames.append(change(sequence, frame) if sequence in sequences else frame)
+            self._waiting.append(chunk._replace(frames=b"".join(frames)))
 
     def take(self, replies: bytes) -> FreshReplies:
         """Sift `replies` for those not seen before, and forget the commands that they answer."""

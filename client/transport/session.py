@@ -25,6 +25,7 @@ from quorumbook.client.transport.connection import (
     RefusedMessage,
 )
 from quorumbook.client.transport.deadline import Deadline
+from quorumbook.client.transport.given_up import UNSIGNED_SECONDS, drop_given_up
 from quorumbook.client.transport.leader_finder import LeaderFinder
 from quorumbook.client.transport.loop_binding import LoopBinding
 from quorumbook.client.transport.refused_commands import NOT_TAKEN, RefusedCommands
@@ -80,6 +81,9 @@ class TradeSession:
         self.queue = ResendQueue(window)
         self._refused = RefusedCommands()
         self._traced = TracedCommands()
+        self._given_up: dict[int, float] = {}
+        self.before_resending: Callable[[], None] = lambda: None
+        """May call `give_up`."""
         self._window = window
         self._on_replies = on_replies
         self._on_lost = on_lost
@@ -131,6 +135,7 @@ class TradeSession:
         self._refused = RefusedCommands()
         self._traced = TracedCommands()
         self._idle = asyncio.Event()
+        self._given_up = {}
         self._reconnecting = None
         self._closing = False
         self.failure = None
@@ -164,6 +169,7 @@ class TradeSession:
         self.signer = (
             WriteSigner(self.cluster_id, self.number, self._sign) if accepted.signs else None
         )
+        self.before_resending()
         self.queue.rewind()
         self._send()
         self._finder.follow_members(connection)
@@ -349,8 +355,17 @@ class TradeSession:
         self._send()
         return first
 
+    def give_up(self, sequence: int) -> None:
+        """Note that nobody waits for a command any more. An order is then not sent again."""
+        if self.binding.loop is not None:
+            self._given_up[sequence] = self.binding.loop.time()
+
     def _send(self) -> None:
         if self.connection is not None:
+            if self._given_up and self.queue.sent < self.queue.base + self.queue.window:
+                grace = UNSIGNED_SECONDS if self.signer is None else 0
+                now = asyncio.get_running_loop().time()
+                drop_given_up(self.queue, self._given_up, now - grace)
             first = self.queue.sent
             frames = self.queue.sendable()
             if frames:
@@ -413,6 +428,7 @@ class TradeSession:
         elif kind == messages.REFUSED:
             refused = RefusedMessage.parse(frame)
             if refused.resend_from and not refused.closing:
+                self.before_resending()
                 self.queue.rewind(refused.resend_from)
                 if refused.reason != refusals.WINDOW_EXCEEDED:  # Then the next reply makes room.
                     self._send()

@@ -1,0 +1,47 @@
+"""Orders and payments whose callers no longer wait. They are not sent again.
+
+A command that asks for nothing takes the sequence of each, so later commands still run once and in
+order. Cancels and other commands that limit a risk are always sent.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Final
+
+from quorumbook.node.domain import commands
+from quorumbook.node.protocol.command_frames import CommandFrames
+
+if TYPE_CHECKING:
+    from quorumbook.client.transport.resend import ResendQueue
+
+UNSIGNED_SECONDS: Final = 20.0
+"""An unsigned command is still sent for so long. A signature is itself valid for 30 seconds."""
+_DROPPED: Final = frozenset(
+    {
+        *(commands.PLACE, commands.PLACE_WITH_TERMS, commands.REPLACE, commands.QUOTE),
+        *(commands.AMEND, commands.AMEND_WITH_EXPIRY, commands.ORDER_GROUP_RESET),
+        *(commands.SPLIT, commands.MERGE_SETS, commands.CONVERT, commands.MERGE_OUTCOMES),
+        *(commands.TRANSFER, commands.WITHDRAW_REQUEST, commands.STOP_LIFT),
+    }
+)
+
+
+def drop_given_up(queue: ResendQueue, given_up: dict[int, float], before: float) -> None:
+    """Replace the commands that are to be sent, and were given up by a time.
+
+    `given_up` has the times by sequence. Those that are answered or replaced are removed from it.
+    """
+    due = {one for one, at in given_up.items() if at <= before and one >= queue.sent}
+    for one in [one for one in given_up if one < queue.base or one in due]:
+        del given_up[one]
+    if due:
+        queue.change_waiting(due, _harmless)
+
+
+def _harmless(sequence: int, frame: bytes) -> bytes:
+    at = commands.FRAME_TYPE
+    if int.from_bytes(frame[at : at + 2], "little") not in _DROPPED:
+        return frame
+    nothing = CommandFrames(sequence)
+    nothing.cancel(0, 0, 0, 0)
+    return nothing.take()

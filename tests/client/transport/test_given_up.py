@@ -1,0 +1,60 @@
+"""An order is not sent again after its caller has given up."""
+
+import asyncio
+
+import pytest
+
+from quorumbook.client import OutcomeUnknownError, Reply
+from quorumbook.client.transport import session
+from quorumbook.client.transport.given_up import drop_given_up
+from quorumbook.client.transport.resend import ResendQueue
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.commands import CANCEL, PLACE
+from quorumbook.node.protocol.command_frames import CommandFrames
+from tests.client.test_client import client_of, with_nodes
+from tests.client.transport.test_resending import kinds, queue_of
+from tests.support.node.single_node import TRADERS, SingleNode
+
+
+def test_only_orders_that_were_given_up_in_time_are_replaced() -> None:
+    queue, given_up = queue_of(4), {0: 1.0, 2: 1.0, 3: 9.0}
+    drop_given_up(queue, given_up, 5)
+    assert given_up == {2: 1.0, 3: 9.0}  # They are on their way.
+    queue.rewind()
+    drop_given_up(queue, given_up, 5)
+    assert kinds(queue) == [PLACE, CANCEL, PLACE, PLACE]
+
+
+def test_cancel_is_sent_although_nobody_waits_for_it() -> None:
+    frames, queue = CommandFrames(1), ResendQueue(4)
+    frames.cancel(1, 1, 7, 0)
+    queue.add(cancel := frames.take(), 1)
+    drop_given_up(queue, {1: 0.0}, 5)
+    assert queue.sendable() == cancel
+
+
+@pytest.mark.integration
+@with_nodes
+async def test_held_orders_run_only_for_callers_that_still_wait(nodes: list[SingleNode]) -> None:
+    async with client_of(nodes, TRADERS[0]) as client:
+        sender, connection = client.resolving._sender, client.session.connection
+        assert connection is not None
+
+        def place(name: int) -> asyncio.Future[Reply]:
+            return sender.submit(
+                lambda frames: frames.place(sender.account, 1, name, 4_000, 1, 1, 100)
+            )
+
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(session, "UNSIGNED_SECONDS", 0)
+            patch.setattr(connection, "write", lambda _frames: None)
+            place(1).cancel()
+            waiting = place(2)
+            patch.setattr(sender, "_reply_seconds", 0.05)
+            with pytest.raises(OutcomeUnknownError):
+                await place(3)
+            connection.abort()
+            assert (await waiting).code == Code.OK
+            await client.session.drained()
+        orders = await client.queries.open_orders(sender.account)
+        assert [one.client_order_id for one in orders] == [2]
