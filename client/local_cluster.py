@@ -67,7 +67,9 @@ def _cluster_by(root: Path, file: Path) -> LocalCluster:
     if not addresses:
         raise KeyError("members")
     has_tls = settings.get("tls", {}).get("clients", False)
-    addresses = _newest_voters(root) or addresses
+    voters = list(dict.fromkeys(_newest_voters(root)))
+    # With one address, a program would believe that node.
+    addresses = voters if len(voters) > 1 else list(dict.fromkeys(voters + addresses))
     return LocalCluster(addresses, authorities_in(root, file.parent) if has_tls else None)
 
 

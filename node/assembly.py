@@ -261,6 +261,7 @@ class Assembly:
             joins=config.joins,
             snapshot_members=self._stored_members,
             on_members=self._members_committed,
+            doubts_peers=lambda: self.confirmations.is_required,
         )
 
     def _stored_members(self) -> bytes:
@@ -337,7 +338,8 @@ class Assembly:
             key=committed.key,
         )
         self.gateway.members.list_changed()
-        if self._ground.on_members is not None:
+        # A leader can write any list into the log, and programs believe the saved addresses.
+        if self._ground.on_members is not None and not self.confirmations.is_required:
             self._ground.on_members(committed)
 
     def _snapshot_members(self, index: int) -> Membership:

@@ -66,10 +66,18 @@ class KnownNodes(Sequence[Address]):
         is_older = cluster_id == self._cluster_id and version < self._version
         if is_older or not members or not self.follows:
             return
-        kept = [one for one in self._addresses if one in members or one not in self._members]
+        staying = [*members, *(self.configured if self.requires_signatures else ())]
+        kept = [one for one in self._addresses if one in staying or one not in self._members]
         # Until the members change, the given addresses do. They may be the only reachable ones.
         self._addresses = kept + [one for one in members if version and one not in kept]
         self._members, self._version, self._cluster_id = members, version, cluster_id
+
+    def recall_configured(self) -> None:
+        """Try the given addresses again, as no other works. A node may have lied that they left."""
+        if missing := [one for one in self.configured if one not in self._addresses]:
+            self._addresses += missing
+            self._members += missing
+            self._version = -1
 
     @overload
     def __getitem__(self, index: int) -> Address: ...

@@ -28,6 +28,8 @@ from quorumbook.node.protocol.fields import field_i64
 
 Found = TypeVar("Found")
 _REDIRECTS_IN_A_ROW = 4
+_ROUNDS_BEFORE_RECALL = 6
+"""An election is usually over sooner, and is not slowed by the addresses of removed nodes."""
 _MEMBERS_REQUEST: Final = (1 << 63) - 1
 """The number of the query for the members. Readers count theirs from 1."""
 _GROWN = 100
@@ -119,8 +121,11 @@ class LeaderFinder:
                             self._let_in_at = asyncio.get_running_loop().time()
                             return found
                     rounds += 1
+                    if rounds >= _ROUNDS_BEFORE_RECALL:
+                        self._known.recall_configured()
                     await self.pause(rounds)
         except TimeoutError as error:
+            self._known.recall_configured()
             reason = self.trouble or "none answered"
             raise NotConnectedError(
                 f"no node accepted the login within {seconds} s: {reason}"

@@ -310,7 +310,8 @@ def _finished(changes: MemberChanges, awaited: int, node: int = 0) -> Result:
         "Running programs have learned the addresses. For their next start:",
         "  run `quorumbook members list` on each machine without a node",
         f"  give bots these addresses: {nodes}",
-        "If commands are signed, restart web processes, resolvers, schedulers and makers then.",
+        "If commands are signed, run it on the nodes' machines too, with --accept for a new node.",
+        "Then restart web processes, resolvers, schedulers and makers.",
         "Update Prometheus' targets and the firewalls, too.",
         node=node,
     )

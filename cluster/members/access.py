@@ -1,7 +1,8 @@
 """Asks the leader for the member list, and sends it an operator's requests."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Iterable
+from collections.abc import AsyncIterator, Awaitable, Callable, Hashable, Iterable
+from contextlib import asynccontextmanager
 from pathlib import Path
 from random import SystemRandom
 from typing import Final, TypeVar
@@ -20,7 +21,7 @@ from quorumbook.cluster.members.report import Report
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.config import Endpoint
 from quorumbook.node.member_frames import MembersChange, encode_change
-from quorumbook.node.membership.member_list import MEMBER_RULES
+from quorumbook.node.membership.member_list import MEMBER_RULES, Membership
 from quorumbook.node.membership.members_file import MEMBERS_FILE, members_text
 from quorumbook.node.membership.requests import ChangeRefusedError, Refusal
 from quorumbook.node.protocol import messages, refusals
@@ -115,8 +116,7 @@ class MemberAccess:
         if not records:
             raise DeploymentError("the node that answered has not joined the cluster yet")
         report = Report.of(parse_members(records))
-        if report.listed.version > self._saved:
-            await self._check_addresses([one.address.client for one in report.listed.members])
+        if report.listed.version > self._saved and await self._may_save(report.listed):
             root = self._deployment.root
             if not (root / BASE_PORT).exists():
                 replace(root / BASE_PORT, f"{self._deployment.base_port}\n".encode())
@@ -124,31 +124,53 @@ class MemberAccess:
             self._saved = report.listed.version
         return report
 
-    async def _check_addresses(self, listed: list[Endpoint]) -> None:
+    async def _may_save(self, listed: Membership) -> bool:
         """Refuse a list with which one node could pass for two, once commands are signed.
 
         Programs believe what two of the saved addresses say, and a leader can make up any list.
+        Return False for a list that is about to change, or has changed meanwhile.
         """
-        new = [str(one) for one in listed if one not in self._accepted]
-        is_short = len(set(listed)) < min(_FEWEST_NODES, len(self._deployment.members))
-        if not self._deployment.is_spread or not (new or is_short):
-            return
+        if not self._deployment.is_spread:
+            return True
+        if not self._nodes.requires_signatures:
+            async with self._two_nodes(self._nodes) as nodes:
+                if not await nodes.are_needed(0):
+                    return True
+        addresses = [one.address.client for one in listed.members]
+        if new := [str(one) for one in addresses if one not in self._accepted]:
+            raise DeploymentError(
+                f"the leader's list has addresses that this machine does not know: {', '.join(new)}"
+                ". Nothing is saved. If operators have added these nodes, run `quorumbook members "
+                f"list --accept {' --accept '.join(new)}`"
+            )
+        voters = [one.address.client for one in listed.members if one.votes]
+        fewest = min(_FEWEST_NODES, len(self._deployment.voters))
+        if len(set(voters)) < fewest:
+            if len(listed.final_voters) >= fewest and not listed.is_settled:
+                return False
+            raise DeploymentError("the leader's list has fewer than three voters, so it is false")
+        return len(voters) == 1 or await self._is_confirmed(listed, voters)
+
+    async def _is_confirmed(self, listed: Membership, voters: list[Endpoint]) -> bool:
+        async def ask(reader: Reader) -> tuple[Hashable, int, bool]:
+            answer = await reader.ask(messages.MEMBERS, linearizable=False)
+            own = Report.of(parse_members(answer.records)).listed if answer.records else None
+            if own is None or (own.version <= listed.version and own != listed):
+                raise NotConnectedError("it has another member list")
+            # Statements cover the engine's history, in which no member list is.
+            return own, -1, own == listed
+
+        async with self._two_nodes(KnownNodes(voters)) as nodes:
+            return await nodes.agreed(ask)
+
+    @asynccontextmanager
+    async def _two_nodes(self, known: KnownNodes) -> AsyncIterator[TwoNodes]:
         tls = self._deployment.client_authorities()
-        nodes = TwoNodes(
-            self._nodes, self._key, timing=ClientTiming(), random=SystemRandom(), tls=tls
-        )
+        nodes = TwoNodes(known, self._key, timing=ClientTiming(), random=SystemRandom(), tls=tls)
         try:
-            if not await nodes.are_needed(0):
-                return
+            yield nodes
         finally:
             await nodes.close()
-        if is_short:
-            raise DeploymentError("the leader's list has fewer than three nodes, so it is false")
-        raise DeploymentError(
-            f"the leader's list has addresses that this machine does not know: {', '.join(new)}. "
-            "Nothing is saved. If operators have added these nodes, run `quorumbook members list "
-            f"--accept {' --accept '.join(new)}`"
-        )
 
     def _run(self, work: Callable[[Reader], Awaitable[_T]], seconds: float | None = None) -> _T:
         timing = ClientTiming() if seconds is None else ClientTiming(open=seconds, reply=seconds)

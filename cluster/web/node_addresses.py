@@ -12,6 +12,8 @@ def write_node_addresses(deployment: Deployment) -> None:
     if not deployment.members_version:
         return
     voters = [deployment.member(number) for number in deployment.voters]
+    if len({one.client for one in voters}) <= 1:  # The process would believe that node.
+        return
     lists = {"nodes": [one.client for one in voters], "status": [one.http for one in voters]}
     for file in deployment.root.glob("web-*/web.toml"):
         text = before = file.read_text()

@@ -30,6 +30,8 @@ class ReplicaMembers:
 
     A committed list is never cut, so it is safe to act on one that a peer tells. It is never used
     to count a majority: that is the list in the node's own log, in `history`.
+
+    Once commands are signed, one node may lie. A told list then counts when two peers tell it.
     """
 
     def __init__(
@@ -41,6 +43,7 @@ class ReplicaMembers:
         snapshot_members: Callable[[], bytes],
         *,
         joins: bool,
+        doubts_peers: Callable[[], bool] = bool,
     ) -> None:
         """Start with the members of `node.toml`. Raises RemovedError if this node was removed."""
         self._node = identity.node
@@ -50,6 +53,8 @@ class ReplicaMembers:
         self._directory = directory
         self._snapshot_members = snapshot_members
         self._joins = joins
+        self._doubts_peers = doubts_peers
+        self._told: dict[int, Membership] = {}
         self._record: MemberRecord | None = None
         self.committed = NO_MEMBERS if joins else Membership.founding(settings)
         self.history = MemberHistory(self.committed)
@@ -64,7 +69,7 @@ class ReplicaMembers:
         Raises RemovedError, or MembersChangedError if `node.toml` still counts and has changed.
         """
         self.history.load(snapshot_index, self._snapshot_members(), core.journal.entries)
-        self.learn(self.history.at(core.commit_index))
+        self._learn_from_log(self.history.at(core.commit_index))
         if self._record is None and not self._joins and self.committed.version == 0:
             self._record = MemberRecord(self._files, self._directory, self._settings)
 
@@ -80,9 +85,12 @@ class ReplicaMembers:
         def dial() -> None:
             dialler.set_peers(self._peer_addresses())
 
-        def told(committed: Membership) -> None:
+        def told(peer: int, committed: Membership) -> None:
+            self._told[peer] = committed
+            tellers = sum(one.encode() == committed.encode() for one in self._told.values())
             try:
-                self.learn(committed)
+                if tellers > 1 or not self._doubts_peers():
+                    self.learn(committed)
             except RemovedError as error:  # The transport would only close the connection.
                 fail(error)
             if self._has_lost_its_disk(committed, guard.core):
@@ -114,6 +122,11 @@ class ReplicaMembers:
         if self._record is not None and self.committed.version == 0:
             self._record.update(commit_index)
 
+    def _learn_from_log(self, listed: Membership) -> None:
+        # An honest leader never sends a node the entry that removes it.
+        if not (listed.has_removed(self._node) and self._doubts_peers()):
+            self.learn(listed)
+
     def learn(self, committed: Membership) -> None:
         """Take note of a committed list. Raises RemovedError if it has removed this node."""
         if committed.version <= self.committed.version:
@@ -136,7 +149,7 @@ class ReplicaMembers:
     def _applied(self, index: int) -> None:
         """Continue after the entry at `index`, which has a list, was applied."""
         listed = self.history.at(index)
-        self.learn(listed)
+        self._learn_from_log(listed)
         for asked, future in self._asked:
             if asked == listed and not future.done():
                 future.set_result(listed)

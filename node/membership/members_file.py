@@ -1,15 +1,17 @@
 """`members.toml`: the newest committed list, for the command line and settlers.
 
-The node writes it, and consensus never reads it.
+The node writes it until commands are signed, and then only `quorumbook members` does. Consensus
+never reads it.
 """
 
 import json
+from contextlib import suppress
 from pathlib import Path
 from typing import Final, Literal
 
 from msgspec import Struct
 
-from quorumbook.config.loading import convert, read
+from quorumbook.config.loading import ConfigError, convert, read
 from quorumbook.config.schema import Member, NodeConfig
 from quorumbook.node.membership.member_list import Address, ListedMember, Membership, Wanted
 
@@ -64,5 +66,8 @@ def current_members(config: NodeConfig) -> list[Member]:
 
     Raises ConfigError.
     """
-    listed = read_members(Path(config.data))
+    lists = [read_members(Path(config.data))]
+    with suppress(ConfigError, OSError):  # That of `quorumbook members` may be another user's.
+        lists.append(read_members(Path(config.data).parent))
+    listed = max(filter(None, lists), key=lambda one: one.version, default=None)
     return [member.as_setting() for member in listed.members] if listed else list(config.members)

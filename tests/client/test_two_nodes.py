@@ -11,6 +11,7 @@ from msgspec import structs
 from nacl.signing import SigningKey
 
 from quorumbook.client import Client, ClientTiming, NotConfirmedError, SyncClient, load_key
+from quorumbook.client.formats.records import MEMBER
 from quorumbook.client.streams import two_nodes
 from quorumbook.client.streams.compared_fields import NAMES
 from quorumbook.client.transport.connection import Address
@@ -18,6 +19,7 @@ from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.markets.directory import Directory
 from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.cluster.members import access
 from quorumbook.cluster.members.access import MemberAccess
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue import clients
@@ -261,6 +263,36 @@ def test_leaders_member_list_adds_no_address_that_nobody_has_named(
     assert not (tmp_path / "members.toml").exists()
     MemberAccess(machine, accepted=[one.client for one in real.members]).read()
     assert (tmp_path / "members.toml").exists()
+
+
+@pytest.mark.parametrize("voters", [1, 3])
+def test_member_list_that_only_one_node_has_is_not_saved(
+    nodes: Nodes, tmp_path: Path, voters: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(access, "ClientTiming", lambda: IMPATIENT)
+    real, liar = nodes.terminal.deployment, nodes.terminal("status")["leader"]
+    shutil.copy(real.root / "operator.key", tmp_path)
+    (tmp_path / "node-1").mkdir()
+    shutil.copy(real.config_file(1), tmp_path / "node-1")
+    ordered = sorted(real.members, key=lambda one: one.number != liar)
+    members = tuple(
+        structs.replace(one, client_port=relay.port, host="localhost" if at else one.host)
+        for at, (one, relay) in enumerate(zip(ordered, nodes.relays, strict=True))
+    )
+
+    def lie(frame: bytes) -> bytes:
+        if not is_answer(frame, messages.MEMBERS):
+            return frame
+        rows = [list(one) for one in MEMBER.iter_unpack(frame[messages.ANSWER_RECORDS :])]
+        for place, row in enumerate(rows):  # The version and the vote.
+            row[0], row[4] = 1_000, place < voters
+        return frame[: messages.ANSWER_RECORDS] + b"".join(MEMBER.pack(*row) for row in rows)
+
+    nodes.relays[0].changes = lie
+    machine = Deployment(tmp_path, members, real.cluster_id)
+    with pytest.raises(DeploymentError, match=r"fewer than three voters|another member list"):
+        MemberAccess(machine, accepted=[one.client for one in real.members]).read()
+    assert not (tmp_path / "members.toml").exists()
 
 
 def test_node_that_denies_the_switch_alone_gets_no_signature(

@@ -94,7 +94,7 @@ class Liar:
         self._confirm_everything(node)
         guard = node.replica.guard
         guard.on_divergence = lambda *_digests: None
-        guard.on_members_told = lambda _committed: None
+        guard.on_members_told = lambda _peer, _committed: None
         self._send = guard.outbound.send_now
         guard.outbound.send_now = self._rewrite_and_send
 

@@ -120,7 +120,7 @@ class RaftGuard:
             core, self.history, self.peers, self.election, self.rules, timing, now
         )
         self.on_members_changed: Callable[[], None] = lambda: None
-        self.on_members_told: Callable[[Membership], None] = lambda _committed: None
+        self.on_members_told: Callable[[int, Membership], None] = lambda _peer, _committed: None
         self.digest_at: Callable[[int], bytes | None] = lambda _index: None
         self.on_divergence: Callable[[int, int, bytes, bytes], None] = ignore_divergence
         self._gossip = GossipExchange(
@@ -160,7 +160,7 @@ class RaftGuard:
             PreVoteRequest: lambda peer, m: election.receive_pre_vote_request(peer.peer, m),
             PreVote: lambda peer, m: election.receive_pre_vote(peer.peer, m),
             NewerTerm: self._receive_newer_term,
-            KnownMembers: lambda _peer, m: self.on_members_told(m.committed),
+            KnownMembers: lambda peer, m: self.on_members_told(peer.peer, m.committed),
             Gossip: self._gossip.receive,
             Stated: lambda _peer, m: self.on_stated(m),
             RecoveryRequest: self._receive_recovery_question,

@@ -43,3 +43,16 @@ def test_clients_share_the_addresses_that_they_are_given() -> None:
     shared = KnownNodes([A])
 
     assert KnownNodes.of(shared) is shared
+
+
+def test_no_member_list_takes_the_given_addresses_away_for_good() -> None:
+    given = [Address("localhost", port) for port in (1, 2, 3)]
+    unsigned, signed = KnownNodes(given), KnownNodes(given)
+    signed.note_switch()
+    for known in (unsigned, signed):
+        known.learn(b"c", 0, given)
+        known.learn(b"c", 99, given[:1])
+    assert (list(unsigned), list(signed)) == (given[:1], given)
+
+    unsigned.recall_configured()
+    assert list(unsigned) == given
