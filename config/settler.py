@@ -41,6 +41,8 @@ class ChainConfig(Struct, frozen=True, forbid_unknown_fields=True):
     """How long a node has for each answer."""
     logs_range: Annotated[int, Meta(ge=1)] = LOGS_RANGE
     """Blocks in one question for events. A node that refuses so many is asked for fewer."""
+    agree: bool = False
+    """Whether two `urls` must agree on a deposit. Of three or more, two always must."""
 
 
 class SettlerConfig(Struct, frozen=True, forbid_unknown_fields=True):

@@ -17,11 +17,13 @@ from hexbytes import HexBytes
 from web3 import Web3
 from web3.exceptions import Web3Exception
 
+from quorumbook.config.chain_providers import provider_urls
 from quorumbook.contracts import artefacts
 from quorumbook.contracts.addresses import AddressError, parse_address
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.node_provider import NodeProvider
+from quorumbook.contracts.providers.provider_list import ProviderList
 
 USDC: Final = {
     42_161: "0xaf88d065e77c8cC2239327C5EDb3A432268e5831",
@@ -39,6 +41,8 @@ _ARB_SYS: Final = to_checksum_address(f"0x{100:040x}")
 """Every Arbitrum chain has code there, and no other."""
 _WORD: Final = 32
 _TIMEOUT_S: Final = 30
+_TIMEOUT_IN_LIST_S: Final = 10
+_TRIES: Final = 4
 
 
 class DeploymentRefusedError(Exception):
@@ -102,12 +106,20 @@ class Finding(NamedTuple):
 
 
 @contextmanager
-def connect(url: str) -> Iterator[Web3]:
-    """Give a connection to a node; what fails names its host and never the rest of the address."""
+def connect(url: str, *, needs_two: bool = False) -> Iterator[Web3]:
+    """Give a connection to one or more providers. Errors name hosts, and never a whole address.
+
+    `ProviderList.ask` explains `needs_two`.
+    """
+    is_list = len(provider_urls(url)) > 1
+    seconds = _TIMEOUT_IN_LIST_S if is_list else _TIMEOUT_S
+    web3 = Web3(NodeProvider(ProviderList(url, tries=_TRIES), seconds, needs_two=needs_two))
+    web3.middleware_onion.remove("validation")  # It asks for the chain's ID before every call.
     try:
-        yield Web3(NodeProvider(url, _TIMEOUT_S))
+        yield web3
     except NodeError as error:
-        raise DeploymentRefusedError(f"the node at {urlsplit(url).hostname} {error}") from error
+        who = "the list of providers" if is_list else f"the node at {urlsplit(url).hostname}"
+        raise DeploymentRefusedError(f"{who} {error}") from error
 
 
 def local_account(key: bytes | str) -> LocalAccount:

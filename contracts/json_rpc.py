@@ -98,14 +98,20 @@ class JsonRpc:
         self._numbers: Final = itertools.count(1)
         self._at_once = CALLS_AT_ONCE
         self._busy = 0  # replies in a row that asked for a pause
-        self._free_at = 0.0
+        self._free_at = self._delay_s = 0.0
         self._reason = ""
 
-    def ask(self, calls: Sequence[Call]) -> Generator[Post, Reply, list[Answer]]:
+    def delay(self, seconds: float) -> None:
+        """Make a pause before the next request."""
+        self._delay_s = seconds
+
+    def ask(
+        self, calls: Sequence[Call], *, waits: bool = True
+    ) -> Generator[Post, Reply, list[Answer]]:
         """Return the answers to all calls, in their order. Raises NodeError.
 
-        A pause that the node asks for is made if it is short. Plans limit how many calls come in
-        one request, and each refuses more in words of its own: then fewer are sent.
+        A pause that the node asks for is made if it is short, and the caller `waits`. Plans limit
+        the calls in one request, and each refuses more in words of its own: then fewer are sent.
         """
         answers: list[Answer] = []
         tries, at_once = 0, self._at_once
@@ -113,13 +119,13 @@ class JsonRpc:
             asked = calls[len(answers) : len(answers) + at_once]
             numbers = [next(self._numbers) for _ in asked]
             busy = self._busy  # Concurrent requests that are all refused count as one.
-            reply = yield Post(self._request(asked, numbers), self._pause())
+            reply = yield Post(self._request(asked, numbers), self._pause(waits=waits))
             try:
                 found = self._answers(reply, numbers)
                 if refusal := _common_refusal(found):
                     # The first call alone shows whether the cause was their number.
                     number = next(self._numbers)
-                    reply = yield Post(self._request(asked[:1], [number]), self._pause())
+                    reply = yield Post(self._request(asked[:1], [number]), self._pause(waits=waits))
                     (alone,) = self._answers(reply, [number])
                     if alone.get("error", {}).get("message") != refusal:
                         self._at_once = at_once = len(asked) // 2
@@ -149,12 +155,13 @@ class JsonRpc:
         ]
         return _encode(requests if len(requests) > 1 else requests[0])
 
-    def _pause(self) -> float:
+    def _pause(self, *, waits: bool) -> float:
         """Return how long to wait before the next request. Raises BusyError if that is long."""
         left = max(0.0, self._free_at - time.monotonic())
-        if left > WAIT_S_MAX:
+        if left > (WAIT_S_MAX if waits else 0):
             raise BusyError(f"{self._reason}; it is asked again in {left:.0f} s", left)
-        return left
+        delay_s, self._delay_s = self._delay_s, 0.0
+        return max(left, delay_s)
 
     def _note_pause(self, error: BusyError, busy: int) -> None:
         wait_s = min(2.0**busy, _BUSY_S_MAX) if error.wait_s is None else error.wait_s

@@ -1,5 +1,6 @@
 """API keys, catalogue and the other web tables: copied to a SQLite file, and back to a database."""
 
+import re
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing
@@ -16,7 +17,7 @@ from quorumbook.client.history.database import (
     Transaction,
     open_database,
 )
-from quorumbook.cluster.catalogue import play_tables, public_accounts, reward_tables
+from quorumbook.cluster.catalogue import key_wallets, play_tables, public_accounts, reward_tables
 from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
 
 PICTURES: Final = "web_pictures"
@@ -24,7 +25,7 @@ _NEVER_COPIED: Final = ("web_logins", "web_requests", "web_changes")
 """People log in again, so no login that has ended can return. Requests expire in minutes.
 The log of changes comes last, because deleting the others adds to it."""
 _LEADERBOARD: Final = "web_leaderboard"
-_OTHER_SCHEMAS: Final = (play_tables, public_accounts, reward_tables)
+_OTHER_SCHEMAS: Final = (play_tables, public_accounts, reward_tables, key_wallets)
 """Modules with tables and migrations of their own, which a database may lack."""
 _ROWS: Final = 200
 """In memory at a time; a picture is a row."""
@@ -173,11 +174,15 @@ def count_keys(database: Database) -> KeyCounts:
 def _tables_in(file: Transaction) -> dict[str, list[str]]:
     """Return the columns of each web table of a SQLite file, so a new table is never forgotten."""
     names = file.rows("SELECT name FROM sqlite_master WHERE type = 'table' AND name GLOB 'web_*'")
-    return {
+    tables = {
         table: [row[0] for row in file.rows("SELECT name FROM pragma_table_info(?)", (table,))]
         for (table,) in sorted(names)
         if table not in _NEVER_COPIED
     }
+    for table, columns in tables.items():  # The names go into statements on another database.
+        if not all(re.fullmatch("[a-z0-9_]+", name) for name in (table, *columns)):
+            raise DatabaseError(f"the table {table!r} has a name that no version has written")
+    return tables
 
 
 def _rows_of(transaction: Transaction, table: str, columns: list[str]) -> Iterator[list[Row]]:

@@ -17,6 +17,7 @@ from quorumbook.client.history.driver import read_versions
 from quorumbook.cluster.catalogue import (
     change_log,
     heartbeats,
+    key_wallets,
     live_prices,
     public_accounts,
     reward_tables,
@@ -28,7 +29,14 @@ LIMITS: Final = WaitLimits(connect=3.0, lock=5.0, statement=5.0, idle=10.0)
 WAIT_SECONDS: Final = 8.0
 """The longest wait of a request for these tables, with its wait for a thread."""
 _THREADS: Final = 4
-_OTHER_SCHEMAS: Final = (change_log, live_prices, heartbeats, public_accounts, reward_tables)
+_OTHER_SCHEMAS: Final = (
+    change_log,
+    live_prices,
+    heartbeats,
+    public_accounts,
+    reward_tables,
+    key_wallets,
+)
 """Modules with tables and migrations of their own, which an older program does not look at."""
 
 

@@ -12,6 +12,7 @@ from quorumbook.cluster.chain.sender import Transaction
 from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
 from quorumbook.contracts import deploy
 from quorumbook.contracts.deploy import WITHDRAWAL_DELAY_S, Deployed, DeploymentRefusedError, Terms
+from quorumbook.contracts.json_rpc import NodeError
 
 _WITHDRAWAL_DELAY_MAX_S: Final = 3 * 86_400
 Create = Callable[[Web3, LocalAccount, bytes], Deployed]
@@ -72,6 +73,20 @@ def deploy_vault(
             "another delay needs --vault-version 3"
         )
     return create(web3, payer, deploy.creation_code(web3, code.artefact, *arguments))
+
+
+def deploy_and_compare(
+    web3: Web3, payer: LocalAccount, terms: Terms
+) -> tuple[Deployed, list[deploy.Finding]]:
+    """Deploy a vault and check it. If the check gets no answer, the error names the vault."""
+    vault = deploy_vault(web3, payer, terms)
+    try:
+        return vault, list(deploy.compare(web3, vault, terms))
+    except (NodeError, *deploy.FAILURES) as error:
+        raise DeploymentRefusedError(
+            f"the vault is deployed, but its check has failed ({error}). Repeat the command with "
+            f"--check {vault.address} --block {vault.block}"
+        ) from error
 
 
 def _check_delay(web3: Web3, delay: int) -> None:

@@ -1,5 +1,6 @@
 """Sends the transactions of a command, and waits until blocks have them."""
 
+import time
 from collections.abc import Sequence
 from typing import Final
 
@@ -18,6 +19,9 @@ from quorumbook.contracts.deploy import DeploymentRefusedError
 from quorumbook.contracts.json_rpc import NodeError
 
 RECEIPT_SECONDS: Final = 120
+UNCONFIRMED_SECONDS: Final = 10
+"""The wait for a transaction that no provider has accepted."""
+_PAUSE_SECONDS: Final = 0.5
 
 
 def execute(web3: Web3, sender: LocalAccount, transactions: Sequence[Transaction]) -> list[Receipt]:
@@ -30,26 +34,54 @@ def execute(web3: Web3, sender: LocalAccount, transactions: Sequence[Transaction
     receipts: list[Receipt] = []
     try:
         while left := transactions[len(receipts) :]:
-            sent = run(own.send(chain_id, left[:IN_FLIGHT_MAX]), web3)
-            receipts += _await_all(web3, own, sent)
+            receipts += _send_some(web3, own, chain_id, left[:IN_FLIGHT_MAX])
             for one, receipt in zip(transactions, receipts, strict=False):
                 if not receipt.succeeded:
                     who = one.to or "the constructor"
                     raise DeploymentRefusedError(f"{who} refused transaction {receipt.transaction}")
     except UnknownOutcomeError as error:
+        others = [one for one in own.pending.values() if one not in str(error)]
         raise DeploymentRefusedError(
             f"the node {error}. Look it up before you repeat the command"
+            + (f". Also sent: {', '.join(others)}" if others else "")
+        ) from error
+    except KeyboardInterrupt as error:
+        if not own.pending:
+            raise
+        raise DeploymentRefusedError(
+            f"interrupted after sending {', '.join(own.pending.values())}. Look it up before you "
+            "repeat the command"
         ) from error
     return receipts
 
 
-def _await_all(web3: Web3, sender: Sender, sent: dict[int, str]) -> list[Receipt]:
-    """Wait for transactions; return their receipts in order. Raises UnknownOutcomeError."""
+def _send_some(
+    web3: Web3, sender: Sender, chain_id: int, transactions: Sequence[Transaction]
+) -> list[Receipt]:
+    """Send the first transactions, and return their receipts. Raises UnknownOutcomeError."""
     try:
-        receipts = run(sender.receipts(list(sent), RECEIPT_SECONDS), web3)
-    except NodeError as error:
-        raise UnknownOutcomeError(str(error), sent[min(sent)]) from error
+        sent = run(sender.send(chain_id, transactions), web3)
+    except UnknownOutcomeError as error:
+        try:  # A provider may have passed them on, and lost only its answer.
+            return _await_all(
+                web3, sender, sender.pending, min(UNCONFIRMED_SECONDS, RECEIPT_SECONDS)
+            )
+        except UnknownOutcomeError:
+            raise error from None
+    return _await_all(web3, sender, sent, RECEIPT_SECONDS)
+
+
+def _await_all(web3: Web3, sender: Sender, sent: dict[int, str], seconds: float) -> list[Receipt]:
+    """Wait for transactions, also while no provider answers. Raises UnknownOutcomeError."""
+    end = time.monotonic() + seconds
+    receipts: list[Receipt] | None = None
+    while receipts is None:
+        try:
+            receipts = run(sender.receipts(list(sent), end - time.monotonic()), web3)
+        except NodeError as error:
+            if time.monotonic() >= end:
+                raise UnknownOutcomeError(str(error), sent[min(sent)]) from error
+            time.sleep(_PAUSE_SECONDS)
     if missing := sent.keys() - {one.nonce for one in receipts}:
-        reason = f"has no receipt after {RECEIPT_SECONDS} s"
-        raise UnknownOutcomeError(reason, sent[min(missing)])
+        raise UnknownOutcomeError(f"has no receipt after {seconds} s", sent[min(missing)])
     return sorted(receipts, key=lambda one: one.nonce)

@@ -14,20 +14,26 @@ from web3.types import RPCEndpoint, RPCResponse
 from quorumbook.config.outgoing.asynchronous import Connections
 from quorumbook.config.outgoing.messages import Answer as Reply
 from quorumbook.config.outgoing.messages import RequestError
-from quorumbook.contracts.json_rpc import Answer, Call, JsonRpc, NodeError, Post
+from quorumbook.contracts.json_rpc import Answer, Call, NodeError, Post
+from quorumbook.contracts.providers.provider_list import ProviderList
 
 
 class HttpProvider(AsyncJSONBaseProvider):
-    """One address of a node, whose connections are kept open. Every call may raise NodeError."""
+    """One or more providers of a chain, on open connections. Every call may raise NodeError."""
 
-    def __init__(self, url: str, timeout_s: float) -> None:
-        """Connect with the first request; wait so long for each answer."""
+    def __init__(
+        self, url: str | ProviderList, timeout_s: float, *, needs_two: bool = False
+    ) -> None:
+        """Connect with the first request; wait so long for each answer.
+
+        `url` may have several addresses. `ProviderList.ask` explains `needs_two`.
+        """
         super().__init__()
         # A revert may ask the caller to fetch any URL and continue with the answer.
         self.global_ccip_read_enabled = False
-        self._url: Final = url
+        self._needs_two: Final = needs_two
         self._timeout_s: Final = timeout_s
-        self._rpc: Final = JsonRpc(url)
+        self.providers: Final = ProviderList(url) if isinstance(url, str) else url
         self._connections: Final = Connections()
 
     async def make_request(self, method: RPCEndpoint, params: Any) -> RPCResponse:  # noqa: ANN401 - web3's signature
@@ -44,18 +50,23 @@ class HttpProvider(AsyncJSONBaseProvider):
 
     async def ask(self, calls: Sequence[Call]) -> list[Answer]:
         """Return the answers to several calls, in their order: each is a result or an error."""
-        asking = self._rpc.ask(calls)
+        asking = self.providers.ask(calls, needs_two=self._needs_two)
         try:
             post = next(asking)
             while True:
-                post = asking.send(await self._send(post))
+                try:
+                    reply = await self._send(*post)
+                except NodeError as error:
+                    post = asking.throw(error)
+                else:
+                    post = asking.send(reply)
         except StopIteration as end:
             answers: list[Answer] = end.value
             return answers
 
-    async def _send(self, post: Post) -> Reply:
+    async def _send(self, url: str, post: Post) -> Reply:
         await asyncio.sleep(post.wait_s)
-        request = post.request(self._url, self._timeout_s, is_idempotent=True)
+        request = post.request(url, self._timeout_s, is_idempotent=True)
         try:
             return await self._connections.fetch(request)
         except RequestError as error:

@@ -1,6 +1,5 @@
 """What a node's error means for a transaction: the vault reverts, or no block can hold it."""
 
-import re
 from typing import Any, Final
 
 from web3.exceptions import ContractLogicError, Web3RPCError
@@ -9,11 +8,10 @@ from quorumbook.cluster.chain.rpc_nodes import BadNodeError
 from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.output.visible_text import visible
 from quorumbook.contracts import reverts
+from quorumbook.contracts.providers.answers import is_revert
 
 _TEXT_MAX: Final = 200
 """Longest part of a node's message that is shown."""
-_REVERTED: Final = 3
-_REVERT_DATA: Final = re.compile("revert|0x[0-9a-f]{8}", re.IGNORECASE)
 _TOO_LARGE: Final = (
     "gas required exceeds",
     "out of gas",
@@ -49,8 +47,7 @@ def explain_answer(answer: Any) -> None:  # noqa: ANN401 - web3's type is no mor
         return
     fields = answer["error"]
     error = Web3RPCError(str(fields["message"]), rpc_response=answer)
-    # Some nodes name a revert only by its code, or in its data.
-    if fields.get("code") == _REVERTED or _REVERT_DATA.match(str(fields.get("data"))):
+    if is_revert(answer) and not (is_too_large(error) and "data" not in fields):
         raise refusal(error)
     explain(error)
 

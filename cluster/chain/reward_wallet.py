@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple, TypeVar
 
 from quorumbook.cluster.chain.event_search import Event, EventSearch
+from quorumbook.cluster.chain.http_provider import HttpProvider
 from quorumbook.cluster.chain.relaying import contract_call, usdc_interface
 from quorumbook.cluster.chain.rpc_nodes import BadNodeError, RpcNodes, View, output_of
 from quorumbook.cluster.chain.sender import Reserve, Sender, Transaction
@@ -20,6 +21,7 @@ from quorumbook.cluster.chain.vault_reader import ASKED_AT_ONCE, open_vault
 from quorumbook.config.settler import FEE_MAX, LOGS_RANGE, TIMEOUT_MS
 from quorumbook.contracts import deploy
 from quorumbook.contracts.addresses import checksummed
+from quorumbook.contracts.json_rpc import NodeError
 
 MARK: Final = b"quorumbook reward"
 GAS_PRICE_MAX: Final = 10**9
@@ -62,7 +64,7 @@ class RewardWallet:
     def __init__(self, url: str, vault: str, key: bytes, fee_max: int | None = None) -> None:
         """Look at the vault, which blocks. Offer at most `fee_max` wei for a unit of gas."""
         try:
-            with open_vault(url, vault) as found:
+            with open_vault(url, vault, needs_two=True) as found:
                 chain_id, self._vault = found.chain_id, found.vault
                 self._usdc = deploy.address(found.call("usdc"))
         except deploy.FAILURES as error:
@@ -70,15 +72,25 @@ class RewardWallet:
         is_development = chain_id in deploy.DEVELOPMENT_CHAINS
         fee_max = fee_max or (FEE_MAX if is_development else GAS_PRICE_MAX)
         self._depth: Depth = "safe" if is_development else "finalized"
-        self._nodes = RpcNodes([url], chain_id, timeout_s=TIMEOUT_MS / 1e3, logs_range=LOGS_RANGE)
+        self._nodes = RpcNodes(
+            [url], chain_id, timeout_s=TIMEOUT_MS / 1e3, logs_range=LOGS_RANGE, needs_two=True
+        )
+        self._provider = HttpProvider(self._nodes.providers, TIMEOUT_MS / 1e3, needs_two=True)
+        self.is_development: Final = is_development
         self._search = EventSearch(self._vault, ENTERED, 0, may_scan=True)
         self._sender = Sender(deploy.local_account(key), fee_max)
         self.address: Final = bytes.fromhex(self._sender.address[2:])
         self.vault: Final = bytes.fromhex(self._vault[2:])
 
+    @property
+    def gas_price(self) -> int:
+        """Return the last known price of a unit of gas, in wei."""
+        return self._nodes.base_fee
+
     async def close(self) -> None:
         """Close the connection."""
         await self._nodes.close()
+        await self._provider.disconnect()
 
     async def final(self, after: int, wallets: Sequence[bytes]) -> FinalPayments:
         """Return final payments after an inbox entry, and the nonces of some wallets."""
@@ -137,10 +149,11 @@ class RewardWallet:
         return len(sent)
 
     async def _run(self, steps: Steps[_Result]) -> _Result:
-        # There is one node and one try, so the steps are begun only once.
-        return await self._nodes.ask(
-            "latest", lambda view: run_async(steps, view.node.provider.ask)
-        )
+        # Steps cannot begin again, so the list changes the provider between two calls.
+        try:
+            return await run_async(steps, self._provider.ask)
+        except NodeError as error:
+            raise ChainError(f"the chain's node {error}") from error
 
     async def _holdings(self, view: View) -> Holdings:
         token, usdc, at = usdc_interface(), bytes.fromhex(self._usdc[2:]), view.at()

@@ -2,8 +2,7 @@
 
 import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from types import MappingProxyType
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple, TypeVar, cast
 from urllib.parse import urlsplit
 
 from eth_typing import ChecksumAddress
@@ -12,24 +11,16 @@ from web3.exceptions import Web3Exception, Web3RPCError
 from web3.types import BlockData
 
 from quorumbook.cluster.chain.http_provider import HttpProvider
-from quorumbook.cluster.chain.vault_chain import ChainError, Depth, RefusedError
+from quorumbook.cluster.chain.vault_chain import ChainError, Depth, RefusedError, UnconfirmedError
 from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.config.chain_providers import provider_urls
 from quorumbook.contracts.json_rpc import Answer, NodeError
+from quorumbook.contracts.providers import comparison
+from quorumbook.contracts.providers.provider_list import ProviderList
 
 Result = TypeVar("Result")
 
-BEHIND_MAX: Final[Mapping[Depth, int]] = MappingProxyType(
-    {"latest": 240, "safe": 6_000, "finalized": 6_000}
-)
-"""Blocks by which a node may be behind the newest one known, by depth.
-
-On Arbitrum, 240 are a minute. Safe and finalized blocks arrive about 1,500 at a time, and on some
-nodes minutes later than on others.
-"""
-_OLD_S: Final[Mapping[Depth, int]] = MappingProxyType(
-    {"latest": 60, "safe": 3_600, "finalized": 3_600}
-)
-"""Chains in use have newer blocks than that, by depth."""
+BEHIND_MAX: Final = cast("Mapping[Depth, int]", comparison.BEHIND_MAX)
 
 
 class BadNodeError(NodeError):
@@ -37,12 +28,16 @@ class BadNodeError(NodeError):
 
 
 class RpcNode:
-    """The URL of a chain node, and its state."""
+    """A chain node, or a list of providers that answers as one, and its state."""
 
-    def __init__(self, url: str, timeout_s: float, logs_range: int) -> None:
+    def __init__(
+        self, url: str | ProviderList, timeout_s: float, logs_range: int, *, needs_two: bool = False
+    ) -> None:
         # The path and the user of a URL are often a key, so only the host is ever shown.
-        self.name: Final = urlsplit(url).hostname or "?"
-        self.provider: Final = HttpProvider(url, timeout_s)
+        self.name: Final = (
+            urlsplit(url).hostname if isinstance(url, str) else "the list of providers"
+        )
+        self.provider: Final = HttpProvider(url, timeout_s, needs_two=needs_two)
         self.web3: Final = AsyncWeb3(self.provider, middleware=[])
         self.checked = False
         self.logs_range_max: Final = logs_range
@@ -117,7 +112,10 @@ def output_of(answer: Answer) -> bytes:
 
 
 class RpcNodes:
-    """Asks nodes in turn, starting with the one that answered last."""
+    """Asks nodes in turn, starting with the one that answered last.
+
+    Providers that must agree count as one node.
+    """
 
     def __init__(
         self,
@@ -128,25 +126,36 @@ class RpcNodes:
         logs_range: int,
         behind_max: Mapping[Depth, int] = BEHIND_MAX,
         tries: int = 1,
+        agree: bool = False,
+        needs_two: bool = False,
     ) -> None:
-        """Wait `timeout_s` for each answer."""
+        """Wait `timeout_s` for each answer. `needs_two` holds for every question."""
         if not urls:
             raise ChainError("no address of a node is configured")
         self.chain_id: Final = chain_id
-        self._nodes: Final = [RpcNode(url, timeout_s, logs_range) for url in urls]
+        self.providers: Final = ProviderList(" ".join(urls), chain_id, agree=agree)
+        if self.providers.compares:
+            self._nodes = [RpcNode(self.providers, timeout_s, logs_range, needs_two=needs_two)]
+            self._confirming = [RpcNode(self.providers, timeout_s, logs_range, needs_two=True)]
+        else:
+            each = provider_urls(" ".join(urls))
+            self._nodes = self._confirming = [RpcNode(url, timeout_s, logs_range) for url in each]
         self._behind_max: Final = behind_max
         self._tries: Final = tries
         self._newest: dict[Depth, int] = {}
         self.base_fee = 0
         """The price of a unit of gas in the newest known block, in wei."""
 
-    async def ask(self, depth: Depth, work: Callable[[View], Awaitable[Result]]) -> Result:
+    async def ask(
+        self, depth: Depth, work: Callable[[View], Awaitable[Result]], *, needs_two: bool = False
+    ) -> Result:
         """Return the result of `work` from the first node that can do it.
 
         `work` gets the node at its block of this depth. Raises ChainError if no node can.
+        `ProviderList.ask` explains `needs_two`.
         """
         failures: list[str] = []
-        for node in self._nodes * self._tries:
+        for node in (self._confirming if needs_two else self._nodes) * self._tries:
             try:
                 return await work(await self._view(node, depth))
             except (ChainError, RefusedError, AssertionError):
@@ -157,7 +166,7 @@ class RpcNodes:
                 self._put_last(node)
         # If a single node had reported a false newest block, all others would now count as behind.
         self._newest.clear()
-        raise ChainError(
+        raise (UnconfirmedError if needs_two and self.providers.compares else ChainError)(
             f"no node of chain {self.chain_id} can be used: {'; '.join(dict.fromkeys(failures))}"
         )
 
@@ -170,18 +179,17 @@ class RpcNodes:
         self._newest[depth] = max(self._newest.get(depth, 0), block["number"])
         if depth == "latest":
             self.base_fee = block.get("baseFeePerGas", 0)
-        if time.time() - block["timestamp"] > _OLD_S[depth]:
+        if time.time() - block["timestamp"] > comparison.OLD_SECONDS[depth]:
             # It may no longer follow the chain. The next node shows whether that is so.
             self._put_last(node)
         return View(node, depth, block)
 
     def _put_last(self, node: RpcNode) -> None:
-        self._nodes.remove(node)
-        self._nodes.append(node)
+        self._nodes.sort(key=lambda one: one is node)
 
     async def close(self) -> None:
         """Close all connections."""
-        for node in self._nodes:
+        for node in {*self._nodes, *self._confirming}:
             await node.provider.disconnect()
 
 

@@ -143,6 +143,11 @@ class Sender:
         self._chain_id = 0
         self._in_flight: dict[int, _InFlight] = {}
 
+    @property
+    def pending(self) -> dict[int, str]:
+        """The last hash of each nonce that was signed, and whose receipt was not returned yet."""
+        return {nonce: one.hashes[-1] for nonce, one in self._in_flight.items()}
+
     def try_calls(self, transactions: Sequence[Transaction]) -> Steps[list[bytes | RefusedError]]:
         """Return what each call would return now, or why it would revert. This costs no gas."""
         found: list[bytes | RefusedError] = []

@@ -107,6 +107,10 @@ class ChainError(Exception):
     """The chain did not answer, or not in time. The request may or may not have been executed."""
 
 
+class UnconfirmedError(ChainError):
+    """Two providers must agree on the answer, and they have not."""
+
+
 class GasTooExpensiveError(ChainError):
     """The chain has answered, and nothing was sent: gas costs more than the sender may offer."""
 

@@ -39,16 +39,7 @@ def find_events(
     interface = vault_interface()
     by_topic = {"0x" + interface.topic(name).hex(): name for name in names}
     topics = [list(by_topic), *(None if one is None else f"0x{one:064x}" for one in indexed)]
-    logs: list[dict[str, Any]] = []
-    end, widths, requests = blocks.stop, list(_WIDTHS), 0
-    while end > blocks.start and widths and requests < _REQUESTS_MAX:
-        first = max(blocks.start, end - widths[0])
-        where = {"fromBlock": hex(first), "toBlock": hex(end - 1)}
-        (answer,) = yield [("eth_getLogs", [{"address": vault, "topics": topics, **where}])]
-        if answer.get("result") is None:
-            widths = [one for one in widths if one < end - first]
-        else:
-            logs, end, requests = answer["result"] + logs, first, requests + 1
+    logs, end = yield from find_logs(vault, topics, blocks)
     events = []
     for log in logs:
         name = by_topic[log["topics"][0]]
@@ -56,3 +47,20 @@ def find_events(
         fields = interface.data(name, bytes.fromhex(log["data"][2:]))
         events.append(VaultEvent(name, number, tuple(others), fields, log["transactionHash"]))
     return Found(events, end)
+
+
+def find_logs(
+    contract: str, topics: Sequence[object], blocks: range
+) -> Steps[tuple[list[dict[str, Any]], int]]:
+    """Return the logs of any contract in the same way, and the first block that was searched."""
+    logs: list[dict[str, Any]] = []
+    end, widths, requests = blocks.stop, list(_WIDTHS), 0
+    while end > blocks.start and widths and requests < _REQUESTS_MAX:
+        first = max(blocks.start, end - widths[0])
+        where = {"fromBlock": hex(first), "toBlock": hex(end - 1)}
+        (answer,) = yield [("eth_getLogs", [{"address": contract, "topics": topics, **where}])]
+        if answer.get("result") is None:
+            widths = [one for one in widths if one < end - first]
+        else:
+            logs, end, requests = answer["result"] + logs, first, requests + 1
+    return logs, end

@@ -92,7 +92,8 @@ class VaultReader:
             first_block=first_block,
             tries=_TRIES,  # A long history takes thousands of answers, and nobody asks again.
             calls=calls,
-            may_scan=True,  # There is no other node to ask.
+            may_scan=True,  # There may be no other node to ask.
+            needs_two="never",  # An owner must be able to leave through the last provider.
         )
 
         async def run() -> _T:
@@ -110,9 +111,9 @@ class VaultReader:
 
 
 @contextmanager
-def open_vault(url: str, vault: str) -> Iterator[VaultReader]:
+def open_vault(url: str, vault: str, *, needs_two: bool = False) -> Iterator[VaultReader]:
     """Give the vault at an address. Raises DeploymentRefusedError where there is none."""
-    with deploy.connect(url) as web3:
+    with deploy.connect(url, needs_two=needs_two) as web3:
         found = VaultReader(url, web3, deploy.address(vault))
         if not _is_vault(found):
             raise deploy.DeploymentRefusedError(

@@ -2,7 +2,7 @@
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from functools import partial
-from typing import Final, TypeVar
+from typing import Final, Literal, TypeVar
 
 import msgspec
 from eth_typing import ChecksumAddress
@@ -10,6 +10,7 @@ from eth_utils.address import to_checksum_address
 
 from quorumbook.cluster.chain import event_search, typed_data
 from quorumbook.cluster.chain.batch_sender import BatchSender
+from quorumbook.cluster.chain.conditions import Conditions, read_conditions
 from quorumbook.cluster.chain.funds import Funds, read_funds
 from quorumbook.cluster.chain.root_history import CHUNKS_AT_ONCE, RootHistory
 from quorumbook.cluster.chain.rpc_nodes import (
@@ -19,6 +20,7 @@ from quorumbook.cluster.chain.rpc_nodes import (
     View,
     output_of,
 )
+from quorumbook.cluster.chain.steps import run_async
 from quorumbook.cluster.chain.vault_chain import (
     ROOT_VERSION,
     Batch,
@@ -35,6 +37,7 @@ from quorumbook.cluster.chain.vault_history import VaultHistory
 from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.chain.vault_versions import Contract, contract_of
 from quorumbook.config.settler import FEE_MAX, LOGS_RANGE, TIMEOUT_MS
+from quorumbook.contracts.providers.health import Health
 from quorumbook.node.wallet.keccak import keccak
 
 LANES_SLOT: Final = 8
@@ -62,6 +65,9 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     tries: int = 1  # of all nodes, before a question fails
     calls: tuple[bytes, ...] = ()  # of `settle`, for batches that no node shows
     may_scan: bool = False  # read the events of all blocks if a node has no state of old ones
+    agree: bool = False  # compare two providers also if there is no third
+    needs_two: Literal["never", "to credit", "always"] = "to credit"
+    """When one provider of a compared list is not enough. Entries and final batches credit."""
 
 
 class Web3Chain:
@@ -77,7 +83,10 @@ class Web3Chain:
             logs_range=settings.logs_range,
             behind_max=settings.behind_max,
             tries=settings.tries,
+            agree=settings.agree,
+            needs_two=settings.needs_two == "always",
         )
+        self._credits: Final = settings.needs_two != "never"
         self._history: Final = VaultHistory(
             settings.chain_id,
             self._vault,
@@ -102,6 +111,19 @@ class Web3Chain:
         It includes the last transaction's fee for data. 0 before the first request.
         """
         return self._nodes.base_fee + (self._sender.data_price if self._sender else 0)
+
+    @property
+    def providers(self) -> list[Health]:
+        """Return the state of each provider."""
+        return self._nodes.providers.health
+
+    async def conditions(self) -> Conditions:
+        """Return the sender's ETH, and whether USDC lets the vault pay."""
+        sender = self._sender.address if self._sender else None
+        reading = partial(read_conditions, self._vault, sender)
+        return await self._nodes.ask(
+            "latest", lambda view: run_async(reading(), view.node.provider.ask)
+        )
 
     async def close(self) -> None:
         """Close all connections."""
@@ -170,7 +192,8 @@ class Web3Chain:
 
     async def progress(self, depth: Depth) -> Progress:
         """Return the vault's progress."""
-        return await self._nodes.ask(depth, self._progress)
+        needs_two = self._credits and depth != "latest"
+        return await self._nodes.ask(depth, self._progress, needs_two=needs_two)
 
     async def _progress(self, view: View) -> Progress:
         known = self._seen.get(view.depth)
@@ -276,15 +299,21 @@ class Web3Chain:
         self, read: Callable[[View, int, int], Awaitable[list[Event]]], first: int, last: int
     ) -> list[Event]:
         """Read history at a final block if it has the first requested item, else at the newest."""
+
+        async def read_at(depth: Depth) -> list[Event]:
+            return await self._nodes.ask(
+                depth, lambda view: read(view, first, last), needs_two=self._credits
+            )
+
         try:
-            found = await self._nodes.ask("finalized", lambda view: read(view, first, last))
+            found = await read_at("finalized")
         except ChainError:
             if not self._settings.may_scan:
                 raise
             found = []  # A full node may not even have the state of the last final block.
         if found:
             return found  # The remaining ones are for the next request.
-        return await self._nodes.ask("latest", lambda view: read(view, first, last))
+        return await read_at("latest")
 
     async def balances(
         self, asset: int, first: int, last: int, block: int | None = None

@@ -19,7 +19,7 @@ from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.venue import clients
 from quorumbook.cluster.venue.holdings import Holdings, accounts_of_owner, last_transfer
-from quorumbook.config.settler import is_http_address
+from quorumbook.config.chain_providers import are_providers
 from quorumbook.node.domain.terms import AccountMode
 
 if TYPE_CHECKING:
@@ -42,7 +42,7 @@ def show(account: str, *, rpc: str | None, data: Path) -> Result:
 
     Example: quorumbook account show alice --json
     """
-    if rpc and not is_http_address(rpc):
+    if rpc and not are_providers(rpc):
         raise click.UsageError("--rpc or QUORUMBOOK_RPC must begin with http:// or https://")
     address, number = typed_address(account) or b"", 0
     if address and (owned := account_at(data, address)):

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import click
 
+from quorumbook.cluster.commands.doctor_chain import check_chain
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
@@ -26,7 +27,6 @@ from quorumbook.cluster.output.version import installed_version
 from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import ConfigError, load_profile
-from quorumbook.config.settler import load_settler
 
 
 @click.command("doctor", short_help="check this machine, and say what to change")
@@ -57,7 +57,7 @@ def _findings(root: Path) -> Iterator[Finding]:
     """Yield the result of each check."""
     yield machine_checks.check_program()
     yield machine_checks.check_clock()
-    yield from _vault(root)
+    yield from check_chain(root)
     deployment = open_deployment(root) if holds_cluster(root) else None
     if deployment is None or deployment.numbers_here():
         yield from _fitness_for_nodes(root, deployment)
@@ -86,21 +86,6 @@ def _findings(root: Path) -> Iterator[Finding]:
         vault = bound_vault(root)
         is_development = bool(vault and vault.usdc)
         yield from check_protection(deployment, is_development=is_development, statuses=statuses)
-
-
-def _vault(root: Path) -> list[Finding]:
-    """Return the findings about the vault that the folder's record or one of its settlers names."""
-    bound = bound_vault(root)
-    places: list[tuple[tuple[str, ...], str]] = [((bound.url,), bound.vault)] if bound else []
-    for file in sorted(root.glob("settler-*/settler.toml")):
-        with suppress(ConfigError):  # The settler reports it, and does not start.
-            chain = load_settler(file).chain
-            places.append((chain.urls, chain.vault))
-    if not places:
-        return []
-    from quorumbook.cluster.monitoring.vault_checks import check_vault  # web3 is slow to import
-
-    return check_vault(*places[-1])
 
 
 def _web_addresses(deployment: Deployment) -> Iterator[Finding]:

@@ -11,6 +11,7 @@ from quorumbook.cluster.commands.options.subjects import account_number
 from quorumbook.cluster.commands.options.values import NUMBER
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.resuming import note_resumed, require_agreement
+from quorumbook.cluster.commands.settlement.vault_options import joined_urls
 from quorumbook.cluster.commands.venue_access import trade
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 
@@ -25,6 +26,8 @@ LEVELS = {level.name.lower().replace("_", "-"): level for level in PauseLevel}
 @click.option(
     "--rpc",
     envvar="QUORUMBOOK_RPC",
+    multiple=True,
+    callback=joined_urls,
     help="After a restore: URL of a chain node. Default: the one that the folder has on record.",
 )
 @data_option

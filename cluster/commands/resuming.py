@@ -12,6 +12,7 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.config.chain_providers import provider_urls
 from quorumbook.config.settler import is_http_address
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 
@@ -48,7 +49,7 @@ def note_resumed(data: Path) -> None:
 
 def _chain_nodes(data: Path, rpc: str | None) -> tuple[str, ...]:
     bound = bound_vault(data)
-    urls = tuple((rpc or (bound.url if bound else "")).split())
+    urls = provider_urls(rpc or (bound.url if bound else ""))
     if not urls or not all(map(is_http_address, urls)):
         raise DeploymentError(
             "a restored exchange is compared with its vault before it resumes: give the http:// "
@@ -71,7 +72,12 @@ async def _compare(
 
     chain = Web3Chain(
         Settings(
-            urls=urls, chain_id=state.chain_id, vault=state.address, tries=_TRIES, may_scan=True
+            urls=urls,
+            chain_id=state.chain_id,
+            vault=state.address,
+            tries=_TRIES,
+            may_scan=True,
+            needs_two="always",
         )
     )
     try:

@@ -41,7 +41,7 @@ class ProgramKind:
     variables: str = ""
     """What `create` sets for its unit if there is a vault, as NAME=VALUE.
 
-    A value may have {vault}, {chain_id}, {first_rpc} and {last_rpc}.
+    A value may have {vault}, {chain_id} and {rpc}.
     """
     option: str = ""
     """The option of `create` that names its host, unless the program is placed with others."""
@@ -175,12 +175,12 @@ CLAIMER: Final = ProgramKind(
     port=8,
     job="quorumbook-claimer",
     wallet="claimer/gas.key",
-    variables="VAULT={vault} QUORUMBOOK_RPC={first_rpc}",
+    variables="VAULT={vault} QUORUMBOOK_RPC={rpc} QUORUMBOOK_RPC_AGREE=1",
     option="claimer",
     unit_data="/var/lib/quorumbook-claimer",
     unit_options="--vault ${VAULT} --wallet /var/lib/quorumbook-claimer/gas.key $LIMITS",
     unit="""
-# VAULT is the vault's address, QUORUMBOOK_RPC the URL of a chain node, LIMITS more options.
+# VAULT is the vault's address, QUORUMBOOK_RPC the chain providers, LIMITS more options.
 EnvironmentFile=/etc/quorumbook/claimer.env
 StateDirectory=quorumbook-claimer
 StateDirectoryMode=0700
@@ -257,7 +257,7 @@ PAYER: Final = ProgramKind(
     starter="payer.start_payer",
     wallet="data/payer/wallet.key",
     has_database=True,
-    variables="VAULT={vault} QUORUMBOOK_RPC={first_rpc}",
+    variables="VAULT={vault} QUORUMBOOK_RPC={rpc} QUORUMBOOK_RPC_AGREE=1",
     option="payer",
     port=9,
     job="quorumbook-payer",
@@ -341,14 +341,14 @@ AUDIT: Final = ProgramKind(
     title="audit of the vault",
     page="auditors/audit.md",
     command="settlement audit --follow --recent --metrics {metrics} --json",
-    variables="VAULT={vault} QUORUMBOOK_RPC={last_rpc}",
+    variables="VAULT={vault} QUORUMBOOK_RPC={rpc} QUORUMBOOK_RPC_AGREE=1",
     option="audit",
     port=2,
     unit_port="9102",
     job="quorumbook-vault-audit",
     unit_options="--vault ${VAULT} --state-file /var/lib/quorumbook-vault-audit/audit.state",
     unit="""
-# VAULT is the vault's address, QUORUMBOOK_RPC the URL of a chain node.
+# VAULT is the vault's address, QUORUMBOOK_RPC the chain providers.
 EnvironmentFile=/etc/quorumbook/vault-audit.env
 StateDirectory=quorumbook-vault-audit
 StateDirectoryMode=0700""",

@@ -51,6 +51,7 @@ from quorumbook.cluster.settlement.bound_vault import (
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.play_money import require_no_play_money
 from quorumbook.config import Endpoint
+from quorumbook.config.chain_providers import provider_urls
 from quorumbook.config.settler import EVERY_MS
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
@@ -216,8 +217,7 @@ def _found(deployment: Deployment, kind: str, wish: SettlementOptions) -> BoundV
     """Deploy to the development chain, for replicas whose keys are created here."""
     from quorumbook.cluster.chain import wallet
     from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
-    from quorumbook.contracts.devchain.accounts import development_keys
-    from quorumbook.contracts.devchain.server import CHAIN_ID
+    from quorumbook.contracts.devchain.accounts import CHAIN_ID, development_keys
 
     signers = []
     for place, number in enumerate(deployment.voters, 1):
@@ -302,7 +302,8 @@ def _prepare_settler(deployment: Deployment, number: int, vault: BoundVault) -> 
         every_ms, depth = (_DEVELOPMENT_MS, "safe") if vault.usdc else (EVERY_MS, "finalized")
         values = settler_values(number, "file:signer.key", _metrics_port(deployment, number))
         values["every_ms"] = every_ms
-        place = {"urls": [vault.url], "chain_id": vault.chain_id, "vault": vault.vault}
+        urls = provider_urls(vault.url)
+        place = {"urls": urls, "agree": True, "chain_id": vault.chain_id, "vault": vault.vault}
         text = settings_text("up", "vault-deployment.md", values, {"depth": depth, **place})
         replace(file, text.encode())
     return ensure_key(folder / "settler.key")

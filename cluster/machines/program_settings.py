@@ -29,7 +29,8 @@ def web_settings(
         "proxies": [str(ipaddress.ip_network(placement.proxy_address))],
         "prometheus": f"http://{Endpoint(placement.prometheus, PROMETHEUS_PORT)}",
     }
-    chain: dict[str, object] = {"url": placement.vault.urls[0]} if placement.vault else {}
+    vault = placement.vault
+    chain: dict[str, object] = {"url": " ".join(vault.urls), "agree": True} if vault else {}
     if CLAIMER in placement.others:
         chain["claimed_from"] = float(LEAST)
         chain["relayer"] = str(placement.address(CLAIMER, placement.others[CLAIMER]))
@@ -39,15 +40,14 @@ def web_settings(
 def settler_settings(number: int, metrics_port: int, vault: Vault) -> str:
     """Return settler.toml, for a signer that runs as `quorumbook-signer`."""
     values = settler_values(number, "unix:/run/quorumbook-signer/socket", metrics_port)
-    chain = {"urls": vault.urls, "chain_id": vault.chain_id, "vault": vault.address}
+    chain = {"urls": vault.urls, "agree": True, "chain_id": vault.chain_id, "vault": vault.address}
     return settings_text("create", "vault-deployment.md", values, chain)
 
 
 def vault_variables(kind: ProgramKind, vault: Vault) -> dict[str, str]:
     """Return the variables by which a program finds the vault."""
-    nodes = {"first_rpc": vault.urls[0], "last_rpc": vault.urls[-1]}
     return {
-        name: value.format(vault=vault.address, chain_id=vault.chain_id, **nodes)
+        name: value.format(vault=vault.address, chain_id=vault.chain_id, rpc=" ".join(vault.urls))
         for name, value in (one.split("=") for one in kind.variables.split())
     }
 

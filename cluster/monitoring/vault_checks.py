@@ -6,6 +6,7 @@ from typing import Final
 from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.contracts import deploy
 
+NOT_CHECKED: Final = "not checked"
 _CHECK: Final = "vault"
 _MOVE: Final = "move to a new vault: docs/exchange/vault-deployment.md#move-to-another-vault"
 _LIMITS: Final = {
@@ -28,15 +29,12 @@ _LIMITS: Final = {
 
 
 def check_vault(urls: Sequence[str], vault: str) -> list[Finding]:
-    """Read the vault's code from the first chain node that answers, and return the findings."""
-    failure = ""
-    for url in urls:
-        try:
-            with deploy.connect(url) as web3:
-                return _judge(deploy.code_at(web3, vault), vault)
-        except deploy.FAILURES as error:
-            failure = str(error)
-    return [Finding(_CHECK, "warning", f"not checked: {failure}", "start or replace that node")]
+    """Read the vault's code, and return the findings."""
+    try:
+        with deploy.connect(" ".join(urls)) as web3:
+            return _judge(deploy.code_at(web3, vault), vault)
+    except deploy.FAILURES as error:
+        return [Finding(_CHECK, "warning", f"{NOT_CHECKED}: {error}", "start or replace that node")]
 
 
 def _judge(code: deploy.Code | None, vault: str) -> list[Finding]:

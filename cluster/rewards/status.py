@@ -8,6 +8,7 @@ from typing import Final
 from prometheus_client import ProcessCollector
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 
+from quorumbook.cluster.chain.gas_reserve import GasReserve
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
 PREFIX: Final = "quorumbook_payer"
@@ -27,6 +28,7 @@ class PayerStatus:
     usdc: int = 0
     wei: int = 0
     payments: int = 0
+    reserve: GasReserve = field(default_factory=GasReserve)
 
     @property
     def behind_seconds(self) -> float:
@@ -47,6 +49,11 @@ class PayerStatus:
             ("due_usdc", "Rewards that wait to be paid", self.due / MICRO_USDC_PER_USDC),
             ("wallet_usdc", "USDC in its wallet", self.usdc / MICRO_USDC_PER_USDC),
             ("wallet_eth", "ETH in its wallet", self.wei / 1e18),
+            (
+                "gas_days_left",
+                "Days that its ETH lasts, at the spending of the last day",
+                self.reserve.days,
+            ),
         ):
             yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
         yield CounterMetricFamily(f"{PREFIX}_payments", "Payments sent", value=self.payments)

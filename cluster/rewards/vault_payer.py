@@ -27,6 +27,7 @@ from quorumbook.node.domain.units import MAX_SUPPLY
 
 SENDING_NS: Final = 10 * 10**9
 """For so long, another process with the same wallet may still be sending what it has noted."""
+IDLE_SECONDS: Final = 120
 STUCK_NS: Final = 2 * 3_600 * 10**9
 _OF_ONE_OWNER: Final = frozenset({"IsLeaving", "TooLittle", "BadOwner"})
 _log = structlog.get_logger()
@@ -47,6 +48,7 @@ class VaultPayer:
         self._wallet: RewardWallet | None = None
         self._store = store
         self._status = status
+        self._idle_until = float("-inf")
 
     async def close(self) -> None:
         """Close the connection to the chain."""
@@ -57,12 +59,16 @@ class VaultPayer:
         """Pay some owners; return whether it did. Raises ChainError, DatabaseError."""
         if self._wallet is None:
             self._wallet = await asyncio.to_thread(self._open_wallet)
+        if time.monotonic() < self._idle_until:
+            return False
         wallet = self._wallet
         held = await wallet.holdings()
         self._status.usdc, self._status.wei = held.usdc, held.wei
         settings = await self._store.read(read_settings)
         if settings is None:
+            self._idle(wallet)
             return False
+        self._status.reserve.note(held.wei, wallet.gas_price)
         cursor = await self._copy_payments(wallet, settings)
         pending = await self._store.read(dues.all_pending)
         if await self._end_unsent(wallet, pending):
@@ -74,7 +80,13 @@ class VaultPayer:
             except _OvertakenError:
                 return False
         await self._require_nothing_stuck(wallet, pending)
+        self._idle(wallet)
         return False
+
+    def _idle(self, wallet: RewardWallet) -> None:
+        """Leave the chain alone for a while, because providers count calls."""
+        if not wallet.is_development:
+            self._idle_until = time.monotonic() + IDLE_SECONDS
 
     async def _copy_payments(self, wallet: RewardWallet, settings: Settings) -> int:
         """Copy all final payments; return the last inbox entry that was read."""

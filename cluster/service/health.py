@@ -25,6 +25,7 @@ def serve(
     port: int,
     trouble: Callable[[], str] | None = None,
     pages: Mapping[str, WSGIApplication] | None = None,
+    more: Iterable[Collector] = (),
 ) -> Callable[[], None]:
     """Serve Prometheus at any kind of address; return a function that ends that. Raises OSError.
 
@@ -32,7 +33,8 @@ def serve(
     `pages` answer their paths.
     """
     registry = CollectorRegistry()
-    registry.register(metrics)
+    for collector in (metrics, *more):
+        registry.register(collector)
     server, thread = start_http_server(port, host, registry)
     if trouble is not None:
         server.set_app(_with_health(make_wsgi_app(registry), trouble, pages or {}))

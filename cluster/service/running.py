@@ -11,6 +11,7 @@ import structlog
 
 from quorumbook.cluster.service.health import Figures, serve
 from quorumbook.cluster.service.log_rotation import reopen_on_signal
+from quorumbook.cluster.service.provider_metrics import ProviderMetrics
 from quorumbook.config import Endpoint
 from quorumbook.node.passing_errors import wait_out
 from quorumbook.node.stop_signals import stopping_with
@@ -47,7 +48,7 @@ async def until_stopped(
     """Do work until SIGTERM or SIGINT, and serve metrics, health and `pages`. Raises OSError."""
     with ExitStack() as ending:
         if metrics is not None:
-            listen = partial(serve, figures, *metrics, figures.trouble, pages)
+            listen = partial(serve, figures, *metrics, figures.trouble, pages, [ProviderMetrics()])
             ending.callback(patiently(listen, metrics))
 
         async def logged() -> None:

@@ -312,3 +312,28 @@ class FrozenAlarm(Alarm):
         super().__init__(
             "the vault is frozen, for good: close the venue; owners take their cash from the vault"
         )
+
+
+class ProvidersDifferAlarm(Alarm):
+    """Chain providers have given different answers about the same block."""
+
+    name = "providers_differ"
+    is_certain = True
+
+    def __init__(self, names: Sequence[str]) -> None:
+        super().__init__(
+            f"another chain provider has contradicted {' and '.join(names)}. Only what two agree "
+            "on is credited. Compare them with `quorumbook doctor`, and replace the wrong one"
+        )
+
+
+class UsdcRefusesAlarm(Alarm):
+    """USDC is paused, or blocks the vault."""
+
+    name = "usdc_refuses"
+
+    def __init__(self, reason: str) -> None:
+        super().__init__(
+            f"USDC refuses transfers of the vault: {reason}. No deposit or withdrawal works until "
+            "Circle ends that. Tell your users, and ask Circle"
+        )

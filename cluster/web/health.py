@@ -13,6 +13,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
+from quorumbook.cluster.service.provider_metrics import ProviderMetrics
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.http_protocol import WebProtocol
 
@@ -106,6 +107,7 @@ def health_routes(services: Services) -> list[Route]:
     """Return /livez, /healthz, /readyz and /metrics, which mean the same as on a node."""
     registry = CollectorRegistry()
     registry.register(WebMetrics(services))
+    registry.register(ProviderMetrics())
     ProcessCollector(registry=registry)
     may_read = _metrics_guard(services)
 

@@ -10,6 +10,7 @@ from msgspec import Meta, Struct, field
 from quorumbook.cluster.web.countries import read_place
 from quorumbook.cluster.web.site.settings import SiteSettings, load_site, site_of
 from quorumbook.config import ConfigError, Endpoint
+from quorumbook.config.chain_providers import provider_urls
 from quorumbook.config.loading import convert, read
 
 _LOOPBACK: Final = ("127.0.0.1", "[::1]", "localhost")
@@ -26,7 +27,7 @@ class ChainSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """The chain of the vault, for deposits and for wallets that are contracts."""
 
     url: str
-    """A node; it may hold a provider's key, and is told to nobody."""
+    """Providers, with spaces between them, or as a list. They are told to nobody."""
     usdc: str = ""
     """The address of USDC; asked of the vault if it is missing."""
     is_development: bool = False
@@ -39,6 +40,8 @@ class ChainSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Where a claimer with `--relay` answers, as host:port. It pays the gas of users' wallets."""
     deposit_seconds: Annotated[int, Meta(ge=0, le=1 << 20)] | None = None
     """How long the page says that a deposit takes. It depends on the settlers' `depth`."""
+    agree: bool = False
+    """Whether two providers must agree on a login. Of three or more, two always must."""
 
     @property
     def deposit_wait(self) -> int:
@@ -55,11 +58,12 @@ class ChainSettings(Struct, frozen=True, forbid_unknown_fields=True):
     @property
     def url_for_wallets(self) -> str | None:
         """Return `public_url`, or else the address of a development chain on this machine."""
-        parts = urlsplit(self.url)
+        first = next(iter(provider_urls(self.url)), "")
+        parts = urlsplit(first)
         is_local = parts.netloc.rpartition(":")[0] in _LOOPBACK
         has_no_key = not (parts.path.strip("/") or parts.query)
         is_public = self.is_development and is_local and has_no_key
-        return self.public_url or (self.url if is_public else None)
+        return self.public_url or (first if is_public else None)
 
 
 class RateSettings(Struct, frozen=True, forbid_unknown_fields=True):
@@ -233,6 +237,9 @@ def load_settings(file: Path) -> WebSettings:
         given["site"] = (
             load_site(file.parent / site) if isinstance(site, str) else site_of(site, file)
         )
+    chain = given.get("chain")
+    if isinstance(chain, dict) and isinstance(chain.get("url"), list):
+        chain["url"] = " ".join(map(str, chain["url"]))
     loaded = convert(given, WebSettings, str(file))
     try:
         loaded.access.check(has_proxies=bool(loaded.proxies))

@@ -9,8 +9,10 @@ from quorumbook.cluster.chain.vault_events import VaultEvent, find_events
 from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.cluster.chain.withdrawal_queue import Queued, WithdrawalReader
+from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.venue.holdings import accounts_of_owner
 from quorumbook.cluster.web.venue.chain import Chain, ChainError
+from quorumbook.cluster.web.venue.stray_transfers import find_stray
 from quorumbook.cluster.web.venue.withdrawals import unsettled_withdrawals
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -142,9 +144,17 @@ async def _read_vault(
     holder, is_paused = (
         int.from_bytes(one, "big") for one in await chain.call(vault.address, questions)
     )
+    place = "0x" + vault.address.hex()
+    for name, amount in await chain.run(
+        find_stray(await chain.usdc(vault.address), place, address)
+    ):
+        warnings.append(
+            f"{usdc(amount)} USDC were sent straight to the vault, in {name}. That is not a "
+            "deposit: the money is lost, because nobody can credit or return it"
+        )
     if not holder:
         return _AtVault()
-    block, place = await chain.ask("eth_blockNumber"), "0x" + vault.address.hex()
+    block = await chain.ask("eth_blockNumber")
     blocks, reader = range(int(block, 16) + 1), WithdrawalReader(place, vault.version, block)
     entries, first = await chain.run(find_events(place, ["Entered"], [None, None, holder], blocks))
     names = ["WithdrawalQueued", "WithdrawalPaid"]

@@ -307,6 +307,37 @@ groups:
           summary: "Gas costs {{ $value | humanize }}wei, more than half of what {{ $labels.instance }} may pay"
           runbook_url: docs/on-call/runbook.md#gas-is-expensive
 
+      - alert: QuorumbookGasLow
+        expr: quorumbook_settler_gas_days_left < 3 or quorumbook_claimer_gas_days_left < 3 or quorumbook_payer_gas_days_left < 3
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The ETH of {{ $labels.instance }} lasts {{ $value | humanize }} more days"
+          runbook_url: docs/on-call/runbook.md#gas-runs-out
+
+      - alert: QuorumbookDepositsStuck
+        expr: quorumbook_settler_deposit_waiting_seconds > 3600
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "A deposit has waited for over an hour"
+          runbook_url: docs/on-call/runbook.md#deposits-are-not-credited
+
+      - alert: QuorumbookProvidersDiffer
+        expr: quorumbook_chain_provider_differs == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "Another chain provider of {{ $labels.instance }} contradicts {{ $labels.provider }}"
+          runbook_url: docs/on-call/runbook.md#a-chain-provider-fails
+
+      - alert: QuorumbookProviderFails
+        expr: avg_over_time(quorumbook_chain_provider_failing[10m]) > 0.5 and increase(quorumbook_chain_provider_calls_total[10m]) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the chain provider {{ $labels.provider }}"
+          runbook_url: docs/on-call/runbook.md#a-chain-provider-fails
+
       - alert: QuorumbookChainUnanswered
         expr: sum by (cluster, instance, duty) (rate(quorumbook_settler_unanswered_total[10m])) > 0.02
         labels: { severity: warning }

@@ -20,7 +20,12 @@ pytestmark = pytest.mark.soak
 
 JOB: Final = "quorumbook-settler"
 FAULTS: Final[dict[Callable[[Terminal], AbstractContextManager[None]], set[str]]] = {
-    settlement_faults.ended_chain: {"QuorumbookChainUnanswered"},
+    settlement_faults.ended_chain: {"QuorumbookChainUnanswered", "QuorumbookProviderFails"},
+    settlement_faults.sender_without_eth: {"QuorumbookGasLow"},
+    settlement_faults.provider_that_hides_a_deposit: {
+        "QuorumbookProvidersDiffer",
+        "QuorumbookDepositsStuck",
+    },
     settlement_faults.settlers_that_pay_too_little: {
         "QuorumbookBatchWaits",
         "QuorumbookBatchesUnsigned",

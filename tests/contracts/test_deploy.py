@@ -11,6 +11,7 @@ from click.testing import CliRunner
 from hexbytes import HexBytes
 
 from quorumbook.cluster.app import app
+from quorumbook.cluster.chain import executing
 from quorumbook.cluster.chain.deployment import deploy_usdc, deploy_vault
 from quorumbook.contracts import deploy
 from tests.cluster.settlement.test_rpc_nodes import FaultyNode
@@ -153,14 +154,14 @@ class LosingAnswers(FaultyNode):
         return {} if asked["method"] == self.method else response
 
 
-@pytest.mark.parametrize("method", ["eth_sendRawTransaction", "eth_getTransactionReceipt"])
 def test_error_after_sending_names_the_transaction_hash(
-    development: Development, method: str
+    development: Development, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The transaction was paid for. Without its hash, the user would send another."""
+    monkeypatch.setattr(executing, "RECEIPT_SECONDS", 1)
 
     async def main() -> None:
-        node = LosingAnswers(development.url, method)
+        node = LosingAnswers(development.url, "eth_getTransactionReceipt")
         async with node.running():
             with deploy.connect(node.address) as web3:
                 await asyncio.to_thread(deploy_usdc, web3, development.accounts[0])

@@ -16,7 +16,8 @@ if TYPE_CHECKING:
     from quorumbook.cluster.chain.web3_chain import Web3Chain
     from quorumbook.cluster.settlement.published.audit import Audit, SavedAudit
 
-_EVERY_S: Final = 5.0
+_EVERY_S: Final = 20.0
+_DEVELOPMENT_EVERY_S: Final = 5.0
 
 
 @click.command("audit", short_help="check every root and what the vault owes")
@@ -52,6 +53,7 @@ def audit(
     from quorumbook.cluster.service.logs import log_to_output
     from quorumbook.cluster.settlement.published import following
     from quorumbook.cluster.settlement.published.audit import Audit
+    from quorumbook.contracts.deploy import DEVELOPMENT_CHAINS
 
     if metrics and not follow:
         raise click.UsageError("--metrics works only with --follow")
@@ -67,10 +69,11 @@ def audit(
             return
         if follow:
             log_to_output(as_json=as_json)
+            every_s = _DEVELOPMENT_EVERY_S if vault.chain_id in DEVELOPMENT_CHAINS else _EVERY_S
 
             async def follow_with(chain: "Web3Chain") -> None:
                 made = Audit(chain, recent=recent, saved=saved.pop())
-                await following.follow(made, _EVERY_S, metrics, state_file)
+                await following.follow(made, every_s, metrics, state_file)
 
             vault.read_history(follow_with, block)
             return

@@ -1,8 +1,9 @@
 """The commands of `quorumbook settlement` that set things up: chains, keys, signers, the vault."""
 
 import os
+import sys
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Any, Final
 
 import click
 
@@ -11,13 +12,13 @@ from quorumbook.cluster.commands.options.key_options import wallet_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.vault_options import signer_option
+from quorumbook.cluster.commands.settlement.vault_options import joined_urls, signer_option
 from quorumbook.cluster.local.deployment import LOCAL_HOST
 from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 
 if TYPE_CHECKING:
-    from quorumbook.contracts.deploy import Finding
+    from quorumbook.contracts.deploy import Finding, Terms
 
 _MICRO = 1_000_000
 
@@ -171,9 +172,12 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
 @click.command("deploy", short_help="deploy or check a vault")
 @click.option(
     "--rpc",
-    default="http://127.0.0.1:8545",
+    default=["http://127.0.0.1:8545"],
+    multiple=True,
+    callback=joined_urls,
     envvar="QUORUMBOOK_RPC",
-    help="URL of a chain node. If the URL contains an API key, put it in QUORUMBOOK_RPC.",
+    help="URL of a chain provider; repeat it for several. Put URLs with API keys in "
+    "QUORUMBOOK_RPC.",
 )
 @wallet_option(
     help="File with the key that pays the gas. On a development chain, its first account pays.",
@@ -254,12 +258,15 @@ def deploy(  # noqa: PLR0913 - each option is an argument
 
     Example: quorumbook settlement deploy --signer 0x... --guardian 0x... --fee-owner 0x...
     """
-    from quorumbook.cluster.chain.deployment import deploy_vault, usdc_of
+    from quorumbook.cluster.chain.deployment import deploy_and_compare, usdc_of
     from quorumbook.cluster.settlement.signers.key_signers import read_key
     from quorumbook.cluster.settlement.signers.signers import SignerError
     from quorumbook.contracts import deploy as deployment
 
-    with failures_explained(SignerError, *deployment.FAILURES), deployment.connect(rpc) as chain:
+    with (
+        failures_explained(SignerError, *deployment.FAILURES),
+        deployment.connect(rpc, needs_two=True) as chain,
+    ):
         payer = None if existing else deployment.payer(chain, read_key(key) if key else None)
         terms = deployment.Terms(
             usdc=usdc_of(chain, payer, usdc),
@@ -272,12 +279,13 @@ def deploy(  # noqa: PLR0913 - each option is an argument
             version=vault_version or deployment.version_at(chain, existing),
             withdrawal_delay=withdrawal_delay,
         )
+        chain_id = chain.eth.chain_id
+        warnings = _check_terms(chain, terms, is_new=payer is not None)
         if payer is None:
             vault = deployment.Deployed(deployment.address(existing or ""), block)
+            findings = list(deployment.compare(chain, vault, terms))
         else:
-            vault = deploy_vault(chain, payer, terms)
-        findings = list(deployment.compare(chain, vault, terms))
-        chain_id = chain.eth.chain_id
+            vault, findings = deploy_and_compare(chain, payer, terms)
     is_verified = all(finding.holds for finding in findings)
     Result(
         {
@@ -286,11 +294,27 @@ def deploy(  # noqa: PLR0913 - each option is an argument
             "usdc": terms.usdc,
             "block": vault.block,
             "verified": is_verified,
+            **({"warnings": warnings} if warnings else {}),
         },
         *_checklist(vault.address, vault.block, findings),
     ).show(as_json=as_json)
     if not is_verified:
         raise click.ClickException("this is not the vault that you described: do not use it")
+
+
+def _check_terms(chain: Any, terms: "Terms", *, is_new: bool) -> list[str]:  # noqa: ANN401 - commands do not import web3
+    """Refuse mistakes before anything is sent. Print doubts, and return them."""
+    from quorumbook.cluster.settlement.procedures.lasting_terms import doubts, mistakes
+
+    wrong = list(mistakes(chain, terms))
+    if wrong and is_new:
+        raise click.ClickException(f"no vault is deployed: {'; '.join(wrong)}")
+    warnings = [*wrong, *doubts(chain, terms.guardian, terms.fee_owner)]
+    for one in warnings:
+        print_lines(f"warning: {one}", err=True)
+    if warnings and is_new and sys.stdin.isatty():
+        click.confirm("A vault keeps this for good. Deploy it?", abort=True, err=True)
+    return warnings
 
 
 def _checklist(vault: str, block: int, findings: list["Finding"]) -> list[str | Table]:

@@ -12,6 +12,7 @@ import click
 from quorumbook.cluster.commands.options.subjects import payee_record
 from quorumbook.cluster.commands.options.values import NUMBER
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.commands.settlement.guardian import printed_calls
 from quorumbook.cluster.commands.settlement.long_reads import rebuilding
 from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
@@ -94,9 +95,18 @@ def claim(*, account: str, now: bool, access: Access) -> Result:
 
 
 @click.command("exit", short_help="request an exit from the vault")
+@click.option(
+    "--print",
+    "is_printed",
+    is_flag=True,
+    help="Print the transaction for a Safe or a hardware wallet. This needs no key.",
+)
+@click.option(
+    "--owner", help="With --print: check that this address can exit, and has not asked yet."
+)
 @access_options
 @prints_result
-def leave(*, access: Access) -> Result:
+def leave(*, access: Access, is_printed: bool = False, owner: str | None = None) -> Result:
     """Request an exit: the vault pays out all cash of the account that --wallet owns.
 
     A working venue includes the exit in its next batch, and `quorumbook settlement claim` pays it.
@@ -105,10 +115,18 @@ def leave(*, access: Access) -> Result:
 
     Example: quorumbook settlement exit --wallet wallet.key
     """
-    with access.opened() as own:
-        from quorumbook.cluster.settlement.procedures import exits
+    from quorumbook.cluster.settlement.procedures import exits
 
-        asked = exits.request_exit(own)
+    if is_printed:
+        with access.open_reader() as vault:
+            asked = exits.open_exit(vault, address(owner) if owner else None)
+            if asked is None:
+                return printed_calls([vault.build_transaction("requestExit")])
+    elif owner:
+        raise click.UsageError("--owner needs --print: only the owner's wallet can ask for an exit")
+    else:
+        with access.opened() as own:
+            asked = exits.request_exit(own)
     return Result(
         asked._asdict(),
         f"exit requested for account {asked.account} of the vault; if the venue does not serve "

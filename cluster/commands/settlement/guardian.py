@@ -57,7 +57,7 @@ def sends_calls(
             if is_printed:
                 with access.open_reader() as vault:
                     calls = prepare(vault=vault, **rest)
-                return _printed(calls)
+                return printed_calls(calls)
             with access.opened(as_guardian=True) as own:
                 for call in prepare(vault=own, **rest):
                     own.send(call)
@@ -236,7 +236,8 @@ def show(*, access: Access) -> Result:
         return _standing(vault)
 
 
-def _printed(calls: Sequence[Call]) -> Result:
+def printed_calls(calls: Sequence[Call]) -> Result:
+    """Return transactions for a multisig or a hardware wallet to send."""
     from eth_utils.address import to_checksum_address
 
     told = [

@@ -1,6 +1,7 @@
 """The commands of `quorumbook settlement` that run a settler, or show and check its work."""
 
 import asyncio
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -20,12 +21,15 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     address,
     block_option,
     place_options,
+    rpc_option,
 )
 from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.console import print_lines, usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.settlement.bound_vault import chain_failures_explained
 from quorumbook.cluster.venue.play_money import require_no_play_money
+from quorumbook.config import ConfigError, load_settler
 
 if TYPE_CHECKING:
     from quorumbook.cluster.chain.vault_chain import Chain
@@ -69,12 +73,16 @@ def run(*, file: Path, as_json: bool) -> None:
 @click.option(
     "--fee-owner", required=True, help="Fee owner's address that the vault was deployed with."
 )
+@rpc_option
 @data_option
 @prints_result
-def bind(*, chain_id: int, vault: str, fee_owner: str, data: Path) -> Result:
+def bind(
+    *, chain_id: int, vault: str, fee_owner: str, rpc: str | None = None, data: Path
+) -> Result:
     """Bind the venue to a vault: from now on all deposits and withdrawals go through it.
 
-    This cannot be undone, and must happen before the first deposit.
+    This cannot be undone, and must happen before the first deposit. So the values are first
+    compared with the vault, through --rpc or the providers of a settler in --data.
 
     Example: quorumbook settlement bind --chain-id 42161 --vault 0x... --fee-owner 0x...
     """
@@ -82,6 +90,10 @@ def bind(*, chain_id: int, vault: str, fee_owner: str, data: Path) -> Result:
 
     async def work(client: Client) -> int:
         await require_no_play_money(client)
+        if await client.vault.state(linearizable=True) is None:
+            await asyncio.to_thread(
+                _check_binding, rpc or _settlers_urls(data), chain_id, vault, fee_owner
+            )
         return (await client.vault.bind(chain_id, *addresses)).result
 
     account = trade(data, work)
@@ -89,6 +101,26 @@ def bind(*, chain_id: int, vault: str, fee_owner: str, data: Path) -> Result:
         {"chain_id": chain_id, "vault": vault, "fee_account": account},
         f"bound to {vault} on chain {chain_id}; fees go to account {account}",
     )
+
+
+def _settlers_urls(data: Path) -> str:
+    for file in (
+        *data.glob("settler-*/settler.toml"),
+        *data.glob("machines/*/settler-*/settler.toml"),
+    ):
+        with suppress(ConfigError):
+            return " ".join(load_settler(file).chain.urls)
+    return ""
+
+
+def _check_binding(urls: str, chain_id: int, vault: str, fee_owner: str) -> None:
+    if not urls:
+        print_lines("warning: without --rpc or QUORUMBOOK_RPC, the vault is not checked", err=True)
+        return
+    from quorumbook.cluster.settlement.procedures.lasting_terms import check_binding
+
+    with chain_failures_explained():
+        check_binding(urls, chain_id, vault, fee_owner)
 
 
 @click.command("status", short_help="show the vault's state and progress")

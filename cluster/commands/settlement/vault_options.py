@@ -14,7 +14,7 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.output.error_hints import advised_refusal
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.config.settler import is_http_address
+from quorumbook.config.chain_providers import are_providers
 from quorumbook.contracts.addresses import AddressError, parse_address
 
 if TYPE_CHECKING:
@@ -43,7 +43,7 @@ class Access(NamedTuple):
                 f"the folder {self.data} has no vault on record: give its address with --vault, "
                 "and a node of its chain with --rpc or in QUORUMBOOK_RPC"
             )
-        if not is_http_address(rpc):
+        if not are_providers(rpc):
             raise DeploymentError(
                 "the URL of a chain node, in --rpc or QUORUMBOOK_RPC, must begin with http:// "
                 "or https://"
@@ -92,13 +92,22 @@ def signer_option(command: _Command) -> _Command:
     return option(command)
 
 
+def joined_urls(
+    _context: click.Context, _option: click.Parameter, urls: Iterable[str]
+) -> str | None:
+    """Return the values of a repeated `--rpc` as one list of providers."""
+    return " ".join(urls) or None
+
+
 def rpc_option(command: _Command) -> _Command:
     """Add `--rpc URL`, a chain node."""
     option = click.option(
         "--rpc",
         envvar="QUORUMBOOK_RPC",
-        help="URL of a chain node. Default: the one that the folder has on record. If the URL "
-        "contains an API key, put it in QUORUMBOOK_RPC.",
+        multiple=True,
+        callback=joined_urls,
+        help="URL of a chain provider; repeat it for several. Default: those that the folder has "
+        "on record. Put URLs with API keys in QUORUMBOOK_RPC, with spaces between them.",
     )
     return option(command)
 

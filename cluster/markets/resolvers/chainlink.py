@@ -4,8 +4,10 @@ That is `latestRoundData()` of its proxy in the last block of that time. Rounds 
 their IDs jump when the aggregator is replaced.
 """
 
+import asyncio
 import time
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
 from decimal import Decimal
 from typing import Any, Final, NamedTuple, TypeVar
 from urllib.parse import urlsplit
@@ -20,7 +22,9 @@ from quorumbook.cluster.markets.resolvers.reading import (
 )
 from quorumbook.cluster.markets.source import Chainlink
 from quorumbook.cluster.output.times import chain_time
+from quorumbook.config.chain_providers import must_agree, provider_urls
 from quorumbook.contracts.json_rpc import NodeError
+from quorumbook.contracts.providers.provider_list import ProviderList
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 GRACE_SECONDS: Final = 3_600
@@ -30,6 +34,7 @@ BLOCK_GAP_SECONDS: Final = 60
 MARGIN_SECONDS: Final = 60
 """An update may be this late, or a tenth of the heartbeat if that is more."""
 _TIMEOUT_SECONDS: Final = 10.0
+_ASK_AGAIN_SECONDS: Final = 60.0
 _LATEST_ROUND_DATA: Final = "0xfeaf968c"
 _DECIMALS: Final = "0x313ce567"
 _DECIMALS_MAX: Final = 77
@@ -57,11 +62,17 @@ class _NoFeedError(NodeError):
 
 
 class ChainlinkReader:
-    """Reads feeds through nodes of their chains. If one node fails, the next is asked."""
+    """Reads feeds through nodes of their chains. If one node fails, the next is asked.
+
+    Of three or more nodes of one chain, two must agree.
+    """
 
     def __init__(self, urls: Sequence[str]) -> None:
         """Use the nodes at `urls`, which may be of several chains."""
-        self._nodes = [_Node(url) for url in urls]
+        self._nodes = [_Node(url) for url in provider_urls(" ".join(urls))]
+        self._chains: dict[_Node, int] = {}
+        self._asked_at = float("-inf")
+        self._lists: dict[tuple[int, str], _Node] = {}
         self._known: dict[tuple[Chainlink, int], tuple[_Block, Reading | str]] = {}
         """For a time: the first block after it, and the price or why there is none."""
 
@@ -115,7 +126,7 @@ class ChainlinkReader:
     ) -> _T:
         """Return what the first node of the feed's chain finds that works."""
         failures: list[tuple[_Node, NodeError]] = []
-        for node in self._nodes:
+        for node in await self._nodes_of(feed.chain):
             try:
                 if await node.chain() == feed.chain:
                     return await work(node)
@@ -128,18 +139,37 @@ class ChainlinkReader:
         text = "; ".join(f"the node at {node.host} {error}" for node, error in failures)
         raise BrokenSourceError(text) if is_broken else NoAccessError(text)
 
+    async def _nodes_of(self, chain: int) -> list["_Node"]:
+        """Return the nodes to try. Those that must agree are one."""
+
+        async def ask(node: _Node) -> None:
+            with suppress(NodeError):
+                self._chains[node] = await node.chain()
+
+        if must_agree(len(self._nodes)) and time.monotonic() > self._asked_at + _ASK_AGAIN_SECONDS:
+            await asyncio.gather(*(ask(one) for one in self._nodes if one not in self._chains))
+            self._asked_at = time.monotonic()
+        # One that has never answered counts, so that an outage does not end the comparison.
+        urls = [one.url for one in self._nodes if self._chains.get(one, chain) == chain]
+        if not must_agree(len(urls)):
+            return [one for one in self._nodes if one.url in urls]
+        if (key := (chain, " ".join(urls))) not in self._lists:
+            self._lists[key] = _Node(key[1], chain)
+        return [self._lists[key]]
+
     async def close(self) -> None:
         """Close all connections."""
-        for node in self._nodes:
+        for node in (*self._nodes, *self._lists.values()):
             await node.provider.disconnect()
 
 
 class _Node:
     """One node of a chain. Every call may raise NodeError."""
 
-    def __init__(self, url: str) -> None:
-        self.host = urlsplit(url).hostname
-        self.provider = HttpProvider(url, _TIMEOUT_SECONDS)
+    def __init__(self, url: str, chain: int = 0) -> None:
+        self.url = url
+        self.host = ", ".join(str(urlsplit(one).hostname) for one in provider_urls(url))
+        self.provider = HttpProvider(ProviderList(url, chain), _TIMEOUT_SECONDS, needs_two=True)
 
     async def chain(self) -> int:
         return _quantity(await self._ask("eth_chainId"))

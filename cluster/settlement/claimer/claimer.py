@@ -9,6 +9,7 @@ from typing import Final
 
 import structlog
 
+from quorumbook.cluster.chain.gas_reserve import GasReserve
 from quorumbook.cluster.chain.sender import IN_FLIGHT_MAX
 from quorumbook.cluster.chain.steps import run
 from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
@@ -61,6 +62,7 @@ class ClaimerStatus:
     """Payable withdrawals by the reason for which they are not paid."""
     late_seconds: int = 0
     """For how long the oldest has been payable that is neither too small, cancelled nor refused."""
+    reserve: GasReserve = field(default_factory=GasReserve)
 
 
 class Claimer:
@@ -79,6 +81,7 @@ class Claimer:
         """Claims in flight. It doubles while they succeed, so that a lost race costs little."""
         self._delayed: dict[int, tuple[str, float]] = {}
         """By withdrawal: why it waits, and when to try again."""
+        self._ahead = 0  # seconds by which the chain's clock is ahead
         self._part_at = self._yields_until = float("-inf")
 
     def claim_due(self, vault: VaultReader, is_stopped: Callable[[], bool] = bool) -> bool:
@@ -90,8 +93,10 @@ class Claimer:
         self._read(vault)
         self.status.balance = vault.web3.eth.get_balance(self.sender.address)
         claim_cost = CLAIM_GAS * max(1, vault.web3.eth.gas_price)
+        self.status.reserve.note(self.status.balance, claim_cost // CLAIM_GAS)
         # A chain without transactions may make no blocks, and a development chain may be ahead.
         now = max(vault.now(), int(time.time()))
+        self._ahead = now - int(time.time())
         is_yielding = self._clock() < self._yields_until
         due = [
             one
@@ -113,6 +118,19 @@ class Claimer:
             self._at_once = self._at_once if has_more else 1
             self._count(now, claim_cost)
         return has_more or self._index.has_unread
+
+    def idle_seconds(self) -> float:
+        """Return how long it is until a known withdrawal should be tried."""
+        now = self._clock()
+        waits = (
+            max(
+                one.payable_at - time.time() - self._ahead,
+                self._delayed.get(one.number, ("", now))[1] - now,
+            )
+            for one in self._queue.values()
+            if self._is_wanted(one)
+        )
+        return min(waits, default=float("inf"))
 
     def _is_wanted(self, one: Queued) -> bool:
         return one.amount >= self._least or one.number in self._budget.begun

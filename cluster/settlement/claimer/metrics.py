@@ -35,6 +35,11 @@ class ClaimerMetrics:
         gauges = (
             ("ready", "1 while the claimer can claim", not self.trouble()),
             ("balance_eth", "ETH of the account that pays the gas", now.balance / _WEI),
+            (
+                "gas_days_left",
+                "Days that the ETH for gas lasts, at the spending of the last day",
+                now.reserve.days,
+            ),
             ("budget_eth", "ETH that it may spend in a day", budget.daily / _WEI),
             ("spent_eth", "ETH spent since 00:00 UTC", budget.spent(time.time()) / _WEI),
             ("claims_left", "Claims of 100,000 gas that it can still pay today", now.claims_left),

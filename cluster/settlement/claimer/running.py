@@ -16,6 +16,8 @@ from quorumbook.cluster.settlement.claimer.relayer import Relayer
 from quorumbook.contracts import deploy
 
 EVERY_SECONDS: Final = 5.0
+IDLE_SECONDS: Final = 45.0
+"""While nothing is due. A new withdrawal is payable only after ten minutes."""
 _DEVELOPMENT_EVERY_SECONDS: Final = 1.0
 _RELAY_EVERY_SECONDS: Final = 0.2
 _log = structlog.get_logger()
@@ -63,6 +65,8 @@ def _follow(
             empty = f"{claimer.sender.address} has no ETH for gas: send it some"
             _report(claimer, "" if claimer.status.balance else empty)
         pause = 0 if has_more else every
+        if not (has_more or is_development or claimer.status.trouble):
+            pause = max(every, min(IDLE_SECONDS, claimer.idle_seconds()))
         if relayer is None:
             stopped.wait(pause)
         else:

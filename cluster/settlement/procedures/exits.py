@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from quorumbook.cluster.chain.vault_chain import Chain, ChainError, RefusedError
+from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.chain.vault_versions import exit_requested_at
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.chain.wallet import pass_time
@@ -127,12 +128,21 @@ def return_withdrawal(own: VaultWallet, number: int) -> None:
 
 def request_exit(own: VaultWallet) -> Exit:
     """Request an exit with all cash, unless there is a request already."""
+    if asked := open_exit(own, own.address):
+        return asked
     account = account_of(own, own.address)
-    if own.call("frozenAt") != 0:
-        raise RefusedError("IsFrozen")
-    if exit_requested_at(own, account) == 0:
-        own.transact("requestExit")
+    own.transact("requestExit")
     return Exit(account, own.contract.freezable_at(own, account))
+
+
+def open_exit(vault: VaultReader, owner: bytes | None) -> Exit | None:
+    """Return the owner's request for an exit, if any. Raises RefusedError if none is possible."""
+    account = account_of(vault, owner) if owner else 0
+    if vault.call("frozenAt") != 0:
+        raise RefusedError("IsFrozen")
+    if not account or exit_requested_at(vault, account) == 0:
+        return None
+    return Exit(account, vault.contract.freezable_at(vault, account))
 
 
 def freeze(own: VaultWallet, owner: bytes) -> None:
@@ -225,7 +235,7 @@ def _members(own: VaultWallet, pool: int, count: int) -> list[int]:
     return found
 
 
-def account_of(own: VaultWallet, owner: bytes) -> int:
+def account_of(own: VaultReader, owner: bytes) -> int:
     """Return an owner's account. Raises RefusedError if there is none."""
     account: int = own.call("accountOf", owner)
     if account == 0:

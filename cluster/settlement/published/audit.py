@@ -40,6 +40,8 @@ NOT_CONSERVED: Final = "not_conserved"
 NOT_COVERED: Final = "not_covered"
 EXIT_NOT_PAID: Final = "exit_not_paid"
 KINDS: Final = (BAD_DATA, WRONG_ROOT, NOT_CONSERVED, NOT_COVERED, EXIT_NOT_PAID)
+_BEHIND_MAX: Final = 6
+"""Updates in a row. Then the higher block may have been a lie, which must not end the audit."""
 
 
 class Finding(NamedTuple):
@@ -74,6 +76,7 @@ class Audit:
     ) -> None:
         """Begin at batch 1, or at the last whole state if `recent`. Skip what `saved` covers."""
         self._saved = saved
+        self._times_behind = 0
         self._chain: Final = chain
         self._show: Final = show
         self._recent: Final = recent
@@ -131,7 +134,10 @@ class Audit:
     async def _update(self) -> None:
         funds = await self._chain.funds()
         if self.funds is not None and funds.block < self.funds.block:
-            return  # This node is behind the one before. It shows no reorganisation yet.
+            self._times_behind += 1
+            if self._times_behind <= _BEHIND_MAX:
+                return  # This node is behind the one before. It shows no reorganisation yet.
+        self._times_behind = 0
         if self.first == 0:
             await self._start(funds)
         elif self._is_torn:

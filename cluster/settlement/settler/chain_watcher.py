@@ -13,6 +13,7 @@ from quorumbook.cluster.chain.vault_chain import (
     Depth,
     Entry,
     Progress,
+    UnconfirmedError,
 )
 from quorumbook.cluster.chain.vault_versions import Contract
 from quorumbook.cluster.settlement.alarms import (
@@ -54,6 +55,8 @@ class ChainWatcher:
         self._told: dict[int, bytes] = {}  # entries by index: the hash that was reported
         self._told_progress: tuple[int, int, int] | None = None
         self._final: Progress | None = None
+        self._counted_at: dict[int, float] = {}  # when the inbox first had so many entries
+        self.entry_seconds = 0.0
         self.progress = (0, 0, 0)
         """The vault's last batch at the three depths, as seen by this settler."""
 
@@ -67,7 +70,12 @@ class ChainWatcher:
         # Nodes delete the pieces of posted batches. So a majority must have saved them by then.
         saved = max(self._verifier.sequence, state.posted)
         last = min(state.sequence, saved) if self._contract.has_root else state.sequence
-        seen = await self._look()
+        try:
+            seen = await self._look()
+        except UnconfirmedError:
+            await self._follow_latest(state, last)
+            raise
+        self._time_entries(state, seen["latest"].inbox_count)
         left: dict[Progress, Payload | None] = {}
         for progress in dict.fromkeys(seen.values()):
             if progress.sequence < state.final:
@@ -83,6 +91,32 @@ class ChainWatcher:
             raise FrozenAlarm
         if left.get(seen["latest"]) not in {None, Payload()}:
             raise BatchInPartsAlarm(seen["latest"].sequence + 1, "some of them are missing")
+
+    async def _follow_latest(self, state: VaultRecord, last: int) -> None:
+        """Go on with one provider: batches are compared and posted, but nothing becomes final."""
+        latest = await self._chain.progress("latest")
+        self._time_entries(state, latest.inbox_count)
+        if latest.sequence >= state.final and await self._parts.check_next(latest) is None:
+            self._compare(latest)
+        await self._check_cut(state, latest.sequence)
+        if latest.frozen:
+            raise FrozenAlarm
+        if self._contract and self._contract.has_root:
+            safe, final = (
+                msgspec.structs.replace(latest, sequence=one) for one in (state.safe, state.final)
+            )
+            await self._tell_progress(
+                state, last, {"latest": latest, "safe": safe, "finalized": final}
+            )
+
+    def _time_entries(self, state: VaultRecord, count: int) -> None:
+        """Note for how long the oldest entry has waited that the venue has not processed."""
+        now = asyncio.get_running_loop().time()
+        known = {count: now} | self._counted_at
+        self._counted_at = {
+            one: at for one, at in known.items() if state.inbox_cursor < one <= count
+        }
+        self.entry_seconds = now - min(self._counted_at.values(), default=now)
 
     async def _look(self) -> dict[Depth, Progress]:
         """Return the vault's progress at each depth.

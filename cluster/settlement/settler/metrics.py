@@ -1,5 +1,6 @@
 """What a settler tells Prometheus."""
 
+import math
 from collections.abc import Callable, Iterator
 from typing import Final, NamedTuple
 
@@ -137,3 +138,18 @@ class SettlerMetrics(Collector):
             "The most that is offered for a unit of gas (fee_max)",
             value=self._gas_price.most,
         )
+        checks = self._settler.checks
+        for name, text, value in (
+            ("balance_eth", "ETH of the sender", checks.balance_eth if checks else math.nan),
+            (
+                "gas_days_left",
+                "Days that the ETH for gas lasts, at the spending of the last day",
+                checks.reserve.days if checks else math.nan,
+            ),
+            (
+                "deposit_waiting_seconds",
+                "How long the oldest deposit or other entry has waited to be credited",
+                self._settler.watcher.entry_seconds,
+            ),
+        ):
+            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)

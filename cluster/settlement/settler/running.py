@@ -14,6 +14,7 @@ from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
 from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
+from quorumbook.cluster.settlement.settler.chain_checks import ChainChecks
 from quorumbook.cluster.settlement.settler.metrics import GasPrice, SettlerMetrics
 from quorumbook.cluster.settlement.settler.replica_keys_copy import keep_replica_keys
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
@@ -21,11 +22,13 @@ from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.settlement.settler.venue_client import SdkVenueClient
 from quorumbook.cluster.settlement.signers.key_signers import open_signer, private_key
 from quorumbook.config import ConfigError, SettlerConfig, load_node
+from quorumbook.config.settler import EVERY_MS
 from quorumbook.contracts.addresses import AddressError, parse_address
 from quorumbook.node.domain.identifiers import CLUSTER_ID_SIZE
 from quorumbook.node.membership.members_file import current_members
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 
+_QUIET_LOOKS = 6
 _log = structlog.get_logger()
 
 
@@ -36,6 +39,8 @@ async def run(config: SettlerConfig) -> None:
     async with opened(config) as (chain, exchange):
         ledger = Path(config.ledger) if config.ledger else None
         pace = PollIntervals(every_s=config.every_ms / 1_000)
+        if config.every_ms == EVERY_MS:  # Other values keep the timing that was chosen with them.
+            pace = PollIntervals(pace.every_s, quiet_looks=_QUIET_LOOKS)
         announcements = Path(config.announcements)
         # In a thread, so that sessions and health checks go on during a large batch.
         resources = Resources(BatchFiles(Path(config.batches)), asyncio.to_thread)
@@ -50,6 +55,7 @@ async def run(config: SettlerConfig) -> None:
             announcements,
             resources=resources,
             backups=BackupWait(Path(node.data).parent, wait_s) if wait_s else None,
+            checks=ChainChecks(chain),
         )
         price = GasPrice(lambda: chain.gas_price, config.chain.fee_max)
         metrics = SettlerMetrics(settler, _cluster_id(Path(node.data)), price)
@@ -101,6 +107,7 @@ def open_chain(config: SettlerConfig) -> Web3Chain:
         fee_max=chain.fee_max,
         timeout_s=chain.timeout_ms / 1_000,
         logs_range=chain.logs_range,
+        agree=chain.agree,
     )
     return Web3Chain(settings, private_key(config.sender) if config.sender else None)
 

@@ -16,6 +16,7 @@ from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
 from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
 from quorumbook.cluster.settlement.settler.batch_signer import BatchSigner
 from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter
+from quorumbook.cluster.settlement.settler.chain_checks import ChainChecks
 from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
 from quorumbook.cluster.settlement.settler.proof_check import ProofCheck
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
@@ -31,8 +32,8 @@ _NODE_S: Final = 1.0
 """Time between two requests to the settler's own node, where requests are free."""
 _SIGNER_S: Final = 5.0
 """Time between two health checks of a signer that has a process of its own."""
-_QUIET_LOOKS: Final = 3
-"""Factor by which requests to the chain are rarer while no batch is waiting to be sent."""
+_PAYMENT_LOOKS: Final = 30
+"""Factor by which looks at gas and USDC are rarer than those at the vault."""
 
 
 class PollIntervals(msgspec.Struct, frozen=True):
@@ -44,6 +45,8 @@ class PollIntervals(msgspec.Struct, frozen=True):
     """The longest pause after failures, and the time between two checks for proposed signers."""
     turn_s: float = 15.0
     """How long a settler has for sending a batch before the next one sends it too."""
+    quiet_looks: int = 3
+    """Factor by which requests to the chain are rarer while no batch is waiting to be sent."""
 
 
 class Settler:
@@ -65,6 +68,7 @@ class Settler:
         *,
         resources: Resources | None = None,
         backups: BackupWait | None = None,
+        checks: ChainChecks | None = None,
     ) -> None:
         """Sign with the one of `keys` that the vault accepts now.
 
@@ -78,6 +82,7 @@ class Settler:
         self.verifier: Final = AnyVerifier(chain, exchange, ledger, resources)
         self.signer: Final = BatchSigner(chain, exchange, self.verifier, keys, backups)
         self._backups: Final = backups
+        self.checks: Final = checks
         self.watcher: Final = ChainWatcher(chain, exchange, self.verifier, depth)
         addresses = [key.address for key in keys]
         self.submitter: Final = BatchSubmitter(
@@ -91,7 +96,7 @@ class Settler:
         self.unanswered: Final[set[str]] = set()
         """The tasks whose last attempt got no answer from node, chain or signer."""
         self.troubles: Final[dict[str, int]] = dict.fromkeys(
-            ("watch", "sign", "send", "prove", "keys", "signer"), 0
+            ("watch", "sign", "send", "prove", "keys", "signer", "payments"), 0
         )
         """How often a duty got no answer."""
         self.too_expensive: Final[dict[str, str]] = {}
@@ -113,6 +118,10 @@ class Settler:
             group.create_task(self._repeat("confirm", self.signer.confirmations.step, _NODE_S))
             if self._backups is not None:
                 group.create_task(self._repeat("backups", self._backups.step, node_s))
+            if self.checks is not None:
+                rarely = _PAYMENT_LOOKS * self._pace.every_s
+                group.create_task(self._repeat("providers", self.checks.check_providers, node_s))
+                group.create_task(self._repeat("payments", self.checks.check_payments, rarely))
             if self._remote_signers:
                 group.create_task(self._repeat("signer", self._check_signers, _SIGNER_S))
 
@@ -146,7 +155,7 @@ class Settler:
 
     async def _stay_quiet(self) -> None:
         """Wait longer as long as the vault has every batch: plans limit requests by the month."""
-        for _ in range(_QUIET_LOOKS - 1):
+        for _ in range(self._pace.quiet_looks - 1):
             if self.verifier.sequence > self.watcher.progress[0]:
                 return
             await asyncio.sleep(self._pace.every_s)

@@ -50,6 +50,8 @@ class SignedIn(NamedTuple):
 
     address: bytes
     nonce: str
+    has_key: bool = False
+    """Whether the wallet's own key has signed, and no contract."""
 
 
 def make_challenge(
@@ -114,9 +116,10 @@ async def check_answer(
         raw = bytes.fromhex(signature.removeprefix("0x"))
     except ValueError as error:
         raise invalid("signature", "a signature is written in hexadecimal digits") from error
-    if not await _has_signed(address, digest, raw, is_valid):
+    has_key = _is_by_key(address, digest, raw)
+    if not has_key and not (is_valid and await is_valid(address, digest, raw)):
         raise Problem(401, "signature_invalid", "this wallet has not signed the message")
-    return SignedIn(address, random)
+    return SignedIn(address, random, has_key)
 
 
 def text_digest(text: str) -> bytes:
@@ -133,9 +136,7 @@ def read_address(text: str) -> bytes:
         raise invalid("address", str(error)) from error
 
 
-async def _has_signed(
-    address: bytes, digest: bytes, signature: bytes, is_valid: IsValidSignature | None
-) -> bool:
+def _is_by_key(address: bytes, digest: bytes, signature: bytes) -> bool:
     if len(signature) == 65:
         last = signature[64] if signature[64] >= V_FIRST else signature[64] + V_FIRST
         try:
@@ -143,7 +144,7 @@ async def _has_signed(
                 return True
         except (SignatureError, ValueError):
             pass  # A contract decides itself what its signatures are.
-    return is_valid is not None and await is_valid(address, digest, signature)
+    return False
 
 
 def _moment(seconds: int) -> str:

@@ -2,14 +2,17 @@
 
 import secrets
 import time
+from functools import partial
 from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec import Meta
 
+from quorumbook.cluster.catalogue import key_wallets
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.login.logins import COOKIE, LOGIN_SECONDS, ApiKey, read_networks
 from quorumbook.cluster.web.login.tables import slot_of
+from quorumbook.cluster.web.login.wallet_kinds import has_key
 from quorumbook.cluster.web.login.wallet_login import check_answer, make_challenge, read_address
 from quorumbook.cluster.web.serving.operations import (
     Access,
@@ -145,20 +148,32 @@ async def log_in(call: Call, body: LoginRequest) -> Session:
     # A wallet may have signed a text for localhost for any program on its user's machine.
     if not any(f"\nURI: {one}\n" in body.message for one in origins):
         raise invalid("message", "this is not a message of POST /v1/login/challenge of this server")
-    chain = call.services.chain
-    is_valid = chain.is_valid_signature if chain else None
     signed = await check_answer(
         call.services.key,
         body.message,
         body.signature,
         await _chain_id(call),
-        is_valid,
+        partial(_is_signed_by_contract, call),
         site=call.services.settings.site.name,
     )
     await call.services.owners.current()  # A login names its cluster.
+    if signed.has_key:
+        await call.services.store.write(partial(key_wallets.note, address=signed.address))
     token, caller = await call.services.logins.log_in(signed.address, signed.nonce)
     call.response_headers.append((b"set-cookie", _cookie(call, token, LOGIN_SECONDS)))
     return _shown(caller)
+
+
+async def _is_signed_by_contract(
+    call: Call, wallet: bytes, digest: bytes, signature: bytes
+) -> bool:
+    services = call.services
+    if services.chain is None:
+        return False
+    account = await services.owners.account_of(wallet)
+    if await has_key(services.store, services.exchange.client, wallet, account):
+        return False
+    return await services.chain.is_valid_signature(wallet, digest, signature)
 
 
 @operations.post("/v1/operator/login", Access.PUBLIC)

@@ -41,15 +41,20 @@ class Chain:
     def __init__(self, settings: ChainSettings, *, is_logged: bool = True) -> None:
         """Connect with the first request."""
         from quorumbook.contracts.node_provider import NodeProvider  # web3 is slow to import.
+        from quorumbook.contracts.providers.provider_list import ProviderList
 
         self.settings: Final = settings
         self._usdc = settings.usdc
         self._is_logged = is_logged
         self._delay: int | None = None
         self._threads = ThreadPoolExecutor(_THREADS_MAX, "chain")
-        self._provider = NodeProvider(settings.url, ANSWER_SECONDS)
+        providers = ProviderList(settings.url, agree=settings.agree, tries=2)
+        # A silent provider must leave time for the next.
+        seconds = ANSWER_SECONDS if len(providers.health) == 1 else ANSWER_SECONDS / 3
+        self._provider = NodeProvider(providers, seconds)
+        self._confirming = NodeProvider(providers, seconds, needs_two=True)
         self._is_failing = False
-        self.queue: Final = FollowedQueue(self.run)
+        self.queue: Final = FollowedQueue(self.run, saves_calls=not settings.is_development)
         self.relayer: Final = RelayerClient(settings.relayer) if settings.relayer else None
 
     async def ask(self, method: str, *parameters: object) -> Any:  # noqa: ANN401 - whatever a node answers
@@ -92,7 +97,7 @@ class Chain:
         Raises ChainError if the node cannot tell.
         """
         for check in contract_wallets.checks(wallet, digest, signature):
-            outputs = await self._outputs(check, "latest")
+            outputs = await self._outputs(check, "latest", needs_two=True)
             if any(len(one) != contract_wallets.OUTPUT_SIZE for one in outputs):
                 raise self.failure("does not run calls without a recipient")
             if contract_wallets.is_accepted(outputs):
@@ -112,28 +117,32 @@ class Chain:
         # The reason can describe the operator's plan with a provider.
         return ChainError(reason if self.settings.is_development else "is unavailable: try again")
 
-    async def _outputs(self, calls: Sequence[dict[str, str]], block: str) -> list[bytes]:
-        results = await self._ask_all([("eth_call", (one, block)) for one in calls])
+    async def _outputs(
+        self, calls: Sequence[dict[str, str]], block: str, *, needs_two: bool = False
+    ) -> list[bytes]:
+        results = await self._ask_all(
+            [("eth_call", (one, block)) for one in calls], needs_two=needs_two
+        )
         try:
             return [bytes.fromhex(one.removeprefix("0x")) for one in results]
         except (AttributeError, ValueError) as error:
             raise self.failure("answers a call with something other than bytes") from error
 
-    async def _ask_all(self, calls: list[Any]) -> list[Any]:
-        answers = await self._send(calls)
+    async def _ask_all(self, calls: list[Any], *, needs_two: bool = False) -> list[Any]:
+        answers = await self._send(calls, needs_two=needs_two)
         for answer in answers:
             if "error" in answer:
                 raise self.failure(f"answers: {answer['error']['message']}")
         self._is_failing = False
         return [answer["result"] for answer in answers]
 
-    async def _send(self, calls: list[Any]) -> Any:  # noqa: ANN401 - whatever a node answers
+    async def _send(self, calls: list[Any], *, needs_two: bool = False) -> Any:  # noqa: ANN401 - whatever a node answers
         from quorumbook.contracts.json_rpc import NodeError
 
         loop = asyncio.get_running_loop()
         try:
             async with asyncio.timeout(ANSWER_SECONDS):
-                send = self._provider.make_batch_request
+                send = (self._confirming if needs_two else self._provider).make_batch_request
                 return await loop.run_in_executor(self._threads, send, calls)
         except TimeoutError as error:
             raise self.failure("does not answer in time") from error

@@ -17,6 +17,8 @@ _IDLE_SECONDS: Final = 30.0
 """After so long without a request, the chain is no longer asked. Providers count calls."""
 _CLAIM_SECONDS: Final = 120.0
 """For so long after an owner has prepared a claim, the owner's requests wait for an update."""
+QUIET_SECONDS: Final = 60.0
+"""Between two updates while nobody who asks expects a change."""
 _DAY_BLOCKS: Final = 700_000
 
 
@@ -32,8 +34,11 @@ class OwnWithdrawals(NamedTuple):
 class FollowedQueue:
     """Updates one index each second while anybody asks."""
 
-    def __init__(self, run: Callable[[Steps[None]], Awaitable[None]]) -> None:
-        """Reach the chain's node with `run`."""
+    def __init__(
+        self, run: Callable[[Steps[None]], Awaitable[None]], *, saves_calls: bool = False
+    ) -> None:
+        """Reach the chain with `run`. With `saves_calls`, only while a change is expected."""
+        self._saves_calls: Final = saves_calls
         self._run: Final = run
         self._index = WithdrawalIndex(_DAY_BLOCKS)
         self._vault = "", 0
@@ -46,18 +51,33 @@ class FollowedQueue:
         self, vault: VaultRecord, account: int, *, is_claiming: bool = False
     ) -> OwnWithdrawals:
         """Return an account's withdrawals. Raises the chain's error if none are recent enough."""
-        self._asked_at = now = time.monotonic()
+        now = time.monotonic()
         if (place := ("0x" + vault.address.hex(), vault.version)) != self._vault:
             self._vault, self._index = place, WithdrawalIndex(_DAY_BLOCKS)
             self._updated_at = float("-inf")
         if is_claiming:
             self._claims_until[account] = now + _CLAIM_SECONDS
+        if not self._saves_calls:
+            self._asked_at = now
+        elif self._is_unchanged(vault, account, now):
+            return OwnWithdrawals(account, self._index.batch, *self._index.of_account(account))
         if self._task is None or self._task.done():
             self._task = asyncio.create_task(self._follow())
         if now > self._updated_at + _OLD_SECONDS or now < self._claims_until.get(account, now):
             self._waiters.append(waiter := asyncio.get_running_loop().create_future())
             await waiter
         return OwnWithdrawals(account, self._index.batch, *self._index.of_account(account))
+
+    def _is_unchanged(self, vault: VaultRecord, account: int, now: float) -> bool:
+        """Return whether no new batch and no payment to this account is expected in the copy."""
+        waiting, _ = self._index.of_account(account)
+        return (
+            now < self._updated_at + QUIET_SECONDS
+            and now >= self._claims_until.get(account, now)
+            and self._index.is_complete
+            and self._index.batch >= vault.posted
+            and not any(0 <= time.time() - one.payable_at < _CLAIM_SECONDS for one in waiting)
+        )
 
     async def _follow(self) -> None:
         while self._waiters or time.monotonic() < self._asked_at + _IDLE_SECONDS:

@@ -182,8 +182,8 @@ def test_error_after_a_node_has_passed_a_transaction_on_names_it(payer: Payer) -
         with pytest.raises(UnknownOutcomeError) as caught:
             payer.send(1, node)
         assert payer.executed(1)[0] in str(caught.value)
-        with pytest.raises(deploy.DeploymentRefusedError, match="before you repeat"):
-            wallet.send(node, payer.account, payer.payee, [b""])
+        wallet.send(node, payer.account, payer.payee, [b""], value=1)  # It finds the receipt.
+    assert payer.received() == 2
 
 
 def test_offer_does_not_rise_beyond_the_ether_while_a_node_takes_nothing(payer: Payer) -> None:

@@ -154,6 +154,15 @@ CASES: Final[dict[str, Case]] = {
         f"quorumbook_settler_gas_price_wei{{{_SETTLER}}}": gauge(2e7, 6e10),
         f"quorumbook_settler_gas_price_max_wei{{{_SETTLER}}}": gauge(1e11, 1e11),
     },
+    "QuorumbookGasLow": {f"quorumbook_settler_gas_days_left{{{_SETTLER}}}": gauge(5, 2)},
+    "QuorumbookDepositsStuck": {
+        f"quorumbook_settler_deposit_waiting_seconds{{{_SETTLER}}}": gauge(1_200, 4_000)
+    },
+    "QuorumbookProvidersDiffer": {f"quorumbook_chain_provider_differs{{{_WEB}}}": gauge(0, 1)},
+    "QuorumbookProviderFails": {
+        f"quorumbook_chain_provider_failing{{{_WEB}}}": gauge(0, 1),
+        f"quorumbook_chain_provider_calls_total{{{_WEB}}}": counter(5, 1),
+    },
     "QuorumbookChainUnanswered": {
         f'quorumbook_settler_unanswered_total{{{_SETTLER},duty="watch"}}': counter(0, 1)
     },

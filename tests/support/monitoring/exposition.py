@@ -23,6 +23,7 @@ from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
 from quorumbook.cluster.markets.resolvers.resolver import ResolverStatus
 from quorumbook.cluster.markets.scheduler import Scheduler
 from quorumbook.cluster.rewards.status import PayerStatus
+from quorumbook.cluster.service.provider_metrics import ProviderMetrics
 from quorumbook.cluster.settlement.claimer.budget import Budget
 from quorumbook.cluster.settlement.claimer.claimer import ClaimerStatus
 from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
@@ -31,6 +32,7 @@ from quorumbook.cluster.settlement.claimer.relayer import Relayer
 from quorumbook.cluster.settlement.published.audit import Audit
 from quorumbook.cluster.settlement.published.following import Follower
 from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
+from quorumbook.contracts.providers.health import Health
 from tests.support.paths import ROOT
 from tests.support.reference_model.settlement import SettlementWorld
 
@@ -68,6 +70,7 @@ def collectors(folder: Path) -> dict[str, list[Any]]:
     return {
         "Settlers": [SettlerMetrics(SettlementWorld().settlers[0], "c1")],
         "The audit of the vault": [Follower(Audit(chain))],
+        "Every program with chain providers": [ProviderMetrics({"": Health("localhost")})],
         "Recorders and publishers": [
             RecorderMetrics(Progress()),
             PublisherMetrics(PublisherProgress()),

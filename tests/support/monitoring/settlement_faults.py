@@ -2,10 +2,11 @@
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
-from typing import Final
+from typing import Any, Final
 
 from web3 import HTTPProvider, Web3
 
+from quorumbook.cluster.chain import wallet
 from quorumbook.cluster.local.side_processes import stop_side_processes
 from quorumbook.cluster.settlement.bound_vault import await_settled, bound_vault
 from quorumbook.cluster.settlement.procedures import rotation
@@ -16,6 +17,7 @@ from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.node.wallet.keccak import keccak
 from tests.support.monitoring.background_trading import trading
 from tests.support.settlement.development_chain import Development
+from tests.support.settlement.rpc_provider import Provider
 from tests.support.terminal import Terminal
 
 SETTLERS: Final = ("settler-1", "settler-2", "settler-3")
@@ -44,6 +46,47 @@ def settlers_that_pay_too_little(cluster: Terminal) -> Iterator[None]:
         for file, text in zip(files, before, strict=True):
             file.write_text(text)
         restart(cluster, SETTLERS)
+
+
+@contextmanager
+def _other_settings(cluster: Terminal, old: str, new: str) -> Iterator[None]:
+    files = {file: file.read_text() for file in cluster.data.glob("settler-*/settler.toml")}
+    for file, text in files.items():
+        file.write_text(text.replace(old, new))
+    try:
+        restart(cluster, SETTLERS)
+        yield
+    finally:
+        for file, text in files.items():
+            file.write_text(text)
+        restart(cluster, SETTLERS)
+
+
+@contextmanager
+def sender_without_eth(cluster: Terminal) -> Iterator[None]:
+    """The settlers' accounts for gas are empty."""
+    with _other_settings(cluster, "file:gas.key", "file:signer.key"):
+        yield
+
+
+@contextmanager
+def provider_that_hides_a_deposit(cluster: Terminal) -> Iterator[None]:
+    """One of two providers shows another deposit than the chain has, until it is removed."""
+    bound = bound_vault(cluster.data)
+    assert bound is not None
+
+    def answer(method: Any, parameters: Any) -> Any:
+        found: Any = HTTPProvider(bound.url).make_request(method, parameters)
+        for log in found.get("result", ()) if method == "eth_getLogs" else ():
+            log["data"] = log["data"].replace(f"{7_654_321:x}", "ffffff")
+        return found.get("result", {"error": found.get("error")})
+
+    with (
+        Provider(answer).running() as liar,
+        _other_settings(cluster, "urls = [", f'urls = ["{liar.url}", '),
+    ):
+        wallet.deposit(bound.url, (bound.vault, bound.usdc), [bytes([7]) * 20], 7_654_321)
+        yield
 
 
 @contextmanager

@@ -1,0 +1,75 @@
+"""Finds the vault and the chain providers that a folder's programs use, for `doctor`."""
+
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.cluster.web.settings import load_settings
+from quorumbook.config import ConfigError, load_settler
+from quorumbook.config.chain_providers import AGREE_VARIABLE, provider_urls
+
+
+class _User(NamedTuple):
+    name: str
+    urls: tuple[str, ...]
+    agree: bool
+    vault: str = ""
+    sender: str = ""
+
+
+def check_chain(root: Path) -> Iterator[Finding]:
+    """Yield the findings about the vault, its token and the providers."""
+    bound, users = bound_vault(root), list(_users(root))
+    places = [(provider_urls(bound.url), bound.vault)] if bound else []
+    places += [(one.urls, one.vault) for one in users if one.vault]
+    if not users and not places:
+        return
+    # web3 is slow to import.
+    from quorumbook.cluster.monitoring import vault_checks
+    from quorumbook.cluster.settlement.procedures import chain_findings
+
+    own_chain = (bound.url,) if bound and bound.usdc else ()
+    for one in users:
+        if one.urls != own_chain:
+            yield from chain_findings.check_count(one.name, one.urls, agree=one.agree)
+    if not places:
+        return
+    urls, vault = places[-1]
+    yield from (code := vault_checks.check_vault(urls, vault))
+    if len(every := list(dict.fromkeys(url for one in users for url in one.urls))) > 1:
+        yield from chain_findings.check_each(every, vault)
+    if not any(vault_checks.NOT_CHECKED in one.found for one in code):
+        yield from chain_findings.check_payments(urls, vault, dict(_senders(users)))
+
+
+def _users(root: Path) -> Iterator[_User]:
+    """Yield each program with providers. One with wrong settings reports that itself."""
+    for file in sorted(root.glob("env/*.env")):
+        with suppress(OSError, ValueError):
+            values = dict(re.findall(r"(?m)^(\w+)=(.*)$", file.read_text()))
+            if urls := provider_urls(values.get("QUORUMBOOK_RPC", "")):
+                agree = values.get(AGREE_VARIABLE) == "1"
+                yield _User(file.stem, urls, agree, values.get("VAULT", ""))
+    for file in sorted(root.glob("web-*/web.toml")):
+        with suppress(ConfigError):
+            if web := load_settings(file).chain:
+                yield _User(file.parent.name, provider_urls(web.url), web.agree)
+    for file in sorted(root.glob("settler-*/settler.toml")):
+        with suppress(ConfigError):
+            config = load_settler(file)
+            chain, urls = config.chain, provider_urls(" ".join(config.chain.urls))
+            yield _User(file.parent.name, urls, chain.agree, chain.vault, config.sender)
+
+
+def _senders(users: list[_User]) -> Iterator[tuple[str, str]]:
+    from quorumbook.cluster.settlement.signers.key_signers import KeySigner, private_key
+    from quorumbook.cluster.settlement.signers.signers import SignerError
+
+    for one in users:
+        with suppress(SignerError):  # The key may be another user's.
+            if one.sender:
+                yield one.name, "0x" + KeySigner(private_key(one.sender)).address.hex()

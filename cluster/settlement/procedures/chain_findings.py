@@ -1,0 +1,97 @@
+"""Asks the chain about what an exchange needs: providers, the token, the guardian and gas."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Final
+
+from quorumbook.cluster.chain.conditions import read_conditions
+from quorumbook.cluster.chain.gas_reserve import GasReserve
+from quorumbook.cluster.chain.steps import run
+from quorumbook.cluster.chain.vault_chain import ChainError
+from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
+from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.settlement.procedures.lasting_terms import doubts, token_mistakes
+from quorumbook.config.chain_providers import ADVISED, must_agree, provider_name
+from quorumbook.contracts import deploy
+from quorumbook.contracts.providers.comparison import BEHIND_MAX
+
+_PROVIDERS: Final = "providers"
+_PAGE: Final = "docs/exchange/chain-providers.md"
+_DAYS_LEAST: Final = 3
+
+
+def check_count(who: str, urls: Sequence[str], *, agree: bool) -> Iterator[Finding]:
+    """Ask for three providers of different hosts. This makes no call."""
+    advice = f"name three providers of different companies: {_PAGE}"
+    if not must_agree(len(urls), is_wanted=agree):
+        yield Finding(_PROVIDERS, "warning", f"{who} believes one chain provider", advice)
+    elif len(urls) < ADVISED:
+        yield Finding(_PROVIDERS, "warning", f"{who} needs both of its two providers", advice)
+    elif len(set(map(provider_name, urls))) < len(urls):
+        yield Finding(_PROVIDERS, "warning", f"{who} counts one host as two providers", advice)
+
+
+def check_each(urls: Sequence[str], vault: str) -> Iterator[Finding]:
+    """Ask every provider alone, because a list hides the one that fails."""
+    heights: dict[str, int] = {}
+    hashes: dict[str, bytes] = {}
+    advice = f"repair or replace it: {_PAGE}"
+    for url in urls:
+        try:
+            with open_vault(url, vault) as found:
+                heights[url] = found.web3.eth.get_block("latest")["number"]
+        except deploy.FAILURES as error:
+            yield Finding(_PROVIDERS, "warning", f"{provider_name(url)}: {error}", advice)
+    for url, height in heights.items():
+        name = provider_name(url)
+        if (behind := max(heights.values()) - height) > BEHIND_MAX["latest"]:
+            yield Finding(_PROVIDERS, "warning", f"{name} is {behind} blocks behind", advice)
+        try:
+            with deploy.connect(url) as web3:
+                hashes[name] = bytes(web3.eth.get_block(min(heights.values()))["hash"])
+        except deploy.FAILURES as error:
+            yield Finding(_PROVIDERS, "warning", f"{name}: {error}", advice)
+    for name, own in hashes.items():
+        if len(hashes) > 1 and list(hashes.values()).count(own) == 1:
+            yield Finding(_PROVIDERS, "error", f"{name} has a block that no other has", advice)
+
+
+def check_payments(
+    urls: Sequence[str], vault: str, senders: Mapping[str, str]
+) -> Iterator[Finding]:
+    """Check the token, the guardian, and the ETH of `senders`, which are addresses by name."""
+    try:
+        with open_vault(" ".join(urls), vault) as found:
+            yield from _token(found)
+            yield from _guardian(found)
+            for name, address in senders.items():
+                reserve, eth = GasReserve(), found.web3.eth
+                reserve.note(wei := eth.get_balance(deploy.address(address)), eth.gas_price)
+                if reserve.days < _DAYS_LEAST:
+                    text = f"{name} has only {wei / 10**18:.6f} ETH"
+                    yield Finding("gas", "warning", text, f"send ETH to {address}")
+    except (ChainError, *deploy.FAILURES) as error:
+        yield Finding("USDC", "warning", f"not checked: {error}", f"see {_PAGE}")
+
+
+def _token(vault: VaultReader) -> Iterator[Finding]:
+    for mistake in token_mistakes(vault.web3, vault.call("usdc")):
+        yield Finding("USDC", "warning", mistake, "move to a vault with Circle's token")
+    if refusal := run(read_conditions(vault.vault, None), vault.web3).refusal:
+        advice = "see usdc_refuses in docs/on-call/settlement.md"
+        yield Finding("USDC", "error", f"the vault cannot pay: {refusal}", advice)
+    else:
+        yield Finding("USDC", "ok", "the vault can pay")
+    funds = vault.read_history(lambda chain: chain.funds(), 0)
+    if funds.held > funds.owed and not funds.frozen:
+        text = f"{usdc(funds.held - funds.owed)} USDC were sent straight to the vault, and are lost"
+        yield Finding("USDC", "warning", text, "never show its address as a place to send money")
+
+
+def _guardian(vault: VaultReader) -> Iterator[Finding]:
+    guardian = vault.call("guardian")
+    found = list(doubts(vault.web3, guardian, vault.call("accounts", 1)[0]))
+    if vault.call("keySetOf", guardian) == vault.call("keySet"):
+        found.append(f"the guardian {guardian} is also a signer")
+    for text in found:
+        yield Finding("vault's roles", "warning", text, "use Safes on this chain")

@@ -1,0 +1,42 @@
+"""Lists of chain providers, as settings and variables have them."""
+
+import os
+import re
+from typing import Final
+from urllib.parse import urlsplit
+
+from quorumbook.config.loading import ConfigError
+from quorumbook.config.settler import is_http_address
+
+ADVISED: Final = 3
+"""With so many providers, two can still agree when one fails."""
+AGREE_VARIABLE: Final = "QUORUMBOOK_RPC_AGREE"
+_SEPARATOR: Final = re.compile(r"[,;]?\s+|[,;](?=https?://|$)")
+
+
+def provider_urls(text: str) -> tuple[str, ...]:
+    """Return the URLs between spaces or commas. A repeated one counts once."""
+    found: dict[str, str] = {}
+    for url in filter(None, _SEPARATOR.split(text)):
+        found.setdefault(url.rstrip("/").lower(), url)
+    return tuple(found.values())
+
+
+def are_providers(text: str) -> bool:
+    """Return whether a text has HTTP addresses, and nothing else."""
+    urls = provider_urls(text)
+    return bool(urls) and all(map(is_http_address, urls))
+
+
+def provider_name(url: str) -> str:
+    """Return host and port. The rest of a URL often has a key, and is never shown."""
+    return urlsplit(url).netloc.rpartition("@")[2]
+
+
+def must_agree(count: int, *, is_wanted: bool = False) -> bool:
+    """Return whether two of so many providers must agree. Raises ConfigError."""
+    value = os.environ.get(AGREE_VARIABLE, "").strip().lower()
+    is_set = value in {"1", "true", "yes", "on"}
+    if not is_set and value not in {"", "0", "false", "no", "off"}:
+        raise ConfigError(AGREE_VARIABLE, "Expected 1 or 0")
+    return count >= ADVISED or (count > 1 and (is_wanted or is_set))

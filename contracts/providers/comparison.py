@@ -1,0 +1,190 @@
+"""Answers calls with what two providers agree on. A third is asked only if they do not."""
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+from types import MappingProxyType
+from typing import Final
+
+from quorumbook.contracts.json_rpc import Answer, Call, NodeError
+from quorumbook.contracts.providers.answers import BLOCK, DEPTHS, depth_of, is_estimate
+from quorumbook.contracts.providers.member import Asking, Member
+from quorumbook.contracts.providers.tally import Tally
+
+BEHIND_MAX: Final[Mapping[str, int]] = MappingProxyType(
+    {"latest": 240, "safe": 6_000, "finalized": 6_000}
+)
+"""Blocks by which a provider may be behind the newest one known, by depth.
+
+On Arbitrum, 240 are a minute. Safe and finalized blocks arrive about 1,500 at a time, and on some
+nodes minutes later than on others.
+"""
+OLD_SECONDS: Final[Mapping[str, int]] = MappingProxyType(
+    {"latest": 60, "safe": 3_600, "finalized": 3_600}
+)
+"""Chains in use have newer blocks than that, by depth."""
+_NEAR_BLOCKS: Final = 8
+_NEAR_SECONDS: Final = 2
+
+Ask = Callable[[Member, Sequence[Call]], Asking[list[Answer] | None]]
+"""Returns a provider's answers; None if it has failed."""
+
+
+class NoAgreementError(NodeError):
+    """No two providers give the same answer."""
+
+
+class Comparison:
+    """One attempt to answer some calls."""
+
+    def __init__(
+        self, members: Sequence[Member], ask: Ask, newest: dict[str, int], *, needs_two: bool
+    ) -> None:
+        """Ask `members` in their order. `newest` has the last agreed block of each depth.
+
+        Without `needs_two`, one provider is believed if no other answers.
+        """
+        self._members = list(members)
+        self._ask: Final = ask
+        self._newest: Final = newest
+        self._needs_two: Final = needs_two
+        self._heads: Final[dict[str, Answer]] = {}
+
+    def answers(self, calls: Sequence[Call]) -> Asking[list[Answer]]:
+        """Return an answer for each call. Raises NoAgreementError."""
+        tallies = {place: Tally(one) for place, one in enumerate(calls) if not is_head(one)}
+        yield from self._collect(list(tallies.values()))
+        for place, tally in tallies.items():
+            tallies[place] = yield from self._at_one_block(tally)
+        yield from self._collect(list(tallies.values()))
+        found = []
+        for place, call in enumerate(calls):
+            if place in tallies:
+                found.append(self._decide(tallies[place]))
+                continue
+            head = yield from self._head(str(depth_of(call)))
+            is_whole = call[0] == BLOCK or "error" in head
+            found.append(head if is_whole else {**head, "result": head["result"]["number"]})
+        return found
+
+    def _collect(self, tallies: Sequence[Tally]) -> Asking[None]:
+        for member in self._members:
+            yield from self._add(member, [one for one in tallies if one.needs(member)])
+
+    def _add(self, member: Member, tallies: Sequence[Tally]) -> Asking[None]:
+        if member.is_slow_to_fail and member.is_resting and not self._needs_two:
+            # Waiting for it in every request would stop the work, too.
+            tallies = [one for one in tallies if len(one.answers) != 1 or one.errors]
+        if tallies and (answers := (yield from self._ask(member, [one.call for one in tallies]))):
+            for tally, answer in zip(tallies, answers, strict=True):
+                tally.add(member, answer)
+
+    def _at_one_block(self, tally: Tally) -> Asking[Tally]:
+        """Return the call for a fixed block if providers differ: one may only be a block ahead."""
+        depth, (method, parameters) = depth_of(tally.call), tally.call
+        differs = len(tally.answers) > 1 and tally.dissenters() and not is_estimate(tally.call)
+        if not differs or depth not in DEPTHS:
+            return tally
+        head = yield from self._head(depth)
+        if "error" in head:
+            return tally
+        return Tally((method, [*parameters[:-1], head["result"]["number"]]))
+
+    def _decide(self, tally: Tally) -> Answer:
+        method, answers, agreed = tally.call[0], list(tally.answers.values()), tally.agreed()
+        if not is_estimate(tally.call) and not depth_of(tally.call):
+            for member in tally.contradicted():
+                member.note_difference(method)
+        if agreed is not None:
+            for member, answer in tally.errors.items():
+                member.rest(f"answers: {answer['error']['message']}")
+            return agreed
+        if estimates := tally.estimates():  # Too little gas fails, and too high a price is lost.
+            return estimates[-1 if method == "eth_estimateGas" else 0]
+        if len(answers) == 1 and len(tally.errors) <= 1 and not self._needs_two:
+            return answers[0]
+        if tally.errors and not tally.contradicted():  # The caller may ask for fewer blocks.
+            return next(iter(tally.errors.values()))
+        for answer in answers if len(answers) > 1 else ():
+            if answer.get("result", "") is None:
+                return answer  # Not yet known to both.
+        raise _no_agreement(tally)
+
+    def _head(self, depth: str) -> Asking[Answer]:
+        """Return the newest block of a depth that two providers have."""
+        if depth not in self._heads:
+            tally = Tally((BLOCK, [depth, False]))
+            for member in self._members:
+                if not self._are_current(_blocks(tally), depth):
+                    yield from self._add(member, [tally])
+            if tally.errors and not tally.answers:
+                return next(iter(tally.errors.values()))
+            self._drop_stale(tally, depth)
+            self._heads[depth] = head = yield from self._common_block(tally)
+            self._newest[depth] = _number(head)
+        return self._heads[depth]
+
+    def _are_current(self, blocks: Sequence[Answer], depth: str) -> bool:
+        """Return whether a further provider would hardly lead to a newer block."""
+        return (
+            len(blocks) > 1
+            and _number(blocks[1]) >= self._newest.get(depth, 0)
+            and _number(blocks[0]) - _number(blocks[1]) <= _NEAR_BLOCKS
+            and _seconds(blocks[0]) - _seconds(blocks[1]) <= _NEAR_SECONDS
+        )
+
+    def _drop_stale(self, tally: Tally, depth: str) -> None:
+        """Leave out providers that no longer follow the chain. They would agree to an old state."""
+        blocks = _blocks(tally)
+        for member, answer in list(tally.answers.items()):
+            if answer not in blocks:
+                del tally.answers[member]
+                continue
+            # Of three, the highest may be a lie.
+            behind = _number(blocks[1 if blocks[2:] else 0]) - _number(answer)
+            is_old = time.time() - _seconds(answer) > OLD_SECONDS[depth]
+            if behind > BEHIND_MAX[depth] and (is_old or blocks[2:]):
+                member.rest(f"is {behind} blocks behind")
+                self._members.remove(member)
+                del tally.answers[member]
+
+    def _common_block(self, heads: Tally) -> Asking[Answer]:
+        blocks, tally = _blocks(heads), heads
+        if len(blocks) == 1 and not self._needs_two:
+            return blocks[0]
+        for number in dict.fromkeys(map(_number, blocks[1:])):
+            tally = Tally((BLOCK, [hex(number), False]))
+            for member, answer in heads.answers.items():
+                if _number(answer) == number:
+                    tally.add(member, answer)
+            yield from self._collect([tally])
+            agreed = tally.agreed()
+            if agreed and agreed.get("result"):
+                return self._decide(tally)
+        for member in tally.contradicted():
+            member.note_difference(BLOCK)
+        raise _no_agreement(tally)
+
+
+def is_head(call: Call) -> bool:
+    """Return whether a call asks for the newest block of a depth."""
+    return call[0] in {BLOCK, "eth_blockNumber"} and depth_of(call) in DEPTHS
+
+
+def _blocks(tally: Tally) -> list[Answer]:
+    found = [one for one in tally.answers.values() if one.get("result")]
+    return sorted(found, key=_number, reverse=True)
+
+
+def _number(block: Answer) -> int:
+    return int(block["result"]["number"], 16)
+
+
+def _seconds(block: Answer) -> int:
+    return int(block["result"]["timestamp"], 16)
+
+
+def _no_agreement(tally: Tally) -> NoAgreementError:
+    names = " and ".join(member.health.name for member in tally.answers)
+    if len(tally.answers) > 1:
+        return NoAgreementError(f"{names} differ about {tally.call[0]}")
+    return NoAgreementError(names and f"two providers must agree, and only {names} answers")

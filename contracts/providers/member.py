@@ -1,0 +1,102 @@
+"""One provider of a list: asks it, and remembers when it has failed."""
+
+import re
+import time
+from collections.abc import Generator, Sequence
+from typing import Final, TypeVar
+
+from quorumbook.config.chain_providers import provider_name
+from quorumbook.config.outgoing.messages import Answer as Reply
+from quorumbook.contracts.json_rpc import Answer, Call, JsonRpc, NodeError, Post
+from quorumbook.contracts.providers.answers import is_revert, quantity
+from quorumbook.contracts.providers.health import BY_URL, Health
+
+_Result = TypeVar("_Result")
+Asking = Generator[tuple[str, Post], Reply, _Result]
+"""Work that yields a URL and a request. It gets the reply, or a NodeError is thrown into it."""
+
+REST_SECONDS: Final = 60.0
+"""For so long after a failure, other providers are asked first."""
+_QUICK_SECONDS: Final = 0.4
+_SLOW_SECONDS: Final = 2.0
+_PASSING: Final = re.compile(
+    r"header not found|internal (server )?error|try again|temporar|unavailable|bad gateway",
+    re.IGNORECASE,
+)
+
+
+class Member:
+    """A provider's URL and state."""
+
+    def __init__(self, url: str) -> None:
+        """Prepare to ask the provider at `url`."""
+        self.url: Final = url
+        self.health: Final = BY_URL.setdefault(url, Health(provider_name(url)))
+        self.rests_until = float("-inf")
+        self._has_failed = False
+        self.is_slow_to_fail = False
+        """Whether its last request got no answer, and the caller had to wait for that."""
+        self._rpc: Final = JsonRpc(url)
+        self._chain_id: int | None = None
+
+    @property
+    def is_resting(self) -> bool:
+        """Whether it has failed recently."""
+        return time.monotonic() < self.rests_until
+
+    def rest(self, failure: str = "") -> None:
+        """Let the other providers go first for a while."""
+        self.rests_until = time.monotonic() + REST_SECONDS
+        self.health.failure = failure or self.health.failure
+
+    def note_difference(self, method: str) -> None:
+        """Raise the alarm that another provider has contradicted this one."""
+        self.health.differed_at = time.monotonic()
+        self.rest(f"answers {method} differently from another provider")
+
+    def ask(
+        self, calls: Sequence[Call], chain_id: int, pause: float, *, waits: bool
+    ) -> Asking[list[Answer]]:
+        """Return its answers if it is on the chain; 0 accepts any. Raises NodeError."""
+        began = time.monotonic() + pause
+        self._rpc.delay(pause)
+        try:
+            if chain_id and self._chain_id != chain_id:
+                yield from self._check_chain(chain_id, waits=waits)
+            answers = yield from self._ask(calls, waits=waits)
+        except NodeError as error:
+            self._has_failed, self._chain_id = True, None
+            self.is_slow_to_fail = time.monotonic() > began + _QUICK_SECONDS
+            self.rest(str(error))
+            raise
+        self.is_slow_to_fail = False
+        if self._has_failed or not self.is_resting:
+            self._has_failed, self.health.failure = False, ""
+        if time.monotonic() > began + _SLOW_SECONDS:
+            self.rest()
+        return answers
+
+    def _check_chain(self, chain_id: int, *, waits: bool) -> Asking[None]:
+        (answer,) = yield from self._ask([("eth_chainId", [])], waits=waits)
+        if "error" in answer:
+            raise NodeError(f"answers: {answer['error']['message']}")
+        self._chain_id = quantity(answer["result"])
+        if self._chain_id != chain_id:
+            raise NodeError(f"is on chain {self._chain_id}, not {chain_id}")
+
+    def _ask(self, calls: Sequence[Call], *, waits: bool) -> Asking[list[Answer]]:
+        self.health.calls += len(calls)
+        asking = self._rpc.ask(calls, waits=waits)
+        try:
+            post = next(asking)
+            while True:
+                post = asking.send((yield self.url, post))
+        except StopIteration as end:
+            answers: list[Answer] = end.value
+            return answers
+
+
+def is_passing(answer: Answer) -> bool:
+    """Return whether an answer is an error that the same call may not get again."""
+    is_error = "error" in answer and not is_revert(answer)
+    return is_error and bool(_PASSING.search(answer["error"]["message"]))

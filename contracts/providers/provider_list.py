@@ -1,0 +1,161 @@
+"""A list of providers that answers as one node.
+
+This opens no connection, so that blocking and asynchronous programs share it. Threads may, too.
+"""
+
+import time
+from collections.abc import Sequence
+from typing import Final
+
+from quorumbook.config.chain_providers import must_agree, provider_urls
+from quorumbook.contracts.json_rpc import Answer, BusyError, Call, DeniedError, NodeError
+from quorumbook.contracts.providers.answers import BLOCK, SEND, depth_of, is_failure, quantity
+from quorumbook.contracts.providers.comparison import OLD_SECONDS, Comparison, is_head
+from quorumbook.contracts.providers.health import Health
+from quorumbook.contracts.providers.member import Asking, Member, is_passing
+
+_PAUSE_SECONDS: Final = 0.25
+_RETRY_SECONDS: Final = 8.0
+"""A request that has taken so long is not repeated."""
+_SENT_BEFORE: Final = ("already", "nonce too low", "nonce is too low", "oldnonce")
+
+
+class ProviderList:
+    """Asks the next provider when one fails. Compares two if `must_agree` says so."""
+
+    def __init__(
+        self, urls: str, chain_id: int = 0, *, agree: bool = False, tries: int = 1
+    ) -> None:
+        """Use the providers that are on the chain. Ask up to `tries` times after passing errors."""
+        self._members: Final = [Member(url) for url in provider_urls(urls) or (urls,)]
+        self.compares: Final = must_agree(len(self._members), is_wanted=agree)
+        self._is_single: Final = len(self._members) == 1
+        self._chain_id = chain_id
+        # The first try waits for no busy provider, so a list needs a second.
+        self._tries: Final = tries if self._is_single else max(2, tries)
+        self._turn = 0
+        self._newest: Final[dict[str, int]] = {}
+
+    @property
+    def health(self) -> list[Health]:
+        """The state of each provider."""
+        return [member.health for member in self._members]
+
+    def ask(self, calls: Sequence[Call], *, needs_two: bool = False) -> Asking[list[Answer]]:
+        """Return the answers to all calls, in their order. Raises NodeError.
+
+        With `needs_two`, a list that compares never believes one provider, also if all others fail.
+        """
+        end, tried = time.monotonic() + _RETRY_SECONDS, 0
+        while True:
+            attempt = _Attempt(self._chain_id, tried, is_single=self._is_single)
+            tried += 1
+            try:
+                answers = yield from self._answers(attempt, calls, needs_two=needs_two)
+            except NodeError as error:
+                if all(one.is_resting for one in self._members):
+                    for one in self._members:  # The first to return must not be believed alone.
+                        one.is_slow_to_fail = False
+                failure = attempt.failure(error)
+                is_lasting = isinstance(failure, BusyError | DeniedError)
+                if is_lasting or tried >= self._tries or time.monotonic() > end:
+                    raise failure from None
+                continue
+            if tried >= self._tries or time.monotonic() > end or not any(map(is_passing, answers)):
+                break
+        if calls and calls[0][0] == "eth_chainId" and not self._chain_id:
+            self._chain_id = quantity(answers[0].get("result")) or 0
+        return answers
+
+    def _answers(
+        self, attempt: "_Attempt", calls: Sequence[Call], *, needs_two: bool
+    ) -> Asking[list[Answer]]:
+        methods = [method for method, _ in calls]
+        # Traces are checked by their callers, and few providers have them.
+        is_compared = self.compares and all(one.startswith("eth_") for one in methods)
+        if methods == [SEND]:
+            return [(yield from _broadcast(self._in_order(), attempt, calls[0]))]
+        if not is_compared:
+            return (yield from _first_usable(self._in_order(), attempt, calls))
+        if self._newest and any(is_head(one) and depth_of(one) == "latest" for one in calls):
+            self._turn += 1  # This spreads the calls, and shows a failed provider early.
+        comparison = Comparison(self._in_order(), attempt.ask, self._newest, needs_two=needs_two)
+        return (yield from comparison.answers(calls))
+
+    def _in_order(self) -> list[Member]:
+        first, now = self._turn % len(self._members), time.monotonic()
+        members = self._members[first:] + self._members[:first]
+        return sorted(members, key=lambda member: max(now, member.rests_until))
+
+
+class _Attempt:
+    """One try of a request. A provider that fails is not asked again in it."""
+
+    def __init__(self, chain_id: int, tried: int, *, is_single: bool) -> None:
+        self._chain_id: Final = 0 if is_single else chain_id
+        self._is_single: Final = is_single
+        self._waits: Final = is_single or tried > 0
+        self._pause = _PAUSE_SECONDS * tried
+        self._failures: Final[dict[Member, NodeError]] = {}
+
+    def ask(self, member: Member, calls: Sequence[Call]) -> Asking[list[Answer] | None]:
+        if member in self._failures:
+            return None
+        pause, self._pause = self._pause, 0
+        try:
+            return (yield from member.ask(calls, self._chain_id, pause, waits=self._waits))
+        except NodeError as error:
+            self._failures[member] = error
+            return None
+
+    def failure(self, error: NodeError) -> NodeError:
+        """Return the error with the reason of each provider."""
+        if self._is_single:
+            return next(iter(self._failures.values()), error)
+        reasons = [f"{member.health.name} {why}" for member, why in self._failures.items()]
+        return NodeError(f"gives no answer: {'; '.join(filter(None, [str(error), *reasons]))}")
+
+
+def _first_usable(
+    members: Sequence[Member], attempt: _Attempt, calls: Sequence[Call]
+) -> Asking[list[Answer]]:
+    """Return the first answers without a provider's error, or else the first answers."""
+    refused: dict[Member, list[Answer]] = {}
+    for member in members:
+        answers = yield from attempt.ask(member, calls)
+        if answers is None:
+            continue
+        if any(map(is_failure, answers)):
+            refused[member] = answers
+            continue
+        for other in refused:
+            other.rest()
+        if any(map(_is_old_head, calls, answers)):
+            member.rest()  # It may no longer follow the chain.
+        return answers
+    for answers in refused.values():
+        return answers
+    raise NodeError
+
+
+def _is_old_head(call: Call, answer: Answer) -> bool:
+    block = answer.get("result")
+    if call[0] != BLOCK or depth_of(call) != "latest" or not isinstance(block, dict):
+        return False
+    return time.time() - (quantity(block.get("timestamp")) or 0) > OLD_SECONDS["latest"]
+
+
+def _broadcast(members: Sequence[Member], attempt: _Attempt, call: Call) -> Asking[Answer]:
+    """Give a transaction to two providers, because one may drop it. It can run only once."""
+    taken: list[Answer] = []
+    refused: list[Answer] = []
+    for member in members:
+        if len(taken) > 1 or (taken and member.is_slow_to_fail and member.is_resting):
+            break
+        for answer in (yield from attempt.ask(member, [call])) or ():
+            message = answer.get("error", {}).get("message", "").lower()
+            is_taken = not message or any(one in message for one in _SENT_BEFORE)
+            (taken if is_taken else refused).append(answer)
+    if not taken and not refused:
+        raise NodeError
+    return min([*taken, *refused], key=lambda answer: "error" in answer)

@@ -1,0 +1,192 @@
+"""A list of providers answers as one node, whatever one of them does."""
+
+import json
+import time
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from quorumbook.config import ConfigError
+from quorumbook.config.chain_providers import AGREE_VARIABLE, must_agree, provider_urls
+from quorumbook.config.outgoing.messages import Answer
+from quorumbook.contracts.json_rpc import NodeError
+from quorumbook.contracts.providers.health import BY_URL
+from quorumbook.contracts.providers.provider_list import ProviderList
+from tests.support.settlement.rpc_provider import CannedResponse, Provider, refused
+
+HEAD = 10_000
+CALL = ("eth_call", [{"to": "0x01"}, "latest"])
+LATEST = ("eth_getBlockByNumber", ["latest", False])
+SEND = ("eth_sendRawTransaction", ["0x02"])
+DOWN = CannedResponse("", 502)
+
+
+class Node(Provider):
+    """Has a chain up to `head`, in which a call returns the number of its block."""
+
+    def __init__(self, head: int = HEAD, fails: CannedResponse | None = None, **fixed: Any) -> None:
+        super().__init__(self._result, lambda _: fails)
+        self.head, self.fixed, self.now = head, {"eth_chainId": "0x1", **fixed}, 0
+
+    def _result(self, method: str, parameters: Any) -> Any:
+        if method in self.fixed:
+            return self.fixed[method]
+        named = parameters[-1 if method == "eth_call" else 0]
+        number = self.head if named == "latest" else int(named, 16)
+        if method == "eth_call":
+            return f"0x{number:08x}" if number <= self.head else refused(-1, "header not found")
+        block = {"number": hex(number), "hash": hex(number), "own": id(self)}
+        block["timestamp"] = hex(self.now + (number - HEAD) // 4)
+        return block if number <= self.head else None
+
+
+class Nodes:
+    """Carries the requests of a list, without sockets or pauses."""
+
+    def __init__(self, *nodes: Node, **options: Any) -> None:
+        self.by_url = {f"http://localhost:{at}/secret-key": one for at, one in enumerate(nodes, 1)}
+        self.providers = ProviderList(" ".join(self.by_url), 1, **options)
+        self.paused, now = 0.0, int(time.time())
+        for one in nodes:
+            one.now = now
+
+    def ask(self, call: tuple[str, Any], *, needs_two: bool = True) -> Any:
+        asking = self.providers.ask([call], needs_two=needs_two)
+        try:
+            url, post = next(asking)
+            while True:
+                self.paused += post.wait_s
+                found = self.by_url[url].respond(post.content)
+                url, post = asking.send(
+                    Answer(
+                        status=found.status,
+                        headers=found.headers,
+                        content=str(found.content).encode(),
+                    )
+                )
+        except StopIteration as end:
+            return end.value[0].get("result", end.value[0].get("error"))
+
+    @property
+    def alarms(self) -> list[bool]:
+        return [one.differs for one in self.providers.health]
+
+
+@pytest.fixture(autouse=True)
+def _no_earlier_alarms() -> Iterator[None]:
+    yield
+    BY_URL.clear()
+
+
+HUGE = {"number": "0x1", "timestamp": "0x" + "f" * 300}
+NONSENSE: tuple[Any, ...] = (None, 5, "0xzz", [None], {"number": []}, HUGE, refused(-1, "no"))
+FAULTS: dict[str, dict[str, Any]] = {
+    "lying": {"eth_call": "0xff"},
+    "reverting": {"eth_call": refused(3, "execution reverted")},
+    "ahead": {"head": 10**9},
+    "stale": {"head": 5},
+    "a little stale": {"head": HEAD - 100},
+    "down": {"fails": DOWN},
+    "limited": {"fails": CannedResponse(json.dumps(refused(429, "slow down")), 429)},
+    "on another chain": {"eth_chainId": "0x2", "eth_call": "0xff"},
+    **{
+        f"answering {str(one)[:20]}": {"eth_call": one, "eth_getBlockByNumber": one}
+        for one in NONSENSE
+    },
+}
+
+
+@pytest.mark.parametrize("place", range(3))
+@pytest.mark.parametrize("fault", FAULTS)
+def test_one_bad_provider_of_three_changes_and_delays_no_answer(fault: str, place: int) -> None:
+    nodes = Nodes(*(Node(**FAULTS[fault] if at == place else {}) for at in range(3)))
+    for _ in range(4):
+        assert int(nodes.ask(LATEST)["number"], 16) == int(nodes.ask(CALL), 16) == HEAD
+    assert nodes.alarms == [at == place and fault in {"lying", "reverting"} for at in range(3)]
+    assert not nodes.paused
+
+
+def test_providers_a_block_apart_agree_without_an_alarm() -> None:
+    nodes = Nodes(Node(HEAD + 1), Node(), Node(HEAD - 1))
+    assert [int(nodes.ask(CALL), 16), int(nodes.ask(LATEST)["number"], 16)] == [HEAD] * 2
+    assert not any(nodes.alarms)
+
+
+def test_fields_that_are_not_compared_are_not_passed_on() -> None:
+    assert "own" not in Nodes(Node(), Node(), Node()).ask(LATEST)
+
+
+@pytest.mark.parametrize("call", [CALL, LATEST])
+def test_outage_never_lowers_two_to_one(call: tuple[str, Any]) -> None:
+    nodes = Nodes(Node(), Node(fails=DOWN), Node(fails=DOWN))
+    assert nodes.ask(call, needs_two=False)
+    with pytest.raises(NodeError, match=r"only localhost:1 answers.*HTTP 502") as caught:
+        nodes.ask(call)
+    assert "secret" not in str(caught.value)
+
+
+@pytest.mark.parametrize("needs_two", [True, False])
+def test_two_that_differ_give_an_alarm_and_no_answer(*, needs_two: bool) -> None:
+    nodes = Nodes(Node(eth_call="0xff"), Node(), agree=True)
+    with pytest.raises(NodeError, match="differ about eth_call"):
+        nodes.ask(CALL, needs_two=needs_two)
+    assert nodes.alarms == [True, True]
+
+
+def test_provider_cannot_choose_an_old_state_while_another_is_down() -> None:
+    with pytest.raises(NodeError):
+        Nodes(Node(5), Node(), Node(fails=DOWN)).ask(CALL)
+
+
+def test_two_providers_are_not_compared_without_opting_in(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert Nodes(Node(fails=DOWN), Node()).ask(CALL)
+    monkeypatch.setenv(AGREE_VARIABLE, "1")
+    assert [must_agree(count) for count in (1, 2)] == [False, True]
+    monkeypatch.setenv(AGREE_VARIABLE, "two")
+    with pytest.raises(ConfigError, match=AGREE_VARIABLE):
+        must_agree(2)
+
+
+def test_calls_are_spread_over_the_providers() -> None:
+    nodes = Nodes(Node(), Node(), Node())
+    for _ in range(30):
+        nodes.ask(LATEST)
+    assert [one.calls for one in nodes.providers.health] == [21] * 3
+
+
+@pytest.mark.parametrize("lie", [1, 10**12])
+def test_no_single_provider_sets_an_estimate(lie: int) -> None:
+    nodes = Nodes(*(Node(eth_estimateGas=hex(one)) for one in (lie, 50_000, 51_000)))
+    assert int(nodes.ask(("eth_estimateGas", [{}])), 16) in {50_000, 51_000}
+    assert not any(nodes.alarms)
+
+
+@pytest.mark.parametrize("answer", ["0xaa", refused(-1, "nonce too low"), refused(-1, "no")])
+def test_transaction_reaches_a_second_provider_whatever_the_first_says(answer: Any) -> None:
+    second = Node(eth_sendRawTransaction="0xaa")
+    assert Nodes(Node(eth_sendRawTransaction=answer), second).ask(SEND) == "0xaa"
+    assert [SEND[0]] in second.requests
+
+
+def test_single_provider_is_asked_again_after_passing_errors() -> None:
+    node = Node()
+    errors = iter([DOWN, CannedResponse(json.dumps(refused(-32000, "header not found")))])
+    node.before = lambda _: next(errors, None)
+    nodes = Nodes(node, tries=3)
+    assert int(nodes.ask(CALL), 16) == HEAD
+    assert nodes.paused
+
+
+def test_list_takes_spaces_and_commas_and_counts_a_repeated_url_once() -> None:
+    text = " http://a/x,y, http://b,https://c\nhttp://B/ "
+    assert provider_urls(text) == ("http://a/x,y", "http://b", "https://c")
+
+
+def test_answers_are_compared_again_at_once_after_an_outage_of_all() -> None:
+    nodes = Nodes(Node(fails=DOWN, eth_call="0xff"), Node(fails=DOWN), Node(fails=DOWN))
+    with pytest.raises(NodeError):
+        nodes.ask(CALL, needs_two=False)
+    for one in nodes.by_url.values():
+        one.before = lambda _: None
+    assert int(nodes.ask(CALL, needs_two=False), 16) == HEAD
