@@ -1,7 +1,7 @@
 """Checks what released versions promise: `python -m tests.released [PART...]`.
 
-Parts are `names`, `data`, `web`, `postgresql`, `exchange`, `programs`, `vault` and `rolling`. The
-exit code is 1 if a promise is broken.
+Parts are `names`, `data`, `web`, `postgresql`, `exchange`, `kinds`, `programs`, `vault` and
+`rolling`. The exit code is 1 if a promise is broken.
 `python -m tests.released.adding NAME` adds the files of a new release.
 """
 
@@ -15,7 +15,7 @@ from tests.released.checks import Checks
 from tests.released.installed import Installed
 from tests.released.release import Release, releases
 
-PARTS = ("names", "data", "web", "postgresql", "exchange", "programs", "vault", "rolling")
+PARTS = ("names", "data", "web", "postgresql", "exchange", "kinds", "programs", "vault", "rolling")
 
 
 def check(release: Release, parts: list[str]) -> bool:

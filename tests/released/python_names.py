@@ -2,7 +2,6 @@
 
 import ast
 import inspect
-import pkgutil
 import re
 import sys
 from collections.abc import Iterable
@@ -13,8 +12,6 @@ from pathlib import Path
 from textwrap import dedent
 from typing import Any, Final
 
-PACKAGES: Final = ("client", "config", "node.domain", "node.protocol")
-"""By their names in version 0.1.0, which still work."""
 _OURS: Final = {"client", "config", "node", "quorumbook"}
 _ATTRIBUTE: Final = "an attribute"
 _PLAIN: Final = (int, str, bytes, bool, float, type(None))
@@ -25,25 +22,6 @@ _KIND: Final = {
     inspect.Parameter.KEYWORD_ONLY: "by name",
     inspect.Parameter.VAR_KEYWORD: "**",
 }
-
-
-def modules_of(package: str) -> list[str]:
-    """Return the names of a package and of every public module in it."""
-    inner = pkgutil.walk_packages(import_module(package).__path__, f"{package}.")
-    return [package, *sorted(one.name for one in inner if "._" not in one.name)]
-
-
-def defined(module: str) -> list[str]:
-    """Return the public names that a module defines; of a package those in `__all__`, too."""
-    home = import_module(module)
-    names = set(getattr(home, "__all__", ()))
-    for one in ast.parse(Path(str(home.__file__)).read_text()).body:
-        if isinstance(one, ast.ClassDef | ast.FunctionDef | ast.AsyncFunctionDef):
-            names.add(one.name)
-        elif isinstance(one, ast.Assign | ast.AnnAssign):
-            targets = one.targets if isinstance(one, ast.Assign) else [one.target]
-            names.update(target.id for target in targets if isinstance(target, ast.Name))
-    return sorted(name for name in names if not name.startswith("_"))
 
 
 def looked_up(module: str, names: Iterable[str]) -> dict[str, Any] | str:

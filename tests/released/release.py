@@ -11,6 +11,9 @@
     web.json.xz          its API keys and logins, its answers, and its messages in NATS
     exchange-data.tar.xz the folder of a protected exchange, with markets files and a backup store
     exchange.json.xz     its markets and their results, its agent's key, and the MCP tools
+    real-data.tar.xz     the folder of an exchange with signed commands and a backup store
+    play-data.tar.xz     the folder of an exchange with play money, a match and rewards
+    real.json.xz, play.json.xz   their API keys and digests
     histories.tar.xz     whole logs
     backup.tar.xz        a backup of node 1
 

@@ -11,17 +11,16 @@ import sys
 from pathlib import Path
 from typing import Any, Final
 
+import quorumbook
 from quorumbook.cluster.app import app
 from tests.released.command_names import commands, paths
 from tests.released.python_names import (
-    PACKAGES,
-    defined,
     described_all,
     first_names,
     loaded_twice,
     looked_up,
-    modules_of,
 )
+from tests.released.release import releases
 from tests.support.paths import ROOT
 
 _MESSAGE: Final = re.compile(r"^### ([\w ]+?)(?:: type (\d+),|:) (\d+) bytes(.*)$")
@@ -49,10 +48,9 @@ def layouts(page: Path) -> dict[str, Any]:
 def describe(promised: dict[str, Any] | None = None) -> dict[str, Any]:
     """Describe everything public; or only what was promised, and which names mean the same."""
     names = promised or {
-        "python": {
-            package: {module: defined(module) for module in modules_of(package)}
-            for package in PACKAGES
-        },
+        # Released names stay. Of the new ones, only those in `__all__` are public.
+        "python": releases()[-1].read("api")["python"]
+        | {"quorumbook": {"quorumbook": quorumbook.__all__}},
         "commands": dict.fromkeys(paths(app, "quorumbook"), ()),
     }
     modules = {name: one for package in names["python"].values() for name, one in package.items()}

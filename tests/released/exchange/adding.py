@@ -11,7 +11,7 @@ from tests.released.installed import BrokenError, Cluster, Installed, pack, repl
 from tests.released.release import Release
 from tests.released.web import databases
 
-_SERIES_SECONDS: Final = 18 * PERIOD_SECONDS
+_SERIES_SECONDS: Final = 36 * PERIOD_SECONDS
 """Long enough that the exchange stops with periods that are paid out, sold, and not open yet."""
 _YEAR_HOURS: Final = 366 * 24
 
@@ -62,6 +62,7 @@ def _create(release: Release, cluster: Cluster, last: int) -> dict[str, str]:
     markets_files.write_others(data / stored.OTHER_FILES)
     stored.name_markets_file(data, Path(RUNNING))
     databases.use_database(data, databases.SQLITE)  # `up` has written an absolute path.
+    stored.shorten_store_path(data)
     pack(data, release.archive("exchange-data"))
     variables: dict[str, str] = agent["env"]
     return variables

@@ -1,6 +1,7 @@
 """Opens the stored exchange, and asks it the questions whose answers a release keeps."""
 
 import json
+import re
 import time
 from http import HTTPStatus
 from itertools import count, takewhile
@@ -37,6 +38,12 @@ def name_markets_file(data: Path, file: Path) -> None:
     record = data / "markets.json"
     content = {**json.loads(record.read_text()), "file": str(file)}
     record.write_text(json.dumps(content, separators=(",", ":")))
+
+
+def shorten_store_path(data: Path) -> None:
+    """Take this machine's path out of the nodes' notes about the store."""
+    for note in data.glob("node-*/backup/stores/*"):
+        note.write_text(re.sub(rf"/\S*/{STORE}\b", STORE, note.read_text()))
 
 
 def markets(cluster: Cluster) -> dict[str, Any]:

@@ -113,8 +113,8 @@ def _seal_again(key: ServerKey, rows: list[Any], credentials: dict[str, Any]) ->
     }
     for headers in credentials["logins"].values():
         cookie = headers["Cookie"]
-        seal = seals[cookie.partition("=")[2][:NONCE_SIZE]]
-        headers["Cookie"] = cookie[: -len(seal)] + seal
+        if seal := seals.get(cookie.partition("=")[2][:NONCE_SIZE]):  # One has logged out.
+            headers["Cookie"] = cookie[: -len(seal)] + seal
 
 
 def _answers(cluster: Cluster, credentials: dict[str, Any]) -> dict[str, Any]:

@@ -1,0 +1,1 @@
+"""A stored exchange of the kind `real`, and one of the kind `play`."""

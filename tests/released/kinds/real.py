@@ -1,0 +1,92 @@
+"""An exchange with signed commands, sealed API keys, and backups with the nodes' statements."""
+
+import time
+from pathlib import Path
+from typing import Any, Final
+
+from tests.released import comparison
+from tests.released.exchange.stored import STORE, restored_point, shorten_store_path
+from tests.released.installed import Cluster, Installed, pack, replayed, unpack_cluster, until_final
+from tests.released.kinds.member import buy, log_in, new_key, until, until_answered, with_key
+from tests.released.release import Release
+from tests.released.report import Report
+from tests.released.web import databases
+from tests.support.web.browser import Wallet
+
+_NAMES: Final = ("alice", "bob")
+
+
+def add_real(release: Release, installed: Installed, work: Path) -> None:
+    """Write the files `real-data` and `real`."""
+    with Cluster(installed, work / "real") as cluster:
+        run, data, keys = cluster.quorumbook, cluster.data, {}
+        cluster.create("--signed-commands", "--web")
+        run("event", "create", "Weather", "--independent")
+        run("market", "create", "1", "Rain", "--open")
+        for name in _NAMES:
+            file = data / "chain" / f"{name}.key"
+            run("account", "create", name, "--deposit", "1000")
+            run("keys", "approve", "--wallet", file, "--days", "3650")
+            secret = bytes.fromhex(file.read_text().strip().removeprefix("0x"))
+            keys[name] = new_key(log_in(cluster, Wallet(secret)))
+        _trade_and_settle(cluster, keys)
+        run("snapshot", "create")
+        _trade_and_settle(cluster, keys)
+        until_final(cluster)
+        run("backup", "run", "1", data / STORE, "--once")
+    databases.use_database(data, databases.SQLITE)
+    shorten_store_path(data)
+    pack(data, release.archive("real-data"))
+    expected = {
+        "made_ns": time.time_ns(),
+        "keys": keys,
+        "nodes": replayed(installed, *sorted(data.glob("node-*"))),
+        "point": restored_point(cluster, work / "real-restored"),
+    }
+    release.write("real", expected)
+
+
+def check_real(release: Release, installed: Installed, work: Path, report: Report) -> None:
+    """Open the stopped exchange and its store, then trade and settle."""
+    expected, check, data = release.read("real"), report.check, work / "real"
+    unpack_cluster(release.archive("real-data"), data)
+    with Cluster(installed, data) as cluster:
+        check(
+            "real: an offline replay verifies the signatures, and gives the same digests and sums",
+            lambda: comparison.state(
+                expected["nodes"], replayed(installed, *sorted(data.glob("node-*")))
+            ),
+        )
+        check(
+            "real: a store of backups restores",
+            lambda: comparison.state(
+                expected["point"], restored_point(cluster, work / "real-restored")
+            ),
+        )
+        if not check("real: all programs start", lambda: cluster.start(expected["made_ns"])):
+            return
+        check(
+            "real: commands must still be signed",
+            lambda: comparison.state(
+                {"required": True}, cluster.ask("require-signatures", "--show")
+            ),
+        )
+        alice = with_key(cluster, expected["keys"]["alice"])
+        check(
+            "real: a sealed API key reads its balance",
+            lambda: until_answered(alice, {"/v1/balances": {"cash": "992"}}),
+        )
+        check(
+            "real: sealed API keys trade, and the batch is confirmed and posted",
+            lambda: _trade_and_settle(cluster, expected["keys"]),
+        )
+
+
+def _trade_and_settle(cluster: Cluster, keys: dict[str, dict[str, str]]) -> None:
+    def vault() -> Any:
+        return cluster.ask("settlement", "status")["vault"]
+
+    before = vault()["sequence"]
+    buy(with_key(cluster, keys["alice"]), "yes", "0.4")
+    buy(with_key(cluster, keys["bob"]), "no", "0.6")
+    until(lambda: [] if vault()["posted"] > before else [f"no batch after {before} is posted"])
