@@ -59,7 +59,7 @@ def command(*, data: Path) -> Result:
         text.append("the members are changing: see `quorumbook members list`")
     answers = filter(None, statuses.values())
     furthest = max(answers, key=lambda one: one.applied_index, default=None)
-    if traits := furthest and traits_of(furthest):
+    if traits := traits_of(furthest) if furthest else None:
         text += [traits.line(), *traits.warnings()]
     nodes = [_as_json(deployment, *one) for one in statuses.items()]
     text += [table] if table.rows else []

@@ -169,7 +169,7 @@ def _start(
         raise
     lines = beside.finish(deployment)  # A bad row stops no running exchange.
     now_leader = fetch_status(deployment, deployment.member(leader.node))
-    traits = now_leader and traits_of(now_leader)
+    traits = traits_of(now_leader) if now_leader else None
     return Started(deployment, leader, started, lines, beside.play, beside.failures, traits)
 
 

@@ -69,7 +69,7 @@ async def approve_brokers(
         for broker in brokers:
             now_ns = time.time_ns()
             terms = ApprovalTerms(bytes(broker.verify_key), MAX_SUPPLY, now_ns + _DAYS * DAY_NS)
-            grant = (terms.rights, terms.broker, terms.expiry_ns, now_ns)
+            grant = (terms.rights.value, terms.broker, terms.expiry_ns, now_ns)
             for account in (*subaccounts, owner):
                 out.approval_set(account, *grant, *terms.budget_fields())
 
