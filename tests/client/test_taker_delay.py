@@ -94,7 +94,8 @@ async def test_place_returns_what_filled_after_the_delay_and_a_failover(at: Exch
 @on_exchange
 async def test_waiting_order_cannot_be_cancelled_but_its_maker_can(at: Exchange) -> None:
     reply = await at.taker.orders.place(*BUY, 2, time_in_force=TimeInForce.IOC, wait=False)
-    assert (reply.is_waiting, reply.delay_ns, reply.shares_filled) == (True, DELAY_NS, 0)
+    assert (reply.is_waiting, reply.delay_ns) == (True, DELAY_NS)
+    assert not reply.shares_filled
     with pytest.raises(RejectedError, match="ORDER_WAITING: the order waits"):
         await at.taker.orders.cancel(1, order_id=reply.result)
     cancelled = await at.maker.orders.cancel_all()

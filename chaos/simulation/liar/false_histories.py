@@ -145,6 +145,11 @@ async def late_again(liar: Liar, injection: Injection) -> None:
 
     So each node uses its limit on late fills, and has a chance to forget that.
     """
+    operator, *traders = liar.cluster.clients
+    operator.stop()  # No limit covers a late vote, so a thief would leave those out.
+    for client in traders:
+        client.bursts = (1,)
+    await asyncio.sleep(_TRADING_SECONDS)
     for turn in range(_LATE_TURNS):
         await liar.lead()
         first = liar.peers[turn % len(liar.peers)]
@@ -156,7 +161,7 @@ async def late_again(liar: Liar, injection: Injection) -> None:
             await asyncio.sleep(2 * _TRADING_SECONDS)
         injection.note_effect()
         await asyncio.sleep(_TRADING_SECONDS)
-        if injection.random.random() < 0.5:
+        if injection.random.random() < 0.3:
             liar.send(first, _contradicting(liar))
             await asyncio.sleep(_TRADING_SECONDS)
         liar.resume()

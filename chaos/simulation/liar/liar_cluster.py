@@ -23,7 +23,7 @@ _RESTART_NS: Final = 20_000_000
 _MOST_SECONDS: Final = 4.0
 _AFTERMATH_SECONDS: Final = 0.45
 _HURRY_EVERY_NS: Final = 200_000_000
-_LATE_LIMITS: Final = (0, 0, 500_000, 2_000_000)
+_LATE_LIMITS: Final = (0, 0, 400_000, 1_000_000)
 """A late commit is worth about as much as a node's part of these."""
 _HURRY_NS: Final = 1_000_000_000
 
