@@ -2,6 +2,7 @@
 
 import os
 import re
+from collections.abc import Sequence
 from typing import Final
 from urllib.parse import urlsplit
 
@@ -31,6 +32,17 @@ def are_providers(text: str) -> bool:
 def provider_name(url: str) -> str:
     """Return host and port. The rest of a URL often has a key, and is never shown."""
     return urlsplit(url).netloc.rpartition("@")[2]
+
+
+def independent(urls: Sequence[str]) -> list[str]:
+    """Return the first URL of each host, because two keys of one provider are not two opinions.
+
+    If there is only one host, it may be a gateway to several providers, and all count.
+    """
+    by_host: dict[str, str] = {}
+    for url in urls:
+        by_host.setdefault(provider_name(url).lower(), url)
+    return list(by_host.values() if len(by_host) > 1 else urls)
 
 
 def must_agree(count: int, *, is_wanted: bool = False) -> bool:

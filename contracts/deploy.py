@@ -17,7 +17,7 @@ from hexbytes import HexBytes
 from web3 import Web3
 from web3.exceptions import Web3Exception
 
-from quorumbook.config.chain_providers import provider_urls
+from quorumbook.config.chain_providers import must_agree, provider_urls
 from quorumbook.contracts import artefacts
 from quorumbook.contracts.addresses import AddressError, parse_address
 from quorumbook.contracts.devchain.accounts import development_keys
@@ -109,11 +109,13 @@ class Finding(NamedTuple):
 def connect(url: str, *, needs_two: bool = False) -> Iterator[Web3]:
     """Give a connection to one or more providers. Errors name hosts, and never a whole address.
 
-    `ProviderList.ask` explains `needs_two`.
+    `ProviderList.ask` explains `needs_two`. It also compares two that have not opted in.
     """
     is_list = len(provider_urls(url)) > 1
     seconds = _TIMEOUT_IN_LIST_S if is_list else _TIMEOUT_S
-    web3 = Web3(NodeProvider(ProviderList(url, tries=_TRIES), seconds, needs_two=needs_two))
+    providers = ProviderList(url, agree=needs_two, tries=_TRIES)
+    needs_two = needs_two and must_agree(len(providers.health))
+    web3 = Web3(NodeProvider(providers, seconds, needs_two=needs_two))
     web3.middleware_onion.remove("validation")  # It asks for the chain's ID before every call.
     try:
         yield web3

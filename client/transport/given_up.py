@@ -1,7 +1,7 @@
-"""Orders and payments whose callers no longer wait. They are not sent again.
+"""Orders, payments, openings and results whose callers no longer wait. They are not sent again.
 
 A command that asks for nothing takes the sequence of each, so later commands still run once and in
-order. Cancels and other commands that limit a risk are always sent.
+order. Cancels and other commands that may limit a risk are always sent.
 """
 
 from __future__ import annotations
@@ -9,7 +9,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.node.domain import commands
+from quorumbook.node.domain.terms import PauseLevel
 from quorumbook.node.protocol.command_frames import CommandFrames
+from quorumbook.node.protocol.fields import field_i32
 
 if TYPE_CHECKING:
     from quorumbook.client.transport.resend import ResendQueue
@@ -22,6 +24,8 @@ _DROPPED: Final = frozenset(
         *(commands.AMEND, commands.AMEND_WITH_EXPIRY, commands.ORDER_GROUP_RESET),
         *(commands.SPLIT, commands.MERGE_SETS, commands.CONVERT, commands.MERGE_OUTCOMES),
         *(commands.TRANSFER, commands.WITHDRAW_REQUEST, commands.STOP_LIFT),
+        *(commands.MARKET_OPEN, commands.MARKET_RESOLVE, commands.MARKET_VOID),
+        *(commands.EVENT_RESOLVE, commands.PROPOSE, commands.DECIDE),
     }
 )
 
@@ -40,7 +44,9 @@ def drop_given_up(queue: ResendQueue, given_up: dict[int, float], before: float)
 
 def _harmless(sequence: int, frame: bytes) -> bytes:
     at = commands.FRAME_TYPE
-    if int.from_bytes(frame[at : at + 2], "little") not in _DROPPED:
+    kind = int.from_bytes(frame[at : at + 2], "little")
+    resumes = kind == commands.PAUSE and field_i32(frame, commands.PAUSE_LEVEL) == PauseLevel.NONE
+    if kind not in _DROPPED and not resumes:
         return frame
     nothing = CommandFrames(sequence)
     nothing.cancel(0, 0, 0, 0)

@@ -12,7 +12,7 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.config.chain_providers import provider_urls
+from quorumbook.config.chain_providers import must_agree, provider_urls
 from quorumbook.config.settler import is_http_address
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 
@@ -77,7 +77,8 @@ async def _compare(
             vault=state.address,
             tries=_TRIES,
             may_scan=True,
-            needs_two="always",
+            agree=True,
+            needs_two="always" if must_agree(len(urls)) else "never",
         )
     )
     try:

@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
 from types import MappingProxyType
 from typing import Final
 
@@ -22,6 +23,7 @@ OLD_SECONDS: Final[Mapping[str, int]] = MappingProxyType(
     {"latest": 60, "safe": 3_600, "finalized": 3_600}
 )
 """Chains in use have newer blocks than that, by depth."""
+_LOWEST_SECONDS: Final = 300
 _NEAR_BLOCKS: Final = 8
 _NEAR_SECONDS: Final = 2
 
@@ -33,19 +35,34 @@ class NoAgreementError(NodeError):
     """No two providers give the same answer."""
 
 
+@dataclass
+class Heads:
+    """What a list remembers about the newest blocks."""
+
+    newest: dict[str, int] = field(default_factory=dict)
+    """The last agreed block of each depth."""
+    lowest_until: float = float("-inf")
+    """Until then, the block counts that all providers have.
+
+    A liar could otherwise confirm each new block, and then refuse to answer about it while the
+    third provider lags.
+    """
+
+
 class Comparison:
     """One attempt to answer some calls."""
 
     def __init__(
-        self, members: Sequence[Member], ask: Ask, newest: dict[str, int], *, needs_two: bool
+        self, members: Sequence[Member], ask: Ask, heads: Heads, *, needs_two: bool
     ) -> None:
-        """Ask `members` in their order. `newest` has the last agreed block of each depth.
+        """Ask `members` in their order.
 
         Without `needs_two`, one provider is believed if no other answers.
         """
         self._members = list(members)
         self._ask: Final = ask
-        self._newest: Final = newest
+        self._known: Final = heads
+        self._takes_lowest: Final = time.monotonic() < heads.lowest_until
         self._needs_two: Final = needs_two
         self._heads: Final[dict[str, Answer]] = {}
 
@@ -53,13 +70,16 @@ class Comparison:
         """Return an answer for each call. Raises NoAgreementError."""
         tallies = {place: Tally(one) for place, one in enumerate(calls) if not is_head(one)}
         yield from self._collect(list(tallies.values()))
+        agreed = {place: tally.agreed() for place, tally in tallies.items()}
         for place, tally in tallies.items():
             tallies[place] = yield from self._at_one_block(tally)
         yield from self._collect(list(tallies.values()))
         found = []
         for place, call in enumerate(calls):
             if place in tallies:
-                found.append(self._decide(tallies[place]))
+                # The fixed block shows who lies, but may be older than what two have agreed on.
+                self._blame(tallies[place])
+                found.append(agreed[place] or self._decide(tallies[place]))
                 continue
             head = yield from self._head(str(depth_of(call)))
             is_whole = call[0] == BLOCK or "error" in head
@@ -89,17 +109,22 @@ class Comparison:
             return tally
         return Tally((method, [*parameters[:-1], head["result"]["number"]]))
 
-    def _decide(self, tally: Tally) -> Answer:
-        method, answers, agreed = tally.call[0], list(tally.answers.values()), tally.agreed()
+    @staticmethod
+    def _blame(tally: Tally) -> None:
         if not is_estimate(tally.call) and not depth_of(tally.call):
             for member in tally.contradicted():
-                member.note_difference(method)
-        if agreed is not None:
-            for member, answer in tally.errors.items():
-                member.rest(f"answers: {answer['error']['message']}")
+                member.note_difference(tally.call[0])
+        for member, answer in tally.errors.items() if tally.agreed() else ():
+            member.rest(f"answers: {answer['error']['message']}")
+
+    def _decide(self, tally: Tally) -> Answer:
+        method, answers = tally.call[0], list(tally.answers.values())
+        if agreed := tally.agreed():
             return agreed
         if estimates := tally.estimates():  # Too little gas fails, and too high a price is lost.
             return estimates[-1 if method == "eth_estimateGas" else 0]
+        if answers and tally.errors:
+            self._known.lowest_until = time.monotonic() + _LOWEST_SECONDS
         if len(answers) == 1 and len(tally.errors) <= 1 and not self._needs_two:
             return answers[0]
         if tally.errors and not tally.contradicted():  # The caller may ask for fewer blocks.
@@ -120,14 +145,15 @@ class Comparison:
                 return next(iter(tally.errors.values()))
             self._drop_stale(tally, depth)
             self._heads[depth] = head = yield from self._common_block(tally)
-            self._newest[depth] = _number(head)
+            self._known.newest[depth] = _number(head)
         return self._heads[depth]
 
     def _are_current(self, blocks: Sequence[Answer], depth: str) -> bool:
         """Return whether a further provider would hardly lead to a newer block."""
         return (
             len(blocks) > 1
-            and _number(blocks[1]) >= self._newest.get(depth, 0)
+            and not self._takes_lowest
+            and _number(blocks[1]) >= self._known.newest.get(depth, 0)
             and _number(blocks[0]) - _number(blocks[1]) <= _NEAR_BLOCKS
             and _seconds(blocks[0]) - _seconds(blocks[1]) <= _NEAR_SECONDS
         )
@@ -151,7 +177,7 @@ class Comparison:
         blocks, tally = _blocks(heads), heads
         if len(blocks) == 1 and not self._needs_two:
             return blocks[0]
-        for number in dict.fromkeys(map(_number, blocks[1:])):
+        for number in sorted(set(map(_number, blocks[1:])), reverse=not self._takes_lowest):
             tally = Tally((BLOCK, [hex(number), False]))
             for member, answer in heads.answers.items():
                 if _number(answer) == number:
@@ -159,7 +185,8 @@ class Comparison:
             yield from self._collect([tally])
             agreed = tally.agreed()
             if agreed and agreed.get("result"):
-                return self._decide(tally)
+                self._blame(tally)
+                return agreed
         for member in tally.contradicted():
             member.note_difference(BLOCK)
         raise _no_agreement(tally)

@@ -7,10 +7,10 @@ import time
 from collections.abc import Sequence
 from typing import Final
 
-from quorumbook.config.chain_providers import must_agree, provider_urls
+from quorumbook.config.chain_providers import independent, must_agree, provider_urls
 from quorumbook.contracts.json_rpc import Answer, BusyError, Call, DeniedError, NodeError
 from quorumbook.contracts.providers.answers import BLOCK, SEND, depth_of, is_failure, quantity
-from quorumbook.contracts.providers.comparison import OLD_SECONDS, Comparison, is_head
+from quorumbook.contracts.providers.comparison import OLD_SECONDS, Comparison, Heads, is_head
 from quorumbook.contracts.providers.health import Health
 from quorumbook.contracts.providers.member import Asking, Member, is_passing
 
@@ -27,14 +27,17 @@ class ProviderList:
         self, urls: str, chain_id: int = 0, *, agree: bool = False, tries: int = 1
     ) -> None:
         """Use the providers that are on the chain. Ask up to `tries` times after passing errors."""
-        self._members: Final = [Member(url) for url in provider_urls(urls) or (urls,)]
-        self.compares: Final = must_agree(len(self._members), is_wanted=agree)
+        given = provider_urls(urls) or (urls,)
+        self.compares: Final = must_agree(len(independent(given)), is_wanted=agree)
+        self._members: Final = [
+            Member(url) for url in (independent(given) if self.compares else given)
+        ]
         self._is_single: Final = len(self._members) == 1
         self._chain_id = chain_id
         # The first try waits for no busy provider, so a list needs a second.
         self._tries: Final = tries if self._is_single else max(2, tries)
         self._turn = 0
-        self._newest: Final[dict[str, int]] = {}
+        self._heads: Final = Heads()
 
     @property
     def health(self) -> list[Health]:
@@ -77,9 +80,9 @@ class ProviderList:
             return [(yield from _broadcast(self._in_order(), attempt, calls[0]))]
         if not is_compared:
             return (yield from _first_usable(self._in_order(), attempt, calls))
-        if self._newest and any(is_head(one) and depth_of(one) == "latest" for one in calls):
+        if self._heads.newest and any(is_head(one) and depth_of(one) == "latest" for one in calls):
             self._turn += 1  # This spreads the calls, and shows a failed provider early.
-        comparison = Comparison(self._in_order(), attempt.ask, self._newest, needs_two=needs_two)
+        comparison = Comparison(self._in_order(), attempt.ask, self._heads, needs_two=needs_two)
         return (yield from comparison.answers(calls))
 
     def _in_order(self) -> list[Member]:
@@ -158,4 +161,8 @@ def _broadcast(members: Sequence[Member], attempt: _Attempt, call: Call) -> Aski
             (taken if is_taken else refused).append(answer)
     if not taken and not refused:
         raise NodeError
+    reasons = [one["error"]["message"] for one in refused]
+    for answer, reason in zip(refused, reasons, strict=True):
+        if reasons.count(reason) > 1:  # One provider must not hide why the chain refuses it.
+            return answer
     return min([*taken, *refused], key=lambda answer: "error" in answer)

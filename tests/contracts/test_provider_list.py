@@ -3,6 +3,7 @@
 import json
 import time
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import Any
 
 import pytest
@@ -190,3 +191,28 @@ def test_answers_are_compared_again_at_once_after_an_outage_of_all() -> None:
     for one in nodes.by_url.values():
         one.before = lambda _: None
     assert int(nodes.ask(CALL, needs_two=False), 16) == HEAD
+
+
+@pytest.mark.parametrize("lie", ["0xff", refused(-1, "no")])
+def test_work_goes_on_with_a_liar_while_an_honest_provider_lags(lie: Any) -> None:
+    nodes = Nodes(Node(eth_call=lie), Node(), Node(HEAD - 20))
+    with suppress(NodeError):
+        nodes.ask(CALL)
+    block = nodes.ask(LATEST)["number"]
+    assert int(nodes.ask((CALL[0], [{}, block])), 16) == HEAD - 20
+
+
+def test_one_acceptance_does_not_hide_two_refusals() -> None:
+    cheap = refused(-1, "underpriced")
+    nodes = Nodes(*(Node(eth_sendRawTransaction=one) for one in ("0xaa", cheap, cheap)))
+    assert nodes.ask(SEND) == cheap["error"]
+
+
+def test_two_keys_of_one_host_are_one_provider() -> None:
+    urls = "http://localhost:1/a http://localhost:1/b http://localhost:2"
+    assert not ProviderList(urls).compares
+    assert len(ProviderList(urls, agree=True).health) == 2
+
+
+def test_provider_a_block_behind_hides_nothing_that_the_others_have() -> None:
+    assert int(Nodes(Node(), Node(HEAD - 1), Node()).ask(CALL), 16) == HEAD

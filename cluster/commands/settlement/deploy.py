@@ -280,12 +280,13 @@ def deploy(  # noqa: PLR0913 - each option is an argument
             withdrawal_delay=withdrawal_delay,
         )
         chain_id = chain.eth.chain_id
-        warnings = _check_terms(chain, terms, is_new=payer is not None)
+        wrong, warnings = _check_terms(chain, terms, is_new=payer is not None)
         if payer is None:
             vault = deployment.Deployed(deployment.address(existing or ""), block)
             findings = list(deployment.compare(chain, vault, terms))
         else:
             vault, findings = deploy_and_compare(chain, payer, terms)
+    findings += [deployment.Finding("terms", one, holds=False) for one in wrong]
     is_verified = all(finding.holds for finding in findings)
     Result(
         {
@@ -302,19 +303,19 @@ def deploy(  # noqa: PLR0913 - each option is an argument
         raise click.ClickException("this is not the vault that you described: do not use it")
 
 
-def _check_terms(chain: Any, terms: "Terms", *, is_new: bool) -> list[str]:  # noqa: ANN401 - commands do not import web3
-    """Refuse mistakes before anything is sent. Print doubts, and return them."""
+def _check_terms(chain: Any, terms: "Terms", *, is_new: bool) -> tuple[list[str], list[str]]:  # noqa: ANN401 - commands do not import web3
+    """Refuse mistakes before anything is sent. Print doubts. Return both."""
     from quorumbook.cluster.settlement.procedures.lasting_terms import doubts, mistakes
 
     wrong = list(mistakes(chain, terms))
     if wrong and is_new:
         raise click.ClickException(f"no vault is deployed: {'; '.join(wrong)}")
-    warnings = [*wrong, *doubts(chain, terms.guardian, terms.fee_owner)]
+    warnings = list(doubts(chain, terms.guardian, terms.fee_owner))
     for one in warnings:
         print_lines(f"warning: {one}", err=True)
     if warnings and is_new and sys.stdin.isatty():
         click.confirm("A vault keeps this for good. Deploy it?", abort=True, err=True)
-    return warnings
+    return wrong, warnings
 
 
 def _checklist(vault: str, block: int, findings: list["Finding"]) -> list[str | Table]:

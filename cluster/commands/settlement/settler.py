@@ -1,6 +1,7 @@
 """The commands of `quorumbook settlement` that run a settler, or show and check its work."""
 
 import asyncio
+import sys
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -116,6 +117,8 @@ def _settlers_urls(data: Path) -> str:
 def _check_binding(urls: str, chain_id: int, vault: str, fee_owner: str) -> None:
     if not urls:
         print_lines("warning: without --rpc or QUORUMBOOK_RPC, the vault is not checked", err=True)
+        if sys.stdin.isatty():
+            click.confirm("A binding is for good. Bind it unchecked?", abort=True, err=True)
         return
     from quorumbook.cluster.settlement.procedures.lasting_terms import check_binding
 

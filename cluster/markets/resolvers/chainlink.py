@@ -22,7 +22,7 @@ from quorumbook.cluster.markets.resolvers.reading import (
 )
 from quorumbook.cluster.markets.source import Chainlink
 from quorumbook.cluster.output.times import chain_time
-from quorumbook.config.chain_providers import must_agree, provider_urls
+from quorumbook.config.chain_providers import must_agree, provider_name, provider_urls
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.providers.provider_list import ProviderList
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -150,9 +150,14 @@ class ChainlinkReader:
             await asyncio.gather(*(ask(one) for one in self._nodes if one not in self._chains))
             self._asked_at = time.monotonic()
         # One that has never answered counts, so that an outage does not end the comparison.
-        urls = [one.url for one in self._nodes if self._chains.get(one, chain) == chain]
+        possible = [one for one in self._nodes if self._chains.get(one, chain) == chain]
+        # A company has one vote, also if its node of another chain claims to be of this one.
+        by_company: dict[str, str] = {}
+        for one in sorted(possible, key=lambda one: one not in self._chains):
+            by_company.setdefault(_company(one.url), one.url)
+        urls = list(by_company.values()) if len(by_company) > 1 else [one.url for one in possible]
         if not must_agree(len(urls)):
-            return [one for one in self._nodes if one.url in urls]
+            return possible
         if (key := (chain, " ".join(urls))) not in self._lists:
             self._lists[key] = _Node(key[1], chain)
         return [self._lists[key]]
@@ -215,6 +220,12 @@ class _Node:
             kind = _NoFeedError if "revert" in message.casefold() else NodeError
             raise kind(f"answers {method} with: {message}")
         return answer["result"]
+
+
+def _company(url: str) -> str:
+    """Return the last two parts of a host's name; all of an IP address or a name with a port."""
+    name = provider_name(url).lower()
+    return ".".join(name.split(".")[-2:]) if name[-1:].isalpha() else name
 
 
 def _quantity(text: object) -> int:

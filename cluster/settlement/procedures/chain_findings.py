@@ -11,7 +11,7 @@ from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
 from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.settlement.procedures.lasting_terms import doubts, token_mistakes
-from quorumbook.config.chain_providers import ADVISED, must_agree, provider_name
+from quorumbook.config.chain_providers import ADVISED, independent, must_agree, provider_name
 from quorumbook.contracts import deploy
 from quorumbook.contracts.providers.comparison import BEHIND_MAX
 
@@ -23,6 +23,7 @@ _DAYS_LEAST: Final = 3
 def check_count(who: str, urls: Sequence[str], *, agree: bool) -> Iterator[Finding]:
     """Ask for three providers of different hosts. This makes no call."""
     advice = f"name three providers of different companies: {_PAGE}"
+    urls = independent(urls)
     if not must_agree(len(urls), is_wanted=agree):
         yield Finding(_PROVIDERS, "warning", f"{who} believes one chain provider", advice)
     elif len(urls) < ADVISED:

@@ -9,7 +9,8 @@ from quorumbook.client.transport import session
 from quorumbook.client.transport.given_up import drop_given_up
 from quorumbook.client.transport.resend import ResendQueue
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.commands import CANCEL, PLACE
+from quorumbook.node.domain.commands import CANCEL, PAUSE, PLACE
+from quorumbook.node.domain.terms import PauseLevel, PauseScope
 from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.client.test_client import client_of, with_nodes
 from tests.client.transport.test_resending import kinds, queue_of
@@ -31,6 +32,15 @@ def test_cancel_is_sent_although_nobody_waits_for_it() -> None:
     queue.add(cancel := frames.take(), 1)
     drop_given_up(queue, {1: 0.0}, 5)
     assert queue.sendable() == cancel
+
+
+def test_halt_is_sent_and_a_resumption_is_not() -> None:
+    frames, queue = CommandFrames(1), ResendQueue(4)
+    for level in (PauseLevel.HALTED, PauseLevel.NONE):
+        frames.pause(PauseScope.VENUE, 0, level)
+    queue.add(frames.take(), 2)
+    drop_given_up(queue, {1: 0.0, 2: 0.0}, 5)
+    assert kinds(queue) == [PAUSE, CANCEL]
 
 
 @pytest.mark.integration

@@ -95,9 +95,7 @@ def _withdraw(exchange: Exchange, wallet: Wallet) -> None:
             one["id"].startswith("v") for one in browser("GET", "/v1/withdrawals").json["data"]
         )
     )
-    chain.ask("evm_increaseTime", 600)
-    for _ in range(24):
-        chain.ask("anvil_mine", 100, 0)
+    chain.skip_delay(exchange.site.addresses[6])
     _await(lambda: chain.usdc.functions.balanceOf(wallet.address).call() == 30 * USDC)
     held = chain.usdc.functions.balanceOf(exchange.site.vault).call()
     _await(lambda: metric(exchange.audit, "vault_audit_held") == held)
@@ -130,6 +128,7 @@ def test_quiet_exchange_makes_at_most_150_calls_a_minute(exchange: Exchange) -> 
     rates = [round((now - then) / minutes) for now, then in zip(calls(), before, strict=True)]
     print(f"calls a minute to each provider: {rates}")  # noqa: T201 - for the docs
     assert max(rates) <= 150
+    assert sum(rates) / 2 <= 150  # What each gets if there are only two, or one.
 
 
 @pytest.mark.parametrize(
@@ -156,6 +155,8 @@ def test_no_result_is_wrong_and_work_goes_on(exchange: Exchange, fault: str, pla
         _withdraw(exchange, wallet)
 
         assert exchange.deposits() == credited
+        if fault == "stale":
+            chain.ask("anvil_mine", 240, 0)
         name = site.providers[place].url.split("/")[2]
         sign = "differs" if fault == "lying" else "failing"
         _await(lambda: metric(exchange.settlers[0], f"chain_provider_{sign}.*{name}") == 1)

@@ -23,8 +23,8 @@ BLOCK_OFFSET: Final = 1_000
 """Arbitrum's blocks have other numbers than `block.number` says. ArbSys and providers add this."""
 NOBODY: Final = "0x" + "00" * 20
 _FOLDER: Final = Path(__file__).parent
-_ARB_SYS_CODE: Final = f"0x4361{BLOCK_OFFSET:04x}015f5260205ff3"
-"""NUMBER, PUSH2, ADD, and return that."""
+_ARB_SYS_CODE: Final = f"0x4361{BLOCK_OFFSET:04x}013254015f5260205ff3"
+"""Returns `block.number`, plus the offset, plus what is stored under `tx.origin`."""
 _PROXY_SLOTS: Final = ("org.zeppelinos.proxy.implementation", "org.zeppelinos.proxy.admin")
 
 
@@ -80,6 +80,14 @@ class Arbitrum:
         self.do(call.configureMinter(self.circle, 10**18))
         self.do(call.mint(self.circle, 10**15))
 
+    def skip_delay(self, claimer: str) -> None:
+        """Let ten minutes pass, and their 2,400 blocks for one sender.
+
+        If anvil made so many blocks, it would forget the state of older ones.
+        """
+        self.ask("evm_increaseTime", 600)
+        self.ask("anvil_setStorageAt", f"0x{100:040x}", claimer, f"0x{2_400:064x}")
+
     def deposit(self, vault: str, owner: str, amount: int) -> None:
         """Deposit micro-USDC for an owner."""
         self.do(self.usdc.functions.approve(vault, amount))
@@ -128,7 +136,7 @@ def running_arbitrum(fork_of: Arbitrum | None = None) -> Iterator[Arbitrum]:
     need_anvil()
     toolchain.install(_FOLDER)
     (port,) = free_ports(1)
-    words = [*anvil.command(port, 250, safe=4), "--chain-id", str(CHAIN_ID), "--mixed-mining"]
+    words = [*anvil.command(port, 500, safe=4), "--chain-id", str(CHAIN_ID), "--mixed-mining"]
     words += ["--fork-url", fork_of.url, "--no-storage-caching"] if fork_of else []
     with subprocess.Popen(
         [*words, "--prune-history", "10000"], stdout=subprocess.DEVNULL
