@@ -127,6 +127,10 @@ class Machine:
             self._begin_checkpoint()
         self.confirm(venue, group)
 
+    def hold_snapshots(self, until: Callable[[SnapshotMeta], bool]) -> None:
+        """Write no snapshot before `until` agrees."""
+        self._checkpointer.may_commit = until
+
     def begin_extra_checkpoint(self) -> None:
         """Begin a checkpoint that the log has not called for, unless one is running."""
         if not self._checkpointer.busy:

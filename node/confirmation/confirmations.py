@@ -84,8 +84,10 @@ class Confirmations:
         self._saved = found or Saved()
         self._judge = LateJudge(self._saved.spent, machine.venue.log_index, surroundings.wall_ns)
         noted = [folder / name for name in (restores.FILE, replica_keys.FILE)]
-        numbers = [restores.restore_in(files.read(one)) for one in noted if files.exists(one)]
-        self._restore = self._saved.restore or max(numbers, default=0)
+        self._own_restore, self._listed_restore = (
+            restores.restore_in(files.read(one)) if files.exists(one) else 0 for one in noted
+        )
+        self._restore = self._own_restore or self._saved.restore or self._listed_restore
         self._restores_heard: dict[bytes, int] = {}
         if found is not None:
             self._history = self._history_of(found)
@@ -145,6 +147,7 @@ class Confirmations:
 
     def _begin(self) -> None:
         assert self._guard is not None
+        self._machine.hold_snapshots(self._has_saved)
         self._machine.before_entry = self._before_entry
         self._guard.ahead_limit_ns = TIME_LIMIT_NS
         self._reading = ConfirmationReading(is_required=True)
@@ -186,6 +189,19 @@ class Confirmations:
         """Note a snapshot of this node's own."""
         if self._history is not None:
             self._history.took_snapshot(Point(meta.index, snapshot_hash(meta)))
+
+    def _has_saved(self, meta: SnapshotMeta) -> bool:
+        """Save the point that a new snapshot is of; return whether that is done, or of no use.
+
+        Otherwise a power loss could leave all nodes with a snapshot that none can vouch for.
+        """
+        assert self._history is not None
+        snapshot = Point(meta.index, snapshot_hash(meta))
+        is_due = snapshot in self._history.snapshots and snapshot not in self._saved.snapshots
+        if not is_due or self._has_failed:
+            return True
+        self._step()
+        return False
 
     def state_replaced(self) -> None:
         """Go on from the leader's snapshot, which the machine has just loaded."""
@@ -247,12 +263,13 @@ class Confirmations:
     def _is_of_this_restore(self, history: History, statement: Statement) -> bool:
         """Return whether a statement counts. A new node's list may be from before the restore.
 
-        A node that has stated a history with others keeps its number: a drill has a newer one.
+        A liar can relay a drill's statements, whose number is newer. So a node keeps its number
+        if the restore has written its folder, or once it shares a history with others.
         """
-        heard, key = self._restores_heard, statement.replica
-        heard[key] = max(heard.get(key, 0), statement.restore)
-        newest = restores.newest_restore(self._restore, heard.values())
-        if newest != self._restore and not history.matched.keys() - {history.own_key}:
+        self._restores_heard[statement.replica] = statement.restore
+        newest = restores.newest_restore(self._listed_restore, self._restores_heard.values())
+        is_settled = self._own_restore or history.matched.keys() - {history.own_key}
+        if newest != self._restore and not is_settled:
             self._restore = newest
             history.forget_statements()
             self.snapshots.forget_statements()

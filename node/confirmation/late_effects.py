@@ -14,6 +14,7 @@ from quorumbook.node.domain.command_types import CommandType
 from quorumbook.node.domain.groups import GROUP_HEADER_SIZE
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.orders.cancel import find_order
+from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.fields import field_i16, field_i32, field_i64
 
@@ -22,6 +23,7 @@ def _kinds(names: str) -> frozenset[int]:
     return frozenset(CommandType[name].value for name in names.split())
 
 
+_REPORTS: Final = _kinds("SIGNED BATCH_SIGN VAULT_SEEN")
 _AMENDMENTS: Final = _kinds("AMEND AMEND_WITH_EXPIRY")
 _PROTECTIONS: Final = _kinds("DEADLINE_SET ORDER_GROUP_SET ORDER_GROUP_RESET")
 """They can keep all of an account's orders in the book."""
@@ -86,8 +88,27 @@ def sizes_before(venue: Venue, group: bytes) -> dict[int, int]:
     return {order.id: order.leaves for order in found if order is not None}
 
 
-def assess(venue: Venue, group: bytes, sizes: dict[int, int] | None) -> Assessment:
-    """Judge the entry that `venue` has just applied. `sizes` is from `sizes_before`."""
+def auctions_of(venue: Venue) -> list[Market]:
+    """Return the markets in an auction. It looks at all current markets."""
+    markets = map(venue.state.market, venue.state.archive.current_markets)
+    return [one for one in markets if one and one.state in {terms.AUCTION, terms.UNCROSSING}]
+
+
+def changes_a_market(venue: Venue) -> bool:
+    """Return whether the last entry has changed the state of a market."""
+    return any(_kind(event) == events.MARKET_STATE for event in _events(venue.events))
+
+
+def assess(
+    venue: Venue, group: bytes, sizes: dict[int, int] | None, auctions: list[Market] | None = None
+) -> Assessment:
+    """Judge the entry that `venue` has just applied.
+
+    `sizes` is from `sizes_before`, and `auctions` from `auctions_of` if the caller knows them.
+    """
+    auctions = auctions_of(venue) if auctions is None else auctions
+    # One lot can move an auction's price, and a pause or an expiry can decide who takes part.
+    decides_auction = any(market.book.is_crossed for market in auctions)
     effects, unbounded = [], []
     protected = set()
     for frame, (code, index) in zip(
@@ -96,6 +117,8 @@ def assess(venue: Venue, group: bytes, sizes: dict[int, int] | None) -> Assessme
         kind = _kind(frame)
         if code not in {Code.OK, Code.VOTES_MISSING} or index != venue.log_index:
             continue  # It is rejected, or was executed before.
+        if decides_auction and kind not in _REPORTS:
+            unbounded.append("a command while an auction has orders that will trade")
         if kind in _PROTECTIONS:
             protected.add(field_i32(frame, commands.ACCOUNT))
         elif not (_is_bounded(venue, frame) or (kind in _AMENDMENTS and sizes is not None)):
@@ -103,6 +126,8 @@ def assess(venue: Venue, group: bytes, sizes: dict[int, int] | None) -> Assessme
     for event in _events(venue.events):
         if effect := _effect_of(event, sizes or {}):
             effects.append(effect)
+        elif _kind(event) == events.APPROVAL_CHANGED:  # Its expiry ends its orders.
+            protected.add(field_i32(event, events.AGENT_CHANGED_ACCOUNT))
         elif _kind(event) == events.MARKET_PAUSED:
             unbounded.append("a halt by the circuit breaker")
     for account in sorted(protected):

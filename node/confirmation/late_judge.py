@@ -6,10 +6,17 @@ from typing import Final
 import structlog
 
 from quorumbook.node.confirmation.history import History
-from quorumbook.node.confirmation.late_effects import Assessment, assess, sizes_before
+from quorumbook.node.confirmation.late_effects import (
+    Assessment,
+    assess,
+    auctions_of,
+    changes_a_market,
+    sizes_before,
+)
 from quorumbook.node.confirmation.late_entries import LateEntries, LateReport, Spent, share_of
 from quorumbook.node.confirmation.lateness import TIME_LIMIT_NS, is_in_time
 from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, GROUP_STAMP
+from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.fields import field_i64
 
@@ -29,10 +36,13 @@ class LateJudge:
         self._wall_ns = wall_ns
         self._sizes: dict[int, int] | None = None
         self._quiet_steps = 0
+        self._auctions: tuple[int, list[Market]] = (-1, [])
+        """As of a log index. A run of late entries looks for them only once."""
 
     def state_replaced(self, index: int) -> None:
         """Go on from a snapshot, whose entries this node has not seen."""
         self.entries = LateEntries(self.entries.spent, index)
+        self._auctions = (-1, [])
 
     def before_entry(self, history: History, venue: Venue, group: bytes) -> None:
         """Note what an entry that will be late is about to change."""
@@ -49,12 +59,19 @@ class LateJudge:
             return True
         found = None
         if self._examines(history, venue.log_index):
-            found = assess(venue, group, self._sizes) if venue.stamp_ns < wall_ns else _EARLY
+            found = self._assess(venue, group) if venue.stamp_ns < wall_ns else _EARLY
             if not found.value and not found.unbounded:
                 return True
         self.entries.add(venue.log_index, found)
         self._quiet_steps = 0
         return False
+
+    def _assess(self, venue: Venue, group: bytes) -> Assessment:
+        index, auctions = self._auctions
+        if index + 1 != venue.log_index or changes_a_market(venue):
+            auctions = auctions_of(venue)
+        self._auctions = (venue.log_index, auctions)
+        return assess(venue, group, self._sizes, auctions)
 
     def _examines(self, history: History, index: int) -> bool:
         return index > history.vouched.log_index and not self.entries.is_full

@@ -16,6 +16,7 @@ from quorumbook.node.telemetry.histogram import Histogram
 SLICE_NS: Final = 1_000_000
 """A slice ends with the first step after one millisecond, so no slice takes two."""
 _PAGES_A_STEP: Final = 8
+_ASK_SECONDS: Final = 0.002
 
 
 class Checkpointer:
@@ -43,6 +44,9 @@ class Checkpointer:
         self._changes = ChangedPages()
         self._owed: Callable[[], None] | None = None
         self._began_ns = 0
+        self._is_held = False
+        self.may_commit: Callable[[SnapshotMeta], bool] = lambda _meta: True
+        """Asked again and again until it agrees, before a snapshot replaces the last one."""
         self.duration = Histogram()
         """From freezing to the durable commit."""
         self.pauses = Histogram()
@@ -58,7 +62,7 @@ class Checkpointer:
     def begin(self, checkpoint: Checkpoint, describe: Callable[[Checkpoint], SnapshotMeta]) -> None:
         """Start a frozen checkpoint; `describe` is called once its digests are known."""
         assert not self.busy  # The caller has checked that.
-        self._encoding = checkpoint
+        self._encoding, self._is_held = checkpoint, False
         self._changes = ChangedPages()
         self._began_ns = self._now_ns()
         self._next_slice = asyncio.get_running_loop().call_soon(self._slice, describe)
@@ -83,7 +87,7 @@ class Checkpointer:
         while self.busy:
             if self._commit is not None:
                 await asyncio.wait([self._commit])
-            await asyncio.sleep(0)
+            await asyncio.sleep(_ASK_SECONDS if self._is_held else 0)
 
     def _slice(self, describe: Callable[[Checkpoint], SnapshotMeta]) -> None:
         assert self._encoding is not None  # `abandon` cancels the next slice.
@@ -97,7 +101,7 @@ class Checkpointer:
         self, checkpoint: Checkpoint, describe: Callable[[Checkpoint], SnapshotMeta]
     ) -> None:
         begun = now = self._now_ns()
-        complete = False
+        complete = self._is_held
         while not complete and now - begun < SLICE_NS:
             complete = checkpoint.step(_PAGES_A_STEP)
             self._changes.extend(checkpoint.changes)
@@ -110,6 +114,10 @@ class Checkpointer:
             self._next_slice = loop.call_soon(self._slice, describe)
             return
         meta = describe(checkpoint)
+        self._is_held = not self.may_commit(meta)
+        if self._is_held:
+            self._next_slice = loop.call_later(_ASK_SECONDS, self._slice, lambda _done: meta)
+            return
         changes, self._changes = self._changes, ChangedPages()
         self._commit = loop.run_in_executor(None, self._store.commit, changes, meta)
         self._encoding = None

@@ -11,6 +11,7 @@ from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
 from tests.support.commands import orders as o
 from tests.support.commands import rules as r
+from tests.support.commands.lifecycle import AuctionCall
 from tests.support.engine.protected_venue import ProtectedVenue
 from tests.support.engine.venue_driver import Applied, address_of, key_of
 
@@ -79,6 +80,15 @@ def test_login_and_deposit_are_harmless(driver: Driver) -> None:
 @pytest.mark.parametrize("command", [c.MarketHalt(1), r.LateLimitSet(1), r.TakerDelaySet(1, 1)])
 def test_halts_and_votes_need_a_person(driver: Driver, command: c.Command) -> None:
     assert driver.judge(command).unbounded
+
+
+def test_any_command_needs_a_person_while_an_auction_will_trade(driver: Driver) -> None:
+    driver.execute(c.MarketHalt(1))
+    driver.agree(AuctionCall(1))
+    assert driver.judge(c.CancelAll(3)) == Assessment()
+    assert driver.judge(TAKE).unbounded
+    driver.apply_records([c.record(0, a.Resume().frame(0))])
+    assert driver.found.unbounded
 
 
 def test_cancels_that_later_entries_finish_need_a_person(driver: Driver) -> None:

@@ -52,3 +52,8 @@ def test_one_replica_or_an_older_number_changes_nothing() -> None:
 def test_list_of_replicas_names_the_restore() -> None:
     content = encode_replica_keys([bytes(32)], 7).replace(b"\n", b"\r\n")
     assert (decode_replica_keys(content), restores.restore_in(content)) == ([bytes(32)], 7)
+
+
+def test_restored_node_does_not_follow_a_later_drill(cluster: SignedCluster) -> None:
+    restart(cluster, {1: 7, 2: 8, 3: 8})
+    assert counted_by(cluster, 1) == 0
