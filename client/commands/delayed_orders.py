@@ -12,11 +12,24 @@ from quorumbook.client.errors import ClientError, OutcomeUnknownError, RejectedE
 from quorumbook.client.record_types.records import DelayResultRecord
 from quorumbook.client.replies import Reply
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.terms import FOK, MAY_WAIT, POST_ONLY
+from quorumbook.node.domain.terms import FOK, MAY_WAIT, POST_ONLY, CloseReason
 
 _FIRST_PAUSE: Final = 0.005
 _LONGEST_PAUSE: Final = 0.25
 """Seconds between two queries for a result."""
+_CANCELLED: Final[dict[int, Code]] = {
+    CloseReason.MARKET_CLOSED: Code.MARKET_NOT_OPEN,
+    CloseReason.MARKET_PAUSED: Code.MARKET_NOT_OPEN,
+    CloseReason.MARKET_STOPPED: Code.MARKET_STOPPED,
+    CloseReason.ACCOUNT_STOPPED: Code.ACCOUNT_STOPPED,
+    CloseReason.KEY_STOPPED: Code.KEY_STOPPED,
+    CloseReason.PAUSED: Code.PAUSED_CANCEL_ONLY,
+    CloseReason.REDUCE_ONLY: Code.REDUCE_ONLY,
+    CloseReason.OFF_GRID: Code.PRICE_OFF_TICK,
+    CloseReason.EXPIRED: Code.ACCEPT_BY_PASSED,
+    CloseReason.GAME_STARTED: Code.ACCEPT_BY_PASSED,
+}
+"""The rejection for an order that the exchange has ended. A plain reply would say that it rests."""
 
 
 class OrderTerms(NamedTuple):
@@ -129,8 +142,9 @@ class DelayedOrders:
     async def _final_reply(self, reply: Reply, order: OrderTerms) -> Reply:
         """Wait for an order, and return the reply that it would have got without a delay."""
         result = await self.result_of(reply, order.account, reply.delay_ns / 1e9)
-        if order.time_in_force == FOK and result.filled == 0:
-            raise RejectedError(
-                Code.CANNOT_FILL, reply.sequence, result.log_index, 0, reply.delay_ns
-            )
+        code = _CANCELLED.get(
+            result.reason, Code.CANNOT_FILL if order.time_in_force == FOK else None
+        )
+        if code is not None and result.filled == 0:
+            raise RejectedError(code, reply.sequence, result.log_index, 0, reply.delay_ns)
         return reply._replace(log_index=result.log_index, filled=result.filled)

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
     from quorumbook.client.commands.order_entry import CommandSender
     from quorumbook.client.record_types.life_records import TermsRecord
-    from quorumbook.client.record_types.records import MarketRecord
+    from quorumbook.client.record_types.records import EventRecord, MarketRecord
     from quorumbook.client.replies import Reply
 
 
@@ -97,6 +97,7 @@ class Attestation:
             frames.attest(*self.fields)
 
 
-def attested_terms(market: MarketRecord, terms: TermsRecord) -> bytes:
-    """Return the digest of a closed market's name, rules, key and closing time."""
-    return terms_digest(market.name.encode(), terms.rules_hash, terms.key, terms.closed_at_ns)
+def attested_terms(market: MarketRecord, terms: TermsRecord, event: EventRecord) -> bytes:
+    """Return the digest of a closed market's event, name, rules, key and closing time."""
+    names = (event.name.encode(), market.name.encode())
+    return terms_digest(*names, terms.rules_hash, terms.key, terms.closed_at_ns)

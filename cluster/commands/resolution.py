@@ -7,7 +7,7 @@ import click
 from nacl.signing import SigningKey
 
 from quorumbook.client import Client, Reply
-from quorumbook.client.commands.resolving import Attestation
+from quorumbook.client.commands.resolving import Attestation, attested_terms
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.final_steps import confirm_market, is_asking, yes_option
 from quorumbook.cluster.commands.options.market_names import MARKET
@@ -22,6 +22,8 @@ from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.cluster.venue.results import step_for
 from quorumbook.cluster.venue.settled_markets import for_market
+from quorumbook.node.domain.command_senders import COMMAND_SINCE
+from quorumbook.node.domain.commands import ATTEST_WITH_TERMS
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
 from quorumbook.node.domain.terms import ResolutionStage
 
@@ -123,8 +125,23 @@ def attest(
     """
     key = _resolver(data, name)
     cluster_id = bytes.fromhex(open_deployment(data).cluster_id)
-    word = Attestation(key, cluster_id, market, outcome, evidence, turn)
-    return _say(data, market, "attested", lambda client: client.resolving.attest(word))
+
+    async def send(client: Client) -> Reply:
+        terms = await _terms_to_attest(client, market)
+        signed = Attestation(key, cluster_id, market, outcome, evidence, turn, terms=terms)
+        return await client.resolving.attest(signed)
+
+    return _say(data, market, "attested", send)
+
+
+async def _terms_to_attest(client: Client, number: int) -> bytes:
+    """Return the digest of a market's terms; nothing under older rules, or without the market."""
+    queries = client.queries
+    if (await queries.status()).rules_version < COMMAND_SINCE[ATTEST_WITH_TERMS]:
+        return b""
+    market, terms = await queries.market(number), await queries.market_terms(number)
+    event = await queries.event(market.event) if market else None
+    return attested_terms(market, terms, event) if market and terms and event else b""
 
 
 @command.command("dispute", short_help="dispute a proposed result")

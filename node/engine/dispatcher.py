@@ -11,8 +11,9 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine import venue_settings
 from quorumbook.node.engine.accounts import accounts, agents, approvals, cancel_on_disconnect, keys
 from quorumbook.node.engine.accounts.accounts import deposit, open_account
-from quorumbook.node.engine.authority import attestations, limited_commands, protection, votes
+from quorumbook.node.engine.authority import limited_commands, protection, votes
 from quorumbook.node.engine.markets import (
+    attestations,
     auction,
     complete_sets,
     creation,

@@ -23,10 +23,13 @@ def attestation_statement(cluster_id: bytes, frame: bytes) -> bytes:
     return ATTESTATION_DOMAIN + cluster_id + said + frame[commands.ATTEST_SIZE :]
 
 
-def terms_digest(name: bytes, rules_hash: bytes, key: int, closed_at_ns: int) -> bytes:
+def terms_digest(
+    event: bytes, name: bytes, rules_hash: bytes, key: int, closed_at_ns: int
+) -> bytes:
     """Return what tells a closed market from every other one that could have its number."""
     numbers = key.to_bytes(8, "little") + closed_at_ns.to_bytes(8, "little")
-    return blake3(name.ljust(NAME_SIZE, b"\0") + rules_hash + numbers).digest()
+    names = event.ljust(NAME_SIZE, b"\0") + name.ljust(NAME_SIZE, b"\0")
+    return blake3(names + rules_hash + numbers).digest()
 
 
 def is_attested(cluster_id: bytes, frame: bytes) -> bool:

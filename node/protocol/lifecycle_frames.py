@@ -281,8 +281,8 @@ class LifecycleFrames(VaultFrames):
         - `evidence`: hash of the evidence
         - `public_key`: Ed25519 key of the resolver
         - `signature`: Ed25519, over the statement of an ATTEST and then `digest`
-        - `digest`: BLAKE3 of the market's name (64 bytes) and, from its TERMS record, `rules_hash`,
-          `key` and `closed_at`
+        - `digest`: BLAKE3 of the event's and the market's name (64 bytes each) and, from the TERMS
+          record, `rules_hash`, `key` and `closed_at`
         """
         assert len(evidence) == 32
         assert len(public_key) == 32

@@ -141,3 +141,13 @@ async def test_missing_result_is_an_unknown_outcome_that_names_the_order(at: Exc
         reply = await at.taker.orders.place(*BUY, 1, wait=False)
         with pytest.raises(OutcomeUnknownError, match=f"order {reply.result} was accepted"):
             await hasty.orders.result_of(reply)
+
+
+@on_exchange
+async def test_order_that_a_halt_cancels_is_reported_as_rejected(at: Exchange) -> None:
+    placing = asyncio.create_task(at.taker.orders.place(*BUY, 1))
+    await at.until_waiting(1)
+    async with client_of(at.nodes, OPERATOR) as operator:
+        await operator.admin.halt_market(1)
+    with pytest.raises(RejectedError, match="MARKET_NOT_OPEN"):
+        await placing

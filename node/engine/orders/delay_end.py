@@ -76,7 +76,7 @@ def why_not_trade(state: State, waiting: WaitingOrder) -> i64:
     now_ns = state.stamp_ns
     if waiting.due_ns == CANCELLED:
         return waiting.reason
-    if 0 < order.due_ns <= now_ns or waiting.due_ns < now_ns - OVERDUE_NS:
+    if waiting.due_ns < now_ns - OVERDUE_NS:  # Its own expiry would be a way to withdraw it.
         return terms.CLOSE_BY_EXPIRY
     times = order.position.market.times
     if times is not None and (times.are_over(now_ns) or 0 < times.starts_at <= now_ns):
@@ -89,6 +89,7 @@ def cancel_own_makers(state: State, taker: Order) -> bool:
     """Cancel the owner's orders that `taker` could meet; return false if there may be more.
 
     Otherwise the owner could place orders that stop it, absorb it, or use up its fill limit.
+    Anybody's pending cancels are removed too, for the last reason.
     """
     visits: i64 = state.limits[limits.FILLS_PER_ORDER]
     cancels = visits
@@ -104,14 +105,14 @@ def cancel_own_makers(state: State, taker: Order) -> bool:
             state.work_done += 1
             behind = maker.behind
             is_active = not maker.is_inactive(state.stamp_ns)
-            if is_own(maker.account, taker.account, True):
+            if not is_active or is_own(maker.account, taker.account, True):
                 ended = maker.close_reason(state.stamp_ns)
                 close(state, maker, terms.CLOSE_BY_SELF_TRADE if is_active else ended)
                 cancels -= 1
             else:
                 visits -= 1
                 # An order of a group may fill less than its size.
-                needed -= maker.leaves if is_active and maker.membership is None else 0
+                needed -= maker.leaves if maker.membership is None else 0
             maker = behind
         level = next_crossing(makers, taker.book_price, price)
     return True

@@ -35,6 +35,7 @@ from quorumbook.node.engine.matching.matching import (
 )
 from quorumbook.node.engine.matching.order_groups import GroupCapacity, join_group
 from quorumbook.node.engine.orders.approved_commands import check_in_force, find_approval
+from quorumbook.node.engine.orders.delay_start import check_wait, delay_of
 from quorumbook.node.engine.orders.place import can_rest, check
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.fields import write_pair
@@ -143,6 +144,9 @@ def preview(state: State, request: OrderRequest, key: Key) -> Preview:
     if market is None:
         return Preview(state.no_market(request.market, Code.MARKET_NOT_OPEN))
     code = check(state, request, account, market)
+    delay_ns = delay_of(state, request, market) if code is Code.OK else 0
+    if delay_ns != 0:
+        code = check_wait(state, request, account, state.stamp_ns + delay_ns)
     seen = Preview(code)
     seen.cash_free = account.cash_free
     if code is Code.OK:

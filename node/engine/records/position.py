@@ -85,6 +85,16 @@ class FlaggedOrders:
             self.places = left
 
 
+def newer_than(order_id: i64, last: Order | None) -> list[Order]:
+    """Return the orders with larger ids in a list that ends with `last`, oldest first."""
+    found: list[Order] = []
+    while last is not None and last.id > order_id:
+        found.append(last)
+        last = last.older
+    found.reverse()
+    return found
+
+
 class Position(Record):
     """Lots of YES and NO, free and locked; its orders, a list a side of the YES book."""
 
@@ -163,19 +173,16 @@ class Position(Record):
 
     def sort_in(self, order: Order) -> i64:
         """Move the order that was added last before those with larger ids; return the work."""
-        newer: list[Order] = []
-        other = order.older
-        while other is not None and other.id > order.id:
-            newer.append(other)
-            other = other.older
-        for one in reversed(newer):
+        newer = newer_than(order.id, order.older)
+        for one in newer:
             self.unlink(one)
             self.append(one)
         flagged = self.flagged
-        if flagged is None or order.id not in flagged.orders:
-            return len(newer)
-        flagged.orders = {number: flagged.orders[number] for number in sorted(flagged.orders)}
-        return len(newer) + len(flagged.orders)
+        if flagged is not None and order.id in flagged.orders:
+            newer += newer_than(order.id, self.last_ask if order.is_bid else self.last_bid)
+            for number in sorted([one.id for one in newer if one.id in flagged.orders]):
+                flagged.add(flagged.orders.pop(number))
+        return len(newer)
 
     def unlink(self, order: Order) -> None:
         """Remove an open order from its list, without leaving a reference cycle."""

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from quorumbook.client.commands.resolving import Attestation, attested_terms
 from quorumbook.client.record_types.life_records import parse_terms
-from quorumbook.client.record_types.records import parse_markets
+from quorumbook.client.record_types.records import parse_events, parse_markets
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.terms import Role
@@ -210,9 +210,11 @@ def test_operator_cannot_attest_in_a_resolvers_name() -> None:
     market = venue.venue.market(1)
     assert market is not None
     record, terms = record_bytes(market), record_bytes(terms_in_force(venue.venue.state, market))
-    digest = attested_terms(parse_markets(record)[0], parse_terms(terms))
+    event = parse_events(record_bytes(market.event))[0]
+    facts = (parse_markets(record)[0], parse_terms(terms))
+    digest, other = (attested_terms(*facts, one) for one in (event, event._replace(name="other")))
     named = Attestation(resolver, bytes(16), 1, 10_000, bytes(32), terms=digest).frame()
-    lost = Attestation(resolver, bytes(16), 1, 10_000, bytes(32), terms=bytes(32)).frame()
+    lost = Attestation(resolver, bytes(16), 1, 10_000, bytes(32), terms=other).frame()
     sent = (forged, genuine, lost, lost[:-32] + digest, named)
     frames = [renumber(one, sequence) for sequence, one in enumerate(sent, 1)]
 

@@ -203,7 +203,7 @@ class MarketTerms(Command):
 
 @dataclass(frozen=True)
 class AttestWithTerms(Command):
-    """An attestation for a market without rules or key, signed for the cluster of the tests."""
+    """An attestation for a market that has its event's name, and neither rules nor a key."""
 
     kind = 109
     market: int
@@ -214,7 +214,7 @@ class AttestWithTerms(Command):
 
     def body(self) -> bytes:
         """Return the frame's bytes after the sequence number."""
-        terms = blake3(struct.pack("<64s40xq", self.name, self.closed_at_ns)).digest()
+        terms = blake3(struct.pack("<64s64s40xq", self.name, self.name, self.closed_at_ns)).digest()
         fields = struct.pack("<i4xi36x", self.market, self.price) + bytes(self.resolver.verify_key)
         signed = self.resolver.sign(b"quorumbook attestation" + bytes(18) + fields + terms)
         return fields + signed.signature + terms

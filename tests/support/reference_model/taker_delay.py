@@ -201,7 +201,7 @@ class ModelTakerDelay(ModelKeys):
     def _end_wait(self, order: ModelOrder, wait: Wait) -> None:
         market = self.markets[order.market]
         is_overdue = self.now_ns > wait.until_ns + 30 * SECOND_NS
-        if wait.cancelled or is_overdue or CloseReason.EXPIRED in wait.ended:
+        if wait.cancelled or is_overdue:
             self._close(order, wait.cancelled or CloseReason.EXPIRED)
             return
         order.self_trade = SelfTrade.CANCEL_RESTING
@@ -231,7 +231,7 @@ class ModelTakerDelay(ModelKeys):
             is_enough = sum(one.leaves for one in others if not one.group) >= order.leaves
             if is_enough or len(others) == self.limits[Limit.FILLS_PER_ORDER]:
                 return
-            if self._have_one_owner(maker, order):
+            if maker.is_over or self._have_one_owner(maker, order):
                 self._close(
                     maker, CloseReason.ORDER_GROUP if maker.is_over else CloseReason.SELF_TRADE
                 )

@@ -32,7 +32,7 @@ def check_origin(state: State, sender: Key, kind: i64, frame: bytes, offset: i64
         return Code.ATTESTATION_NOT_SIGNED
     if has_terms:
         return check_attested_terms(state, command)
-    if state.rules_version < 5 or not state.is_protected:
+    if state.rules_version < 5 or (sender.role == terms.OPERATOR and not state.is_protected):
         return Code.OK  # Without protection, one operator can resolve a market anyway.
     resolver = command[layout.ATTEST_PUBLIC_KEY : layout.ATTEST_SIGNATURE]
     return Code.OK if resolver == sender.public_key else Code.NOT_PERMITTED
@@ -44,5 +44,5 @@ def check_attested_terms(state: State, command: bytes) -> Code:
     if market is None or market.state != terms.CLOSED:
         return Code.OK  # It is rejected for that.
     own = terms_in_force(state, market)
-    digest = terms_digest(market.name, own.rules_hash, own.key, own.closed_at)
+    digest = terms_digest(market.event.name, market.name, own.rules_hash, own.key, own.closed_at)
     return Code.OK if command[layout.ATTEST_SIZE :] == digest else Code.ATTESTED_TERMS_DIFFER
