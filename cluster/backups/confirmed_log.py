@@ -38,6 +38,7 @@ class ConfirmedLog:
         """Count only the statements that one of `keys` has signed, and none before `restore`."""
         self._restore: Final = restore
         self._has_older = False
+        self._has_snapshot = False
         self.keys: Final = frozenset(keys)
         self._store: Final = store
         self._warn: Final = warn
@@ -56,6 +57,7 @@ class ConfirmedLog:
         """Begin a replay; return False if too few replicas have stated its snapshot."""
         self._load(blake3(state.genesis.encode()).digest(), state.index)
         self._reached, self._counting, self.contradicted = {}, [], {}
+        self._has_snapshot = bool(state.snapshot_hash)
         if state.snapshot_hash and len(self._snapshots[state.snapshot_hash]) < WITNESSES:
             return False
         self.applied(state)
@@ -101,6 +103,12 @@ class ConfirmedLog:
     def has_witnesses(self, index: int) -> bool:
         """Return whether two keys, and so an honest one, have stated the replay up to an index."""
         return sum(reached >= index for reached in self._reached.values()) >= WITNESSES
+
+    @property
+    def is_unsupported(self) -> bool:
+        """Whether the store has statements, and yet no two keys vouch for any of the replay."""
+        has_statements = self._has_older or bool(self._points)
+        return has_statements and not self._has_snapshot and not self.has_witnesses(1)
 
     @property
     def is_contradicted(self) -> bool:

@@ -115,6 +115,7 @@ class FolderFiles(Files):
 
     def write(self, name: str, content: Content) -> None:
         """Write under another name, and rename when it is durable."""
+        self._refuse_links(name)
         for folder in reversed(Path(name).parents[:-1]):
             make_folder(self._root / folder)
         target = self._root / name
@@ -131,10 +132,16 @@ class FolderFiles(Files):
     def delete(self, names: Iterable[str]) -> None:
         """Delete files, and the folders of a backup once they are empty."""
         for name in names:
+            self._refuse_links(name)
             (self._root / name).unlink(missing_ok=True)
             with suppress(OSError):
                 for folder in Path(name).parents[:-2]:
                     (self._root / folder).rmdir()
+
+    def _refuse_links(self, name: str) -> None:
+        for folder in (self._root / one for one in Path(name).parents[:-1]):
+            if folder.is_symlink():
+                raise StoreError(f"{folder} is a link, which may leave the store: make it a folder")
 
 
 def parts_of(content: Content) -> Iterator[bytes]:

@@ -52,12 +52,17 @@ class Trial(NamedTuple):
 
 
 def try_newest(
-    store: Store, scratch: Path, tell: Tell, warn: Tell, replicas: Collection[bytes] = ()
+    store: Store,
+    scratch: Path,
+    tell: Tell,
+    warn: Tell,
+    replicas: Collection[bytes] = (),
+    restore: int = 0,
 ) -> Trial:
     """Restore the newest point, and record that in the store. Raises at the first fault.
 
     Without `replicas`, the backup's own replica keys count. That finds lost statements, but no
-    forgery.
+    forgery. Statements from before `restore` do not count.
     """
     backup = store.required_backups()[-1]
     tell(f"reading {store.place_of(backup)}")
@@ -72,7 +77,7 @@ def try_newest(
         replicas = [one.public_key for one in start.state.replica_keys]
     confirmed_index, counts = None, bool(backup.folder)
     if replicas:
-        confirmed = ConfirmedLog(store, replicas, warn)
+        confirmed = ConfirmedLog(store, replicas, warn, restore)
         confirmed_index = last_confirmed(store, scratch, tell, warn, confirmed).log_index
         if confirmed.is_contradicted:
             counts = False

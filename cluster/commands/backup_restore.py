@@ -218,6 +218,11 @@ def _restore_cluster(
                 restoring.refuse_contradicted(
                     store, folder, progress, warn, confirmed, reached.state
                 )
+                if index is None and confirmed.is_unsupported:
+                    raise DeploymentError(
+                        f"the statements in {store.address} confirm none of its log, so it may be "
+                        f"FORGED. If you trust it, use --to-index {reached.state.index}"
+                    )
         progress("writing the nodes' folders")
         point = restoring.give_state(
             target, nodes, store, reached, folder, keys, halted=halted, is_verified=is_verified

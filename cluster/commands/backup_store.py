@@ -25,7 +25,7 @@ from quorumbook.cluster.commands.options.backup_options import (
     warn,
 )
 from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.replica_options import replica_keys
+from quorumbook.cluster.commands.options.replica_options import replica_keys, restore_of
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
@@ -204,7 +204,9 @@ def try_backup(
         opened, is_verified = KeyChoice(key, unverified, data).open(store)
         keep_owner_of_store(Path(store))
         keys = replica_keys(replicas, None if unverified else data)
-        trial = try_newest(opened, folder, progress, warn, keys)
+        trial = try_newest(
+            opened, folder, progress, warn, keys, restore_of(replicas, data) if keys else 0
+        )
     confirmed = f"the replicas confirm the log up to index {trial.confirmed_index}"
     if not keys:
         confirmed += ", by the backup's own keys: --replicas also finds forgeries"

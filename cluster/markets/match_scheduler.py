@@ -33,7 +33,7 @@ from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
 from quorumbook.cluster.markets.matches.table import LISTINGS_MAX, Matches
 from quorumbook.cluster.markets.model import EventPlan, Match
 from quorumbook.cluster.markets.resolvers.fixtures import coming_fixtures, fixtures_by_id
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError
 from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.texts import CatalogueAccess
@@ -205,6 +205,8 @@ class MatchScheduler:
         try:
             await work()
             seconds = _RECHECK_SECONDS
+        except NotYetError:
+            pass
         except RejectedError as error:
             seconds, reason = (0, "") if error.code in _OVERTAKEN else (seconds, advised(error))
         except (DeploymentError, DatabaseError, SourceFailedError) as error:
@@ -291,6 +293,9 @@ class MatchScheduler:
                 return plan
             if any(one.state not in {MarketState.CLOSED, *_SETTLED} for one in records):
                 return self._begun(fixture, event.name, records[0].name)
+            believed = self._answers.believed.get(fixture.id)
+            if believed is None or believed.status is not Status.UPCOMING:
+                raise NotYetError  # This answer may be from before the cancellation.
             # What an operator has voided stays so, and a match that has a winner was played.
             paid = (one.state == MarketState.RESOLVED and one.price for one in records)
             if not all(map(is_without_result, paid)):

@@ -28,7 +28,7 @@ from quorumbook.cluster.catalogue.tables import (
     read_entries,
     write_entry,
 )
-from quorumbook.cluster.web.side_names import checked_names
+from quorumbook.cluster.web.side_names import checked_names, is_up_or_down
 from quorumbook.cluster.web.views.about import MS, About, Evidence, SeriesPeriod, TextChange
 
 __all__ = ["LOST", "Catalogue", "CatalogueError", "Kind", "Subjects", "slug_of"]
@@ -84,9 +84,7 @@ def _about(entry: Entry, number: int, name: str) -> About:
     title, picture = entry["title"] or name, entry["picture"]
     first_title = next((one.before for one in changes if one.field == "title"), title)
     period, rule = None, orjson.loads(entry["resolver_rule"] or "{}")
-    sides, sold_title = checked_names(name, first_title, rule)
-    if sold_title != first_title:
-        title = first_title = sold_title
+    sides, title = checked_names(name, title, rule)
     if entry["series"]:
         start, end = int(entry["period_start"]), int(entry["period_end"])
         period = SeriesPeriod(entry["series"], start // MS, end // MS)
@@ -107,7 +105,7 @@ def _about(entry: Entry, number: int, name: str) -> About:
             for digest, one in orjson.loads(entry["evidence"] or "{}").items()
         ),
         changes=changes,
-        up_or_down=bool(period and rule.get("starts")),
+        up_or_down=bool(period and rule.get("starts")) and is_up_or_down(name),
         sides=sides,
         postponed="match" in rule and not entry["game_start"],
     )

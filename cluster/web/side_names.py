@@ -3,17 +3,24 @@
 Several programs may write the catalogue. None of them must be able to swap two buttons.
 """
 
+import re
 from collections.abc import Mapping
 from typing import Final
 
 from quorumbook.cluster.catalogue.team_names import MATCH_MARKET, match_titles, names_digest
 
+_PERIOD: Final = re.compile(r"[a-z0-9-]+ \d\S*")
 _ANSWERS: Final = frozenset({"yes", "no", "up", "down"})
 _UNNAMED: Final = match_titles("Home team", "Away team")
 
 
+def is_up_or_down(name: str) -> bool:
+    """Return whether a name has only a series and a time, and so no question of its own."""
+    return bool(_PERIOD.fullmatch(name))
+
+
 def checked_names(name: str, title: str, rule: Mapping[str, object]) -> tuple[tuple[str, ...], str]:
-    """Return the teams that YES and NO stand for, if any, and the title that was sold."""
+    """Return the teams that YES and NO stand for, if any, and the title to show."""
     found = MATCH_MARKET.fullmatch(name)
     if found is None:
         return (), title

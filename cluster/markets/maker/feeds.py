@@ -1,6 +1,7 @@
 """Reads a source for the maker. A source that is slow or fails delays only its own markets."""
 
 import asyncio
+import math
 import time
 from typing import Final
 
@@ -22,6 +23,9 @@ _PAST_FAILURES_MAX: Final = 10
 _START_RETRY_SECONDS: Final = 5.0
 _START_LATE_NS: Final = 5 * SECOND_NS
 """For so long, a missing value at the start is no failure."""
+_STREAM_DIFFERENCE_MAX: Final = 0.01
+"""From the last polled price. After a real move, the next poll confirms the stream again."""
+_STREAM_DIFFERENCES_MAX: Final = 20
 _STREAM_PAUSE_SECONDS: Final = 0.2
 """Between two prices of a stream that the maker takes. Each costs a pass in every market."""
 
@@ -38,6 +42,8 @@ class Feed:
         stream = source.stream if isinstance(source, JsonAddress) else None
         self._stream = PriceStream(stream) if stream else None
         self._streamed_ns = 0
+        self._polled = math.inf
+        self._differences = 0
         self._failure = ""
         self._start_failure = ""
         self._starts: dict[int, float] = {}
@@ -54,6 +60,8 @@ class Feed:
         """Return why markets on this source have no fair value; "" if they have."""
         obstacle = self.prices.obstacle(now_ns)
         reason = (obstacle and (self._failure or obstacle)) or self._start_failure
+        if not reason and self._differences > _STREAM_DIFFERENCES_MAX:
+            reason = "its stream has other prices than its address, so the maker only polls"
         reason = reason or (self._stream.trouble if self._stream else "")
         return f"{self._source.label}: {reason}" if reason else ""
 
@@ -96,7 +104,8 @@ class Feed:
             try:
                 found = None if is_streamed else await values.newest(now_ns, after_ns)
                 if found and (not after_ns or found.asked_ns > self.prices.asked_ns):
-                    self._add(found.asked_ns, logarithm(found.value), found.updated_ns)
+                    self._polled = logarithm(found.value)
+                    self._add(found.asked_ns, self._polled, found.updated_ns)
             except _FAILURES as error:
                 self._failure = str(error)
             await asyncio.sleep(
@@ -106,10 +115,14 @@ class Feed:
     async def _follow(self, stream: PriceStream) -> None:
         while True:
             at_ns, level = await stream.next()
-            if at_ns >= self.prices.asked_ns:
+            differs = abs(level - self._polled) > _STREAM_DIFFERENCE_MAX
+            self._differences = self._differences + 1 if differs else 0
+            if differs:
+                self._streamed_ns = 0
+            elif at_ns >= self.prices.asked_ns:
                 self._streamed_ns = at_ns
                 self._add(at_ns, level, at_ns)
-                await asyncio.sleep(_STREAM_PAUSE_SECONDS)
+            await asyncio.sleep(_STREAM_PAUSE_SECONDS)
 
     def _add(self, asked_ns: int, level: float, updated_ns: int) -> None:
         self.prices.add(asked_ns, level, updated_ns, time.time_ns())

@@ -84,5 +84,6 @@ class MatchStarts:
         for name, new in found.items():
             believed = answers.believed.get(name, new)
             if new.status is believed.status is Status.UPCOMING:
-                upcoming[name] = new if new.teams else believed
+                starts_ns = min(new.starts_ns, believed.starts_ns)
+                upcoming[name] = (new if new.teams else believed)._replace(starts_ns=starts_ns)
         return upcoming

@@ -9,7 +9,8 @@ from quorumbook.cluster.markets.matches.fixture import AWAY, HOME, Fixture
 from quorumbook.cluster.markets.matches.provider import Provider
 from quorumbook.cluster.markets.model import HOUR_NS
 
-_APART_MAX_NS: Final = 12 * HOUR_NS
+_APART_MAX_NS: Final = 2 * HOUR_NS
+"""The same teams may play twice in a day."""
 _CLUB_WORDS: Final = frozenset({"fc", "afc", "cf", "sc", "and"})
 
 

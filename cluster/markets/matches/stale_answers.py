@@ -24,6 +24,8 @@ class BelievedFixtures:
         self.believed: Final[dict[str, Fixture]] = {}
         self._repeats: dict[str, tuple[object, int]] = {}
         """What the last answers have said about each match, and how many in a row."""
+        self._starts: dict[str, set[int]] = {}
+        """All starts that were given for each match. An old copy has one of them."""
 
     def take(self, answer: Mapping[str, Fixture], now_ns: int) -> None:
         """Take the answer to one poll."""
@@ -36,8 +38,13 @@ class BelievedFixtures:
             if new is None and count >= _REPEATS_BACKWARDS:
                 del self._repeats[name]
                 self.believed.pop(name, None)
-            elif new and not new.fault and _counts(self.believed.get(name), new, count, now_ns):
-                self.believed[name] = new
+                self._starts.pop(name, None)
+            elif new and not new.fault:
+                old, starts = self.believed.get(name), self._starts.setdefault(name, set())
+                is_news = new.starts_ns not in starts and _is_put_off(old, new)
+                if is_news or _counts(old, new, count, now_ns):
+                    self.believed[name] = new
+                starts.add(new.starts_ns)
 
 
 def is_overdue(fixture: Fixture, now_ns: int) -> bool:
@@ -55,9 +62,13 @@ def _counts(old: Fixture | None, new: Fixture, count: int, now_ns: int) -> bool:
         return True
     if old and old.teams and _team_ids(old) != _team_ids(new):
         return False
-    if old and new.status is Status.UPCOMING:
-        return new.starts_ns >= max(old.starts_ns, now_ns)
-    return new.status in _BEGUN
+    return new.status in _BEGUN and not new.doubt
+
+
+def _is_put_off(old: Fixture | None, new: Fixture) -> bool:
+    if old is None or not old.status is new.status is Status.UPCOMING:
+        return False
+    return old.teams == new.teams and new.starts_ns > old.starts_ns
 
 
 def _team_ids(fixture: Fixture) -> set[str]:

@@ -25,6 +25,10 @@ class Score(NamedTuple):
         """HOME, DRAW or AWAY."""
         return DRAW if self.home == self.away else HOME if self.home > self.away else AWAY
 
+    def less(self, part: "Score") -> "Score":
+        """Return the score without a part of the match."""
+        return Score(self.home - part.home, self.away - part.away)
+
     def exceeds(self, other: "Score") -> bool:
         """Return whether a team has more here, so that this cannot be a part of `other`."""
         return self.home > other.home or self.away > other.away
@@ -57,7 +61,8 @@ class FootballScores:
     def at_the_end(self) -> Score:
         """Return the score with extra time and penalties."""
         full, winner = self._score("fullTime"), self._fields.get("winner")
-        needs_winner = winner is not None or self._with_goals("penalties")
+        may_be_placeholder = full == (0, 0) and "winner" in self._fields
+        needs_winner = winner is not None or may_be_placeholder or self._with_goals("penalties")
         if full is None or (needs_winner and _WINNERS.get(str(winner)) != full.result):
             raise self._unclear("winner", "fullTime")
         return full
@@ -66,16 +71,24 @@ class FootballScores:
         regular = self._score("regularTime")
         if regular is None or not (any(regular) or self._with_goals("penalties")):
             raise self._unclear("duration", "regularTime", "penalties")
+        full, shots = self._score("fullTime"), self._score("penalties")
+        if not any(regular) and full and shots and shots.result != DRAW:
+            # In a second leg, a placeholder can hide a win.
+            rest = full.less(shots).less(self._score("extraTime") or regular)
+            if min(rest) >= 0 and rest.result != DRAW:
+                raise self._unclear("regularTime", "extraTime", "penalties", "fullTime")
         return regular
 
     def _before_extra_time(self) -> Score:
         full, regular = self.at_the_end(), self._score("regularTime")
         extra = self._with_goals("extraTime")
         if extra is None:
-            if regular and (regular == full or (any(regular) and not regular.exceeds(full))):
+            if regular == full and self._fields.get("duration") != "EXTRA_TIME":
+                return full
+            if regular and any(regular) and regular.result == DRAW and not regular.exceeds(full):
                 return regular
         elif not extra.exceeds(full):
-            rest = Score(full.home - extra.home, full.away - extra.away)
+            rest = full.less(extra)
             # 0:0 may be a placeholder or true. That does not matter if both scores are draws.
             if regular in {None, rest} or (regular == (0, 0) and rest.result == DRAW):
                 return rest

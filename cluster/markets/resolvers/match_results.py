@@ -123,9 +123,10 @@ class MatchResults:
         self, match: Match, fixture: Fixture | None, found: Payout, now_ns: int
     ) -> Payout:
         """Return the payout with two providers. Raises NotYetError or SourceFailedError."""
+        is_late = now_ns >= match.deadline_ns
         try:
-            if fixture is not None and fixture.teams and fixture.starts_ns <= match.deadline_ns:
-                await self._seconds[match.table].confirm(fixture)
+            if fixture is not None and not (is_late and fixture.starts_ns > match.deadline_ns):
+                await self._seconds[match.table].confirm(fixture, is_past_deadline=is_late)
         except (ContradictionError, NotYetError):
             if now_ns < match.deadline_ns + self._tables[match.table].agree_within_ns:
                 raise

@@ -363,10 +363,12 @@ class Resolver:
             raise
         except (NotYetError, SourceFailedError) as error:
             if isinstance(error, UnresolvableError) and rule.give_up_ns:
-                return no_result(rule, str(error)), False
+                return no_result(case.asked or rule, str(error)), False
             if not case.gives_up(error, self._clock()) or case.had_value(error, resolution):
                 raise
         reason = f"the source had no valid value {span_words(rule.give_up_ns)} after the close"
+        if second_rule(rule):  # Resolvers may have failed at different ones, and must agree.
+            reason = reason.replace("the source", "one of the two sources")
         return no_result(rule, reason), True
 
     async def _with_second(self, case: Case, first: Finding) -> Finding:
@@ -436,7 +438,8 @@ class Resolver:
         queries, terms = self._client.queries, b""
         if (await queries.status()).rules_version >= _RULES_WITH_ATTESTED_TERMS:
             sold = await queries.market_terms(number)
-            terms = attested_terms(case.listed.record, sold) if sold else b""
+            event = await queries.event(case.listed.event_number)
+            terms = attested_terms(case.listed.record, sold, event) if sold and event else b""
         signed = Attestation(
             self._key, cluster_id, number, finding.price, finding.evidence, turn, terms=terms
         )

@@ -41,17 +41,22 @@ class SecondProvider:
         faults = [one.fault for one in others if one.fault]
         return "; ".join([not_paired(fixture, self._second), *faults[:1]])
 
-    async def confirm(self, fixture: Fixture) -> None:
-        """Raise ContradictionError or NotYetError unless both have the same result, or none."""
+    async def confirm(self, fixture: Fixture, *, is_past_deadline: bool) -> None:
+        """Raise ContradictionError or NotYetError unless both have the same result, or none.
+
+        Until the deadline, a match may still be played unless both have cancelled it.
+        """
         other = counterpart(fixture, self._second, await self._around(fixture))
         if other is None:
-            if fixture.result:
+            if fixture.result or not is_past_deadline:
                 raise ContradictionError(await self.lacks(fixture))
         elif other.doubt:
             raise ContradictionError(other.doubt)
         elif other.status in {Status.UPCOMING, Status.PLAYING}:
             raise NotYetError
-        elif other.result != fixture.result:
+        elif other.result != fixture.result or not (
+            is_past_deadline or other.status is fixture.status
+        ):
             raise ContradictionError(
                 f"the sources differ on match {fixture.id}: {self._first.name} says "
                 f"{fixture.result or fixture.status.value}, and {self._second.name} says "

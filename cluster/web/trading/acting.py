@@ -8,7 +8,6 @@ asks `refusal_of` or `require_admission` first.
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
-from contextlib import suppress
 from typing import TYPE_CHECKING, Final, TypeVar
 
 from quorumbook.client import (
@@ -17,7 +16,7 @@ from quorumbook.client import (
     Reply,
     SessionOverError,
 )
-from quorumbook.cluster.web.http.problems import Problem, code_name, explain
+from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, code_name, explain
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.web.views.order_views import SIDES, Order, Side
 from quorumbook.node.domain.codes import Code
@@ -84,15 +83,20 @@ async def act_once(
 
 
 async def still_waiting(call: Call, market: int = 0, event: int = 0) -> list[int]:
-    """Return the IDs of orders that a cancel has not stopped, because they are in a taker delay."""
-    services = call.services
-    with suppress(ClientError):  # The cancel has happened, so its answer must be no error.
-        found = await services.exchange.client.queries.waiting_orders(call.account, market=market)
+    """Return the IDs of orders that a cancel has not stopped, because they are in a taker delay.
+
+    Raises Problem if that is not known.
+    """
+    services, client = call.services, call.services.exchange.client
+    try:
+        found = await client.queries.waiting_orders(call.account, market=market)
         if found and event:
             await services.markets.load_events([event])
             found = [one for one in found if one.market in services.markets.of_event.get(event, ())]
-        return [one.order_id for one in found]
-    return []
+    except ClientError as error:
+        message = "the orders in the book are cancelled, but one may be in a taker delay: ask again"
+        raise Problem(504, "outcome_unknown", message, status=UNKNOWN) from error
+    return [one.order_id for one in found]
 
 
 async def refusal_of(call: Call, action: Order | str) -> Problem | None:

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.backups.files import FolderFiles
+from quorumbook.cluster.backups.files import FolderFiles, StoreError
 from quorumbook.node.audit.archive import BackupDamagedError
 from quorumbook.node.storage.backup import BackupFile, BackupManifest, _encode, decode_manifest
 
@@ -16,7 +16,7 @@ def test_manifest_names_only_files_inside_the_backup(path: str) -> None:
         decode_manifest(Path("backup"), content)
 
 
-def test_deleting_a_backup_follows_no_link(tmp_path: Path) -> None:
+def test_writing_and_deleting_follow_no_link(tmp_path: Path) -> None:
     for folder in ("own", "store/backups/old"):
         (tmp_path / folder).mkdir(parents=True)
     (tmp_path / "own/notes").touch()
@@ -24,3 +24,8 @@ def test_deleting_a_backup_follows_no_link(tmp_path: Path) -> None:
     files = FolderFiles(tmp_path / "store")
     files.delete(one.name for one in files.below("backups"))
     assert (files.below("backups"), (tmp_path / "own/notes").exists()) == ([], True)
+    (tmp_path / "store/log").symlink_to(tmp_path / "own")
+    with pytest.raises(StoreError, match="is a link"):
+        files.write("log/notes", b"other")
+    with pytest.raises(StoreError, match="is a link"):
+        files.delete(["log/notes"])

@@ -141,6 +141,19 @@ def test_log_that_two_replicas_contradict_is_refused(
     assert backup_command("try", folder / "store", "--data", folder)["recorded"] == (replicas == 1)
 
 
+def test_log_that_ends_before_all_statements_is_refused(
+    node: GrowingNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    folder = node.folder.parent
+    monkeypatch.setattr(backups, "LOG", log_of(forged_from=10))
+    (folder / "replicas.txt").write_bytes(encode_replica_keys(PUBLIC))
+    node.grow(49)
+    back_up(node)
+    state(node, 50, 50, 50)
+    StatementCopy(node.folder, open_store(str(folder / "store"))).copy(49)
+    assert "confirm none of its log" in restore(folder, "--latest", code=1)
+
+
 def test_other_keys_confirm_nothing(folder: Path) -> None:
     (folder / "replicas.txt").write_bytes(encode_replica_keys([PUBLIC[0], b"x" * 32, b"y" * 32]))
     assert "FORGED" in restore(folder, "--confirmed", code=1)

@@ -31,5 +31,13 @@ def test_sides_have_only_names_that_the_log_confirms(
 ) -> None:
     rule = orjson.dumps({"sides": written.split(), "teams": written.split()}).decode()
     entry = defaultdict(str, title=title, resolver_rule=rule)
+    entry["changes"] = '{"title": {"before": "Owls", "at_ns": 1}}'
     about = _about(entry, 1, name)
     assert (list(about.sides), about.title) == (sides.split(), shown)
+
+
+def test_only_a_period_is_up_or_down() -> None:
+    entry = defaultdict(str, series="a", period_start="0", period_end="1")
+    entry["resolver_rule"] = '{"starts": "now"}'
+    names = "a 2030-01-01T14:00:00Z/1h", "a 2030-01-01T14:00:00Z/1h >5", "Will ETH fall?"
+    assert [_about(entry, 1, one).up_or_down for one in names] == [True, False, False]

@@ -57,6 +57,10 @@ def test_score_after_90_minutes_counts(score: str, result: str) -> None:
     ("score", "named"),
     [
         ("AWAY_TEAM REGULAR 3:0", "winner 'AWAY_TEAM', fullTime '3:0'"),
+        ("- REGULAR 0:0 0:0 0:0 0:0", "winner 'null'"),
+        ("HOME_TEAM EXTRA_TIME 2:1 2:1 -", "regularTime '2:1'"),
+        ("AWAY_TEAM EXTRA_TIME 1:2 1:0 0:0", "regularTime '1:0'"),
+        ("HOME_TEAM PENALTY_SHOOTOUT 5:4 0:0 1:0 4:3", "regularTime '0:0'"),
         ("- REGULAR -", "fullTime 'null:null'"),
         ("HOME_TEAM REGULAR 2:1 1:1", "regularTime '1:1', fullTime '2:1'"),
         ("DRAW REGULAR 0:0 - - - 1:0", "halfTime '1:0'"),

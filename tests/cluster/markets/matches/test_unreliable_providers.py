@@ -94,6 +94,24 @@ async def test_cancelled_match_with_a_new_date_is_named_and_then_listed_again(wo
 
 
 @with_world
+async def test_old_copy_brings_back_no_start_and_no_cancelled_match(world: World) -> None:
+    moved = Game(5_001, State(140)).then(12, starts=40).then(50, starts=140).then(56, starts=40)
+    paused = Game(5_002, State(60)).then(12, status="postponed").then(50, status="upcoming")
+    gone = Game(5_003, State(150)).then(6, status="cancelled").then(100, status="upcoming")
+    games = moved.then(62, status="playing"), paused.then(56, status="postponed")
+    season = await Season(world, *games, gone.then(107, status="cancelled")).start()
+    trader = await world.exchange.trader(100 * USDC)
+    await world.until(45)
+    for name in (5_001, 5_002):
+        await trader.orders.place(
+            (await season.markets(name))[0].number, Intent.BUY_YES, 4_000, 100
+        )
+    assert await season.paid(5_003, 99) == [5_000]
+    await world.until(125)
+    assert sorted(one.orders for one in await world.queries.markets()) == [0, 1, 1]
+
+
+@with_world
 async def test_each_match_without_a_market_is_logged_once(world: World) -> None:
     states = State(50), State(60), State(-5), State(-5, "playing"), State(50, teams=())
     with capture_logs() as lines:
@@ -127,11 +145,15 @@ async def test_two_providers_pay_only_where_they_agree(world: World) -> None:
         rows = [
             [90 + n, at(60), status, "Utd", f"Köln {n} F.C.", won] for n, won in winners.items()
         ]
-        return web.json_response(rows)
+        return web.json_response(
+            [*rows, [95, at(60), "?" if now() > 9 else status, "Utd", "Koln 5"]]
+        )
 
     games = [Game(n, State(30, teams=(f"Koln {n}", "Mountain United"))) for n in (1, 2, 3, 4)]
     async with serving(other) as url:
         season = Season(world, *(one.played(30, 40, (1, 0)) for one in games))
+        only_here = Game(5, State(30, teams=("Koln 5", "Mountain United")))
+        season.provider.games.append(only_here.then(10, status="cancelled"))
         text = settings("football", "URL", poll="5s", challenge="50s", wait="60s")
         season.file = world.file(text + SECOND.replace("OTHER", url))
         season.scheduler = Scheduler(season.file, season.creator, world.catalogue)
@@ -139,6 +161,7 @@ async def test_two_providers_pay_only_where_they_agree(world: World) -> None:
         assert "Other does not list Koln 4 v Mountain United" in season.scheduler.trouble()
         assert "A result counts only if Other has it too" in (await world.entry())["rules"]
         await world.until(100)
+        assert await season.paid(5, 0) == [None] * 3
         failures = str([one.failure for one in season.resolvers[0].status.cases.values()])
         assert "match 2: football-data.org says home, and Other says away" in failures
         assert [await season.paid(one) for one in (1, 2, 3, 4)] == [HOME, THIRDS, HOME, []]
