@@ -25,6 +25,7 @@ from quorumbook.chaos.simulation.faults.members import COMPLETED, LEADER_FAULTS
 from quorumbook.chaos.simulation.faults.registry import (
     FAULTS,
     MEMBER_CHANGES,
+    NOT_WITH_SIGNATURES,
     ON_REQUEST,
     OUTAGES,
     PLANNED,
@@ -163,6 +164,7 @@ def _list_faults() -> None:
         "\nin every fifth seed, or in all if --faults names one:\n": _described(MEMBER_CHANGES),
         "\nonly if --faults names it:\n": _described(ON_REQUEST),
         "\nwith --signed:\n": _described(OUTAGES) | LOSSES,
+        "\nnot with --signed, because:\n": NOT_WITH_SIGNATURES,
         "\nwith --liar:\n": _described(REFUSED_LIES),
         "\nwith --liar, one of these at the end:\n": _described(LAST_LIES),
         "\nin most of these changes:\n": LEADER_FAULTS,
