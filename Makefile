@@ -18,7 +18,8 @@ server: $(VENV)/.installed $(VENV)/.server
 # The same in the new virtual environment PREFIX, which then needs no checkout.
 install:
 	@test -n "$(PREFIX)" -a ! -e "$(PREFIX)" || { echo "quorumbook: give PREFIX=FOLDER, which must not exist" >&2; exit 1; }
-	@copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && cp -a $(filter-out build tests,$(wildcard * .git)) "$$copy" && \
+	@copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && \
+	  cp -a --parents $(filter-out build,$(wildcard * .git)) $$(git ls-files '.*' 2>/dev/null) "$$copy" && \
 	  $(MAKE) --no-print-directory -C "$$copy" server VENV=$(abspath $(PREFIX)) EDITABLE=
 
 # Writes config/requirements after a change of pyproject.toml. UPGRADE=1 takes the newest versions.
