@@ -108,10 +108,11 @@ def command(
             raise DeploymentError("--base-port does not go with --compose")
         hosts = tuple(map(checked_host, hosts))
         plan = Plan(len(hosts), base_port, profile, client_tls=client_tls, hosts=hosts)
+        kept = read_kept_keys(secrets) if secrets and (given.url or given.compose) else KeptKeys()
+        play = _kept_currency(kept, kind, play) if kept.roles.keys else play
         asked = Description(plan, kind, given.settlement(), play, signed_commands=signed_commands)
         placement = given.placement(asked)
         if placement is not None:
-            kept = read_kept_keys(secrets) if secrets else KeptKeys()
             is_signed = needs_signatures(placement, kept)
             result = _about_machines(create_exchange(data, plan, placement, kept), placement)
             if is_signed:
@@ -126,6 +127,16 @@ def command(
     if len(set(hosts)) < len(hosts) and not as_json:
         print_lines("warning: nodes on one machine fail together", err=True)
     result.show(as_json=as_json)
+
+
+def _kept_currency(kept: KeptKeys, kind: Kind | None, play: str | None) -> str | None:
+    """Return the play money of the lost exchange. Raises DeploymentError if options differ."""
+    own = kept.roles.play
+    if own and (kind not in {None, Kind.PLAY} or play not in {None, "", own}):
+        raise DeploymentError(f"the exchange in --secrets has the play money {own}, for good")
+    if not own and (kind is Kind.PLAY or play is not None):
+        raise DeploymentError("the exchange in --secrets has no play money")
+    return own or None
 
 
 def _record(deployment: Deployment) -> dict[str, object]:
@@ -161,8 +172,8 @@ def _about_machines(folders: Folders, placement: Placement) -> Result:
     lines.append(f"keep a copy of all of {root} in a safe place: a restore needs its keys")
     if placement.play:
         lines.append(
-            f"`quorumbook keys grant-all` gives the exchange its play money, {placement.play}. "
-            "People then need an invitation: see `quorumbook play --help`"
+            "run `quorumbook keys grant-all` before you create any account: it gives the exchange "
+            f"its play money, {placement.play}. See `quorumbook play --help` for invitations"
         )
     if placement.signed_commands:
         lines.append("signed commands begin when the operators have run `quorumbook protect`")

@@ -8,11 +8,11 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.own_keys import REPORT
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.deploy.play import prepare_play
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.machines.roles import Roles, read_roles, write_roles
-from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.venue.play_money import mark
+from quorumbook.cluster.venue.clients import read
 from quorumbook.cluster.venue.roles import grant_role, record_replica_keys
 from quorumbook.node.domain.terms import Role
 
@@ -31,11 +31,11 @@ def grant_all(reports: tuple[Path, ...], *, data: Path) -> Result:
     """
     with failures_explained():
         roles = _completed(data, reports)
-        if roles.play:
-            trade(data, lambda client: mark(client, roles.play))
         for grant in roles.keys.values():
             grant_role(data, Role[grant.role.upper()], bytes.fromhex(grant.public_key))
         record_replica_keys(data)
+        if roles.play:
+            prepare_play(data, roles.play)
         known = {one.public_key: one for one in read(data, lambda client: client.queries.keys())}
     keys = {name: known[bytes.fromhex(grant.public_key)] for name, grant in roles.keys.items()}
     rows = [

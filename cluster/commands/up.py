@@ -84,7 +84,7 @@ _LOOK_EVERY_SECONDS = 0.25
     envvar="QUORUMBOOK_CHAIN",
     help="Chain for deposits and withdrawals; choose it before the first deposit. `dev` runs a "
     "development chain, `anvil` runs anvil if it is installed, anything else is the URL "
-    "of a chain node. If the URL contains an API key, put it in QUORUMBOOK_CHAIN.",
+    "of a chain node, or several. If one contains an API key, put them in QUORUMBOOK_CHAIN.",
 )
 @click.option(
     "--vault",

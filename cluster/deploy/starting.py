@@ -178,7 +178,7 @@ def _require_kind(kind: Kind | None, leader: NodeStatus) -> None:
     traits = traits_of(leader)
     if kind is None or traits is None:
         return
-    if traits.nearest not in {kind, Kind.TRIAL} or traits.has_old_vault:
+    if traits.nearest not in {kind, Kind.TRIAL} or (kind is Kind.REAL and traits.has_old_vault):
         raise DeploymentError(
             f"this exchange ({traits.line()}) cannot become a {kind} one: leave --kind out, or "
             "name another folder with --data"

@@ -132,7 +132,7 @@ class Folders:
             self._markets(self._placement.markets)
         for kind, host in self._placement.others.items():
             self._add(kind, host)
-        if currency := self._kept.roles.play or self._placement.play:
+        if currency := self._placement.play:
             self._granter(currency)
         self._servers()
         for host in self.parts:

@@ -27,6 +27,7 @@ from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.play_money import DEFAULT_CURRENCY
+from quorumbook.config.chain_providers import provider_urls
 from quorumbook.config.settler import is_http_address
 from quorumbook.contracts.addresses import checksummed, parse_address
 
@@ -239,7 +240,7 @@ class PlacementOptions:
             return None
         if self.vault is None or self.chain_id is None:
             raise DeploymentError("--vault and --chain-id need each other")
-        urls = tuple(_variable("QUORUMBOOK_RPC", "--vault").split())
+        urls = provider_urls(_variable("QUORUMBOOK_RPC", "--vault"))
         if not all(map(is_http_address, urls)):  # They may contain keys, and are not repeated.
             raise DeploymentError("QUORUMBOOK_RPC must have addresses with http:// or https://")
         return Vault(checksummed(parse_address(self.vault)), self.chain_id, urls)
