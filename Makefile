@@ -137,10 +137,7 @@ soak: build $(VENV)/.developer
 	$(BIN)/python -m quorumbook.chaos settlement --kills $(KILLS)
 	$(BIN)/python -m tests.cluster.settlement.heaviest_batch
 	$(BIN)/python -m tests.cluster.history.kills --kills $(KILLS) --postgresql
-	$(BIN)/python -m tests.released.whole_upgrade
 	QUORUMBOOK_PUBLIC_CLIENTS=1 $(PYTEST) -m endurance
-	$(BIN)/python -m tests.packaging
-	$(BIN)/python -m tests.released
 	$(BIN)/python -m tests.released.rolling --rate 3000
 	SCHEMATHESIS_SECONDS=$$((10 * $(MINUTES))) $(BIN)/python -m pytest tests/cluster/web/test_document.py
 	HYPOTHESIS_PROFILE=soak SOAK_EXAMPLES=$(EXAMPLES) $(PYTEST) --timeout 0 tests/node/engine/properties

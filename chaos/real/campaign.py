@@ -193,6 +193,7 @@ def _judge(run_state: RunState, round_: Round) -> None:
         f"altered {found.altered}, diverged {found.diverged}; so far "
         f"{sum(run_state.timeline.faults.values())} faults "
         f"of {len(run_state.timeline.faults)} kinds, "
+        f"{run_state.timeline.accepted} times `node accept`, "
         f"{len(run_state.timeline.violations)} violations"
     )
 

@@ -77,6 +77,7 @@ class RealExchange:
                     file = self._deployment.folder(node) / ACCEPTED_FILE
                     with suppress(OSError, DeploymentError):  # A fault may have its disk.
                         replace(file, encode_accepted(point))
+                    self._timeline.accepted += 1
                     now_ms = self._timeline.now_ms()
                     self._timeline.note(f"node {node}", "accept", one.waits_for, now_ms)
             before = {node: one.stated_index for node, one in waiting.items()}

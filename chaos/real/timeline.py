@@ -24,6 +24,8 @@ class Timeline:
         """How often a kind was injected without taking effect; those are not in `faults`."""
         self.checks: Counter[str] = Counter()
         """How often an invariant that only this command checks was checked."""
+        self.accepted = 0
+        """How often a node has needed its administrator to confirm an entry."""
         self.moments: list[Moment] = []
         self.violations: list[Violation] = []
 

@@ -44,8 +44,8 @@ def test_resumed_run_repeats_only_the_files_that_have_not_passed(tmp_path: Path)
     (tmp_path / "test_a.py").write_text("def test_a(): pass\n")
     second = tmp_path / "test_b.py"
 
-    def run(body: str) -> tuple[int, str]:
-        second.write_text(f"def test_b(): pass\ndef test_c(): {body}\n")
+    def run(body: str, first: str = "pass") -> tuple[int, str]:
+        second.write_text(f"def test_b(): {first}\ndef test_c(): {body}\n")
         options = ("--disable-plugin-autoload", "-p", "tests.support.resuming", "-q")
         words = [sys.executable, "-m", "pytest", *options, f"--resume={tmp_path}/passed", "."]
         variables = {"PYTHONPATH": str(ROOT)}
@@ -56,5 +56,6 @@ def test_resumed_run_repeats_only_the_files_that_have_not_passed(tmp_path: Path)
 
     assert run("raise KeyboardInterrupt") == (2, "2 passed")
     assert run("assert False") == (1, "1 failed, 1 passed, 1 deselected")
+    assert run("pass", first="assert False") == (1, "1 failed, 1 passed, 1 deselected")
     assert run("pass") == (0, "2 passed, 1 deselected")
     assert run("pass") == (0, "3 deselected")

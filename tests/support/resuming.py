@@ -1,7 +1,7 @@
 """The pytest option `--resume FILE`: leave out the test files that have passed in an earlier run.
 
-FILE gets a line for each test that has passed or was skipped, with its seconds. A test file runs
-again as a whole, because its tests may build on each other.
+FILE gets a line for each test, with its result and seconds. A test's last line counts. A test file
+runs again as a whole, because its tests may build on each other. Skipped tests are tried again.
 """
 
 from collections import defaultdict
@@ -23,12 +23,15 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Deselect each file whose tests are all on record."""
+    """Deselect the passed tests of each file that has run to its end without a failure."""
     if (file := config.getoption("resume")) and file.exists():
-        passed = {line.partition(" ")[2] for line in file.read_text("utf-8").splitlines()}
-        unfinished = {one.path for one in items if _name(one.nodeid) not in passed}
-        config.hook.pytest_deselected(items=[one for one in items if one.path not in unfinished])
-        items[:] = [one for one in items if one.path in unfinished]
+        lines = (line.split(" ", 2) for line in file.read_text("utf-8").splitlines())
+        recorded = {name: result for result, _, name in lines}
+        results = {one: recorded.get(_name(one.nodeid), "failed") for one in items}
+        unfinished = {one.path for one in items if results[one] == "failed"}
+        done = {one for one in items if results[one] == "passed" and one.path not in unfinished}
+        config.hook.pytest_deselected(items=list(done))
+        items[:] = [one for one in items if one not in done]
 
 
 def _name(nodeid: str) -> str:
@@ -45,11 +48,11 @@ class _Recorder:
         self._reports[report.nodeid].append(report)
         if report.when == "teardown":
             phases = self._reports.pop(report.nodeid)
-            has_run = any(one.when == "call" or one.skipped for one in phases)
-            if has_run and not any(one.failed for one in phases):
-                seconds = sum(one.duration for one in phases)
-                with self._file.open("a", encoding="utf-8") as record:
-                    record.write(f"{seconds:.2f} {_name(report.nodeid)}\n")
+            outcomes = {one.outcome for one in phases}
+            result = next(one for one in ("failed", "skipped", "passed") if one in outcomes)
+            seconds = sum(one.duration for one in phases)
+            with self._file.open("a", encoding="utf-8") as record:
+                record.write(f"{result} {seconds:.2f} {_name(report.nodeid)}\n")
 
     def pytest_sessionfinish(self, session: pytest.Session) -> None:
         if session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED and self._file.exists():

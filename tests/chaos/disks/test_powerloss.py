@@ -141,7 +141,7 @@ def test_power_loss_run_detects_a_missing_fdatasync(tmp_path: Path) -> None:
     file = tmp_path / "r.json"
     # One round: nodes that lost entries do not vote, so each round goes on until its time is over.
     words = ["real", "--minutes", "0.5", "--seed", "4", "--rate", "1000", "--json", str(file)]
-    words += ["--faults", "power-cut-all", "--times", "3"]
+    words += ["--faults", "power-cut-all", "--times", "3", "--kind", "trial"]
     command = [sys.executable, "-m", "quorumbook.chaos", *words, "--without-fdatasync"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
 

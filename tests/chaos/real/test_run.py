@@ -32,7 +32,8 @@ WRONG_CLOCK = ROOT / "chaos" / "real" / "wrong_clock"
 
 def words(*more: str) -> list[str]:
     """Return the command of a run."""
-    return [sys.executable, "-m", "quorumbook.chaos", "real", "--nodes", "3", "--rate", RATE, *more]
+    size = ("--kind", "trial", "--nodes", "3", "--rate", RATE)  # `.ci/run` has a real exchange.
+    return [sys.executable, "-m", "quorumbook.chaos", "real", *size, *more]
 
 
 def play(json_file: Path, *more: str) -> tuple[subprocess.CompletedProcess[str], RunReport]:
