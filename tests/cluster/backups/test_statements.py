@@ -135,8 +135,8 @@ def test_log_that_two_replicas_contradict_is_refused(
     state(node, *(50, 48)[:replicas])
     back_up(node)
     for words in (["--latest"], ["--to-index", 40]):
-        said = restore(folder, *words, code=replicas - 1)
-        assert ("FORGED" in said) == (replicas == 2) != (folder / "new").exists()
+        output = restore(folder, *words, code=replicas - 1)
+        assert ("FORGED" in output) == (replicas == 2) != (folder / "new").exists()
     assert restore(folder, "--to-index", 27)["chain_digest"] == point(27).digest.hex()
     assert backup_command("try", folder / "store", "--data", folder)["recorded"] == (replicas == 1)
 

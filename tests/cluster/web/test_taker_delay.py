@@ -111,7 +111,7 @@ def test_polymarket_order_is_delayed_and_then_matched_or_canceled(venue: Venue) 
     assert "canceled during its delay" in sent.result().json["error"]
 
 
-def test_agent_is_told_of_the_delay_and_gets_the_result(desk: Desk) -> None:
+def test_agent_learns_of_the_delay_and_gets_the_result(desk: Desk) -> None:
     desk.market = Delayed(desk.venue, 250).market
 
     async def talk(tools: Conversation) -> None:
