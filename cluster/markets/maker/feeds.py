@@ -24,7 +24,7 @@ _START_RETRY_SECONDS: Final = 5.0
 _START_LATE_NS: Final = 5 * SECOND_NS
 """For so long, a missing value at the start is no failure."""
 _STREAM_DIFFERENCE_MAX: Final = 0.01
-"""From the last polled price. After a real move, the next poll confirms the stream again."""
+"""From the polled price, when a stream begins or comes back. Later, a difference is a move."""
 _STREAM_DIFFERENCES_MAX: Final = 20
 _STREAM_PAUSE_SECONDS: Final = 0.2
 """Between two prices of a stream that the maker takes. Each costs a pass in every market."""
@@ -115,11 +115,10 @@ class Feed:
     async def _follow(self, stream: PriceStream) -> None:
         while True:
             at_ns, level = await stream.next()
-            differs = abs(level - self._polled) > _STREAM_DIFFERENCE_MAX
+            is_running = time.time_ns() - self._streamed_ns < 3 * SECOND_NS
+            differs = not is_running and abs(level - self._polled) > _STREAM_DIFFERENCE_MAX
             self._differences = self._differences + 1 if differs else 0
-            if differs:
-                self._streamed_ns = 0
-            elif at_ns >= self.prices.asked_ns:
+            if not differs and at_ns >= self.prices.asked_ns:
                 self._streamed_ns = at_ns
                 self._add(at_ns, level, at_ns)
             await asyncio.sleep(_STREAM_PAUSE_SECONDS)

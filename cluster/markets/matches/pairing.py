@@ -14,12 +14,14 @@ _APART_MAX_NS: Final = 2 * HOUR_NS
 _CLUB_WORDS: Final = frozenset({"fc", "afc", "cf", "sc", "and"})
 
 
-def counterpart(fixture: Fixture, second: Provider, others: Iterable[Fixture]) -> Fixture | None:
+def counterpart(
+    fixture: Fixture, second: Provider, others: Iterable[Fixture], apart_ns: int = _APART_MAX_NS
+) -> Fixture | None:
     """Return the same teams' match with the nearest start. Its result is in `fixture`'s order."""
     renamed = {_plain(own): _plain(first) for own, first in second.names.items()}
     wanted, found = [_plain(one.name) for one in fixture.teams], []
     for one in others:
-        if one.teams and abs(one.starts_ns - fixture.starts_ns) <= _APART_MAX_NS:
+        if one.teams and abs(one.starts_ns - fixture.starts_ns) <= apart_ns:
             teams = [renamed.get(_plain(team.name), _plain(team.name)) for team in one.teams]
             if teams == wanted:
                 found.append(one)
@@ -32,7 +34,9 @@ def counterpart(fixture: Fixture, second: Provider, others: Iterable[Fixture]) -
 def not_paired(fixture: Fixture, second: Provider) -> str:
     """Return the message for a match without a counterpart."""
     teams = " v ".join(one.name for one in fixture.teams)
-    return f"{second.name} does not list {teams}; if it calls a team otherwise, say so in `names`"
+    return (
+        f"{second.name} does not list {teams} near that time; other names of teams go into `names`"
+    )
 
 
 def _plain(name: str) -> str:

@@ -41,7 +41,7 @@ class BelievedFixtures:
                 self._starts.pop(name, None)
             elif new and not new.fault:
                 old, starts = self.believed.get(name), self._starts.setdefault(name, set())
-                is_news = new.starts_ns not in starts and _is_put_off(old, new)
+                is_news = new.starts_ns not in starts and _is_put_off(old, new, now_ns)
                 if is_news or _counts(old, new, count, now_ns):
                     self.believed[name] = new
                 starts.add(new.starts_ns)
@@ -65,10 +65,10 @@ def _counts(old: Fixture | None, new: Fixture, count: int, now_ns: int) -> bool:
     return new.status in _BEGUN and not new.doubt
 
 
-def _is_put_off(old: Fixture | None, new: Fixture) -> bool:
+def _is_put_off(old: Fixture | None, new: Fixture, now_ns: int) -> bool:
     if old is None or not old.status is new.status is Status.UPCOMING:
         return False
-    return old.teams == new.teams and new.starts_ns > old.starts_ns
+    return old.teams == new.teams and new.starts_ns > old.starts_ns > now_ns
 
 
 def _team_ids(fixture: Fixture) -> set[str]:

@@ -46,7 +46,11 @@ class SecondProvider:
 
         Until the deadline, a match may still be played unless both have cancelled it.
         """
-        other = counterpart(fixture, self._second, await self._around(fixture))
+        others = await self._around(fixture)
+        other = counterpart(fixture, self._second, others)
+        if other is None and not any(one.fault for one in others):
+            # Only one of them may have moved a late start.
+            other = counterpart(fixture, self._second, others, _DAY_NS // 2)
         if other is None:
             if fixture.result or not is_past_deadline:
                 raise ContradictionError(await self.lacks(fixture))

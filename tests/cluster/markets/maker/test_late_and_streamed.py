@@ -52,7 +52,7 @@ async def test_maker_follows_the_stream_and_polls_while_it_is_silent_or_wrong(
         await socket.prepare(request)
         await socket.send_json({"result": None, "id": 1})
         while not 40 < now() < 75:
-            await asyncio.sleep(1.01 - now() % 1)
+            await asyncio.sleep(1.01 - now() % 1 + 4 * (int(now()) == 110))
             current = price_at(int(now())) * (30 if now() > 111 else 1)  # Then of another coin.
             for second, price in ((int(now()), current), (-5, 1), (10**6, 1)):
                 await socket.send_json({"k": {"T": (BEGINS + second) * 1_000 - 1, "c": str(price)}})
@@ -66,7 +66,7 @@ async def test_maker_follows_the_stream_and_polls_while_it_is_silent_or_wrong(
         world.answer = candles
         await venue.open()
         world.scheduler(venue.file)
-        for second, polls in ((39.5, False), (73.5, True), (110.5, False), (136.5, True)):
+        for second, polls in ((39.5, False), (73.5, True), (110.5, False), (140.5, True)):
             assert len(await venue.best(second)) == 2
             assert (world.asked[-1] > second - 3) == polls
             assert ("its stream" in venue.trouble()) == polls
