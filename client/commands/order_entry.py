@@ -128,8 +128,8 @@ class OrderEntry:
             and type(intent) is Intent
         ):
             _check_place(market=market, intent=intent, price=price, lots=lots)
-        if shares is not None or type(time_in_force) is not TimeInForce:
-            _check_place(shares=shares, time_in_force=time_in_force)
+        if shares is not None or type(time_in_force) is not TimeInForce or wait is not True:
+            _check_place(shares=shares, time_in_force=time_in_force, wait=wait)
         if client_order_id is not None or account is not None:
             _check_place(client_order_id=client_order_id, account=account)
         is_plain = expiry_ns is accept_by_ns is spend is flags is group is _ZERO

@@ -84,10 +84,10 @@ class Confirmations:
         self._saved = found or Saved()
         self._judge = LateJudge(self._saved.spent, machine.venue.log_index, surroundings.wall_ns)
         noted = [folder / name for name in (restores.FILE, replica_keys.FILE)]
-        self._own_restore, self._listed_restore = (
+        self._own_restore, listed = (
             restores.restore_in(files.read(one)) if files.exists(one) else 0 for one in noted
         )
-        self._restore = self._own_restore or self._saved.restore or self._listed_restore
+        self._restore = self._own_restore or self._saved.restore or listed
         self._restores_heard: dict[bytes, int] = {}
         if found is not None:
             self._history = self._history_of(found)
@@ -266,8 +266,9 @@ class Confirmations:
         A liar can relay a drill's statements, whose number is newer. So a node keeps its number
         if the restore has written its folder, or once it shares a history with others.
         """
-        self._restores_heard[statement.replica] = statement.restore
-        newest = restores.newest_restore(self._listed_restore, self._restores_heard.values())
+        heard, key = self._restores_heard, statement.replica
+        heard[key] = max(heard.get(key, 0), statement.restore)
+        newest = restores.newest_restore(self._restore, heard.values())
         is_settled = self._own_restore or history.matched.keys() - {history.own_key}
         if newest != self._restore and not is_settled:
             self._restore = newest
@@ -312,6 +313,7 @@ class Confirmations:
             self._judge.entries.spent,
             late,
             self._restore,
+            history.recent,
         )
         if wanted == self._saved:
             self._statement = own

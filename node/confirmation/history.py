@@ -24,6 +24,7 @@ from quorumbook.node.confirmation.statement import (
 )
 
 POINTS_KEPT: Final = 8_192
+POINTS_SAVED: Final = 128
 SNAPSHOTS_STATED: Final = 4
 
 
@@ -46,6 +47,8 @@ class History:
         self._unchecked: dict[bytes, list[Statement]] = {}
         """The oldest and the newest statement about entries that are not applied here yet."""
         self._snapshots = saved.snapshots
+        self.recent = saved.recent
+        """The last points up to `vouched`. After a restart, another node may still be at one."""
         self._begin(tip, snapshot)
         if snapshot in saved.snapshots and tip.log_index > saved.point.log_index:
             self.continues = True  # It took that snapshot itself.
@@ -122,7 +125,7 @@ class History:
                 continue
             # What is in a doubtful state before `vouched` may not be part of the stated history.
             is_usable = self.continues or point.log_index > self.vouched.log_index
-            if (is_usable and self._has(point, key)) or point == self.vouched:
+            if (is_usable and self._has(point, key)) or point in (self.vouched, *self.recent):
                 self.matched[key] = one
                 self._after_silence.pop(key, None)
             elif known is not None and point == known.point:
@@ -165,9 +168,13 @@ class History:
     def _forget_old_history(self) -> None:
         end = self.vouched.log_index
         self.matched = {key: one for key, one in self.matched.items() if one.point.log_index > end}
-        self._snapshots = ()
+        self._snapshots = self.recent = ()
 
     def _vouch(self, point: Point) -> None:
+        first = max(self.vouched.log_index, point.log_index - POINTS_SAVED) + 1
+        kept = ((at, self._points[at % POINTS_KEPT]) for at in range(first, point.log_index + 1))
+        new = [one for at, one in kept if one.log_index == at]
+        self.recent = (*self.recent, *new)[-POINTS_SAVED:]
         self.vouched, self.continues = point, True
         if self.doubt is not None and self.doubt.log_index <= point.log_index:
             self.doubt = None

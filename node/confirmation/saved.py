@@ -32,6 +32,8 @@ class Saved(msgspec.Struct, frozen=True):
     """What it waits at, for `quorumbook node accept`."""
     restore: int = 0
     """See `restores`."""
+    recent: tuple[Point, ...] = ()
+    """The last points up to `point`."""
 
 
 def encode_saved(saved: Saved) -> bytes:

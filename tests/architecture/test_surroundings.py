@@ -15,6 +15,7 @@ OF_THE_SYSTEM: Final = frozenset({"getrandom", "times", "urandom"})
 """Clocks and randomness in `os`."""
 
 EXEMPT: Final = {
+    "node/audit/past_state.py": "an operator's command, not a node: it numbers a restore",
     "node/audit/verify.py": "an auditor's command, not a node: it says how long it took",
     "node/consensus/journal/disk_thread.py": "the real disk; `Ground.disk` can replace it",
     "node/consensus/journal/kernel_disk.py": "the real disk, as above",

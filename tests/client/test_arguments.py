@@ -61,6 +61,7 @@ def largest(command: str, name: str, annotation: str) -> object:
     leg = QuoteLeg(market=1, intent=Intent.BUY_YES, price=1, lots=1)
     records = {
         "Attestation": Attestation(OPERATOR, CLUSTER_ID, 1, 1, bytes(32)),
+        "Reply": Reply(1, 0, 1, 1, 1, -1),
         "TradingLimits": TradingLimits(),
         "ApprovalTerms": ApprovalTerms(bytes(32), 1, 1),
         "VoteRecord": VoteRecord(256, 1, CHECKPOINT, 0, 0, 0, bytes(128)),

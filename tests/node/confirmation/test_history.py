@@ -8,6 +8,7 @@ from quorumbook.node.confirmation.history import POINTS_KEPT, History
 from quorumbook.node.confirmation.replica_keys import ReplicaKey
 from quorumbook.node.confirmation.saved import Saved, decode_saved, encode_saved
 from quorumbook.node.confirmation.statement import (
+    NOWHERE,
     Point,
     Statement,
     quorum_of,
@@ -238,3 +239,15 @@ def test_changed_or_foreign_statement_is_not_read() -> None:
         changed = signed[:at] + bytes([signed[at] ^ 1]) + signed[at + 1 :]
         assert read_statement(changed, GENESIS, keys) is None
         assert read_statement(signed[:at], GENESIS, keys) is None
+
+
+def test_restarted_node_still_knows_a_recent_point_of_another_replica() -> None:
+    old, new = Point(1, b"1" * 32), Point(2, b"2" * 32)
+    before = History(Saved(), (), NOWHERE, None)
+    for one in (old, new):
+        before.applied(one, in_time=True)
+    before.advance()
+
+    after = History(Saved(new, recent=before.recent), (), new, None)
+    after.receive(Statement(b"other", old, (), (), b""))
+    assert after.stated_index_of(b"other") == 1
