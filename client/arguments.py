@@ -261,6 +261,8 @@ def _rule(name: str, kind: str, *, is_wide: bool) -> Rule:
         return Rule(lambda value: isinstance(value, str) and bool(value), "a text")
     if kind == "str":
         return Rule(_is_name, f"a text of at most {NAME_SIZE} bytes in UTF-8")
+    if kind == "bool" and name == "wait":  # Another number would be meant as seconds.
+        return Rule(lambda value: isinstance(value, int) and value in {0, 1}, "True or False")
     if kind == "bool":
         return Rule(lambda value: isinstance(value, int), "True or False")
     if kind in _CHOICES:
