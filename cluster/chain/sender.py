@@ -330,7 +330,7 @@ class Sender:
             if _mentions(answer, _TOO_CHEAP):
                 raise NodeError(
                     f"{reason}. The gas price has risen, or another transaction of {self.address} "
-                    "is pending: try again later"
+                    f"is pending: try again later, unless a block takes {name}"
                 )
             raise UnknownOutcomeError(reason, name)
 

@@ -123,7 +123,7 @@ class Comparison:
             return agreed
         if estimates := tally.estimates():  # Too little gas fails, and too high a price is lost.
             return estimates[-1 if method == "eth_estimateGas" else 0]
-        if answers and tally.errors:
+        if answers and (tally.errors or answers[1:]):
             self._known.lowest_until = time.monotonic() + _LOWEST_SECONDS
         if len(answers) == 1 and len(tally.errors) <= 1 and not self._needs_two:
             return answers[0]

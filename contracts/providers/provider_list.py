@@ -161,8 +161,7 @@ def _broadcast(members: Sequence[Member], attempt: _Attempt, call: Call) -> Aski
             (taken if is_taken else refused).append(answer)
     if not taken and not refused:
         raise NodeError
-    reasons = [one["error"]["message"] for one in refused]
-    for answer, reason in zip(refused, reasons, strict=True):
-        if reasons.count(reason) > 1:  # One provider must not hide why the chain refuses it.
-            return answer
+    lasting = [one for one in refused if not is_passing(one)]
+    if len(lasting) > 1:  # One provider must not hide why the chain refuses it.
+        return lasting[0]
     return min([*taken, *refused], key=lambda answer: "error" in answer)

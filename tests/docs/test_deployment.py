@@ -282,7 +282,7 @@ def deploy_vault(site: Site, chain: str) -> None:
     site.variables["SIGNERS"] = " ".join(f"--signer {one}" for one in signers)
     site.variables |= {"GUARDIAN": "0x" + "44" * 20, "FEE_OWNER": "0x" + "55" * 20}
     deployed = json.loads(site.type(f"{DEPLOY.strip()} --json"))
-    site.variables |= {"VAULT": deployed["vault"], "SECOND_RPC": f"{chain}/"}
+    site.variables |= {"VAULT": deployed["vault"]}
     with opened(chain, deployed["vault"], key) as wallet:
         site.variables["OWNER"] = owner = checksummed(wallet.address)
         mint = Interface("MockUsdc").call("mint", owner, 10**10)

@@ -156,7 +156,7 @@ class ChainlinkReader:
         for one in sorted(possible, key=lambda one: one not in self._chains):
             by_company.setdefault(_company(one.url), one.url)
         urls = list(by_company.values()) if len(by_company) > 1 else [one.url for one in possible]
-        if not must_agree(len(urls)):
+        if not must_agree(max(len(urls), sum(one in self._chains for one in possible))):
             return possible
         if (key := (chain, " ".join(urls))) not in self._lists:
             self._lists[key] = _Node(key[1], chain)
@@ -174,7 +174,9 @@ class _Node:
     def __init__(self, url: str, chain: int = 0) -> None:
         self.url = url
         self.host = ", ".join(str(urlsplit(one).hostname) for one in provider_urls(url))
-        self.provider = HttpProvider(ProviderList(url, chain), _TIMEOUT_SECONDS, needs_two=True)
+        self.provider = HttpProvider(
+            ProviderList(url, chain, agree=True), _TIMEOUT_SECONDS, needs_two=True
+        )
 
     async def chain(self) -> int:
         return _quantity(await self._ask("eth_chainId"))
