@@ -131,6 +131,7 @@ class Relayer:
         if is_due:
             self._read_at = began
             self._read(vault)
+            began = self._clock()  # A slow provider must not use up the time for payments.
         for job in jobs:
             if self._token is None or self._clock() > began + _ROUND_SECONDS:
                 break
