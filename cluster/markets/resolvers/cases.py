@@ -80,7 +80,7 @@ class Case:
     repeats: int = 0
     """For a match: how many answers in a row have given the result that is disputed."""
     asked: Rule | None = None
-    """The rule with the second source, if that was read last."""
+    """The rule with the source that was read last: the first or the second."""
 
     @property
     def is_loser(self) -> bool:

@@ -353,7 +353,7 @@ class Resolver:
         """Return the result by the market's terms, and whether no value has come in time."""
         if case.listed.plan.match:
             return await self._matches.find(case, resolution, self._clock)
-        rule, case.asked = case.rule, None
+        rule = case.asked = case.rule
         try:
             if rule.above is None:
                 await self._read_start_again(case)
@@ -363,7 +363,7 @@ class Resolver:
             raise
         except (NotYetError, SourceFailedError) as error:
             if isinstance(error, UnresolvableError) and rule.give_up_ns:
-                return no_result(case.asked or rule, str(error)), False
+                return no_result(case.asked, str(error)), False
             if not case.gives_up(error, self._clock()) or case.had_value(error, resolution):
                 raise
         reason = f"the source had no valid value {span_words(rule.give_up_ns)} after the close"
@@ -372,9 +372,9 @@ class Resolver:
         return no_result(rule, reason), True
 
     async def _with_second(self, case: Case, first: Finding) -> Finding:
-        case.asked = rule = second_rule(case.rule)
-        if rule is None:
+        if (rule := second_rule(case.rule)) is None:
             return first
+        case.asked = rule
         source = source_in_use(rule.source)
         start = await self._sources.read(source, rule.start_ns) if rule.above is None else None
         second = find_result(rule, await self._sources.read(source, rule.end_ns), start)
