@@ -119,9 +119,10 @@ chaos: build
 	$(BIN)/python -m quorumbook.chaos attack all
 
 # Goes on where the last slice stopped; each of them ends after MINUTES. `python -m quorumbook.chaos report .soak/*.json` adds them up.
-# A short run of every step: make soak MINUTES=1 KILLS=5 EXAMPLES=50
+# A short run of every step: make soak MINUTES=1 KILLS=5 LOSSES=2 EXAMPLES=50
 MINUTES ?= 60
 KILLS ?= 100
+LOSSES ?= 20
 EXAMPLES ?= 20000
 NEXT := import json, sys; print(int(sys.argv[1]) + json.load(open(sys.argv[2]))["seeds"])
 soak: build $(VENV)/.developer
@@ -138,6 +139,7 @@ soak: build $(VENV)/.developer
 	$(BIN)/python -m tests.cluster.settlement.heaviest_batch
 	$(BIN)/python -m tests.cluster.history.kills --kills $(KILLS) --postgresql
 	QUORUMBOOK_PUBLIC_CLIENTS=1 $(PYTEST) -m endurance
+	QUORUMBOOK_LOSSES=$(LOSSES) $(BIN)/python -m pytest -m soak tests/cluster/backups/test_lost_machines.py
 	$(BIN)/python -m tests.released.rolling --rate 3000
 	SCHEMATHESIS_SECONDS=$$((10 * $(MINUTES))) $(BIN)/python -m pytest tests/cluster/web/test_document.py
 	HYPOTHESIS_PROFILE=soak SOAK_EXAMPLES=$(EXAMPLES) $(PYTEST) --timeout 0 tests/node/engine/properties

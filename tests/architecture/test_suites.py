@@ -16,7 +16,7 @@ TESTS = ROOT / "tests"
 
 def test_lists_name_only_tests_that_exist() -> None:
     for entry in (*LISTS["short_in_ci"], *LISTS["long_in_ci"]):
-        file, _, name = entry.partition("::")
+        file, _, name = entry.partition("[")[0].partition("::")
         assert (f"def {name}(" if name else "def test_") in (TESTS / file).read_text(), entry
 
 

@@ -21,7 +21,8 @@ def suite_of(file: str, name: str, markers: Collection[str]) -> str:
     """Return the suite of a test. `file` is its path below tests/."""
     if "slow" not in markers and "soak" not in markers:
         return "ci" if file in LISTS["short_in_ci"] else "test"
-    return "ci" if {file, f"{file}::{name}"} & set(LISTS["long_in_ci"]) else "rest"
+    entries = {file, f"{file}::{name}", f"{file}::{name.partition('[')[0]}"}
+    return "ci" if entries & set(LISTS["long_in_ci"]) else "rest"
 
 
 def may_have(suite: str, file: str, text: str) -> bool:
@@ -73,7 +74,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 def _suite(item: pytest.Item) -> str:
     markers = {one.name for one in item.iter_markers()}
-    return suite_of(_file(item.path), item.name.partition("[")[0], markers)
+    return suite_of(_file(item.path), item.name, markers)
 
 
 @cache

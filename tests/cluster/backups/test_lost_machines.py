@@ -40,7 +40,7 @@ from tests.support.terminal import Terminal, settle
 from tests.support.web.web_process import is_ready, program
 
 pytestmark = pytest.mark.soak
-LOSSES = int(os.environ.get("QUORUMBOOK_LOSSES", "20"))
+LOSSES = int(os.environ.get("QUORUMBOOK_LOSSES", "1"))
 SEED = int(os.environ.get("QUORUMBOOK_LOSS_SEED", "1"))
 WAIT_SECONDS = 300
 ORDER = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.6", "shares": "10"}
