@@ -101,7 +101,9 @@ class Recorded:
         if timeless:
             steps = [without_deadlines(step) for step in steps]
             group_lots = MAX_LOTS if setting.group_lots else 0
-            setting = replace(setting, guards=None, challenge_seconds=0, group_lots=group_lots)
+            setting = replace(
+                setting, guards=None, challenge_seconds=0, delay_seconds=0, group_lots=group_lots
+            )
         flow = setting.start()
         self.engine = flow.pair.engine
         self.setup = list(self.engine.log)
