@@ -48,7 +48,10 @@ export class WordsDialog extends View {
       <ol class="words" translate="no">
         ${this.words.map((word) => html`<li>${word}</li>`)}
       </ol>
-      <small>Also keep this: your cash is on ${network}, in the vault ${vault()}.</small>
+      <small
+        >Also keep this: your cash is on ${network}, in the vault ${vault()}. Never send USDC there: it would be
+        lost.</small
+      >
       <button class="main" @click=${hasSavedWords(this.owner) ? this.#close : this.#ask}>
         I have written them down
       </button>`;
