@@ -1,6 +1,7 @@
 """Whether an exchange under retail trading settles again by itself after an ordinary outage."""
 
 from itertools import permutations
+from operator import methodcaller
 from random import Random
 from typing import Final, NamedTuple
 
@@ -65,8 +66,8 @@ class RetailCluster(SignedCluster):
         """Run until everybody trades, and deposit so much that no order lacks funds."""
         super().prepare()
         assert self.settlement is not None
-        owners = [address_of(number) for number in range(1, TRADERS + 1)]
-        self.settlement.chain.send(lambda vault: [vault.deposit(one, 10**9) for one in owners])
+        for number in range(1, TRADERS + 1):
+            self.settlement.chain.send(methodcaller("deposit", address_of(number), 10**9))
 
     def saved(self, host: Host) -> Saved:
         """Return what a node has saved about its statements."""

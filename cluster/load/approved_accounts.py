@@ -12,7 +12,7 @@ from typing import Final
 
 from nacl.signing import SigningKey
 
-from quorumbook.client.approvals import DAY_NS, ApprovalTerms
+from quorumbook.client.approvals import DAY_NS
 from quorumbook.client.wallet import KeyRegistry, Wallet
 from quorumbook.cluster.load.bulk_session import BulkSession
 from quorumbook.cluster.load.flow_setup import execute
@@ -68,10 +68,21 @@ async def approve_brokers(
             out.transfer(owner, account, amount, number)
         for broker in brokers:
             now_ns = time.time_ns()
-            terms = ApprovalTerms(bytes(broker.verify_key), MAX_SUPPLY, now_ns + _DAYS * DAY_NS)
-            grant = (terms.rights.value, terms.broker, terms.expiry_ns, now_ns)
             for account in (*subaccounts, owner):
-                out.approval_set(account, *grant, *terms.budget_fields())
+                out.approval_set(
+                    account,
+                    Rights.TRADE.value,
+                    bytes(broker.verify_key),
+                    expiry_ns=now_ns + _DAYS * DAY_NS,
+                    nonce=now_ns,
+                    slot=0,
+                    own_account=0,
+                    amount=0,
+                    window_ns=DAY_NS,
+                    order_value=MAX_SUPPLY,
+                    spend=MAX_SUPPLY,
+                    allowed=(),
+                )
 
     endpoints = [member.client for member in deployment.members]
     session = BulkSession(endpoints, key, authorities=deployment.client_authorities())
