@@ -38,6 +38,9 @@ from quorumbook.node.domain.identifiers import OUTCOMES_SIZE
 from quorumbook.node.domain.terms import Intent, SelfTrade, Side, TimeInForce
 
 __all__ = ["CommandSender", "OrderEntry", "ReplyWaiters"]
+Terms = tuple[int, int, int, int, int, int, int]
+MoreTerms = tuple[int, int, int, int, int, int]
+"""Both are released names."""
 _ORDER_ID = rule_of("order_id", "int")
 _SLOT = rule_of("slot", "int")
 _NO_ORDER_NAMED = (

@@ -12,7 +12,7 @@ from quorumbook.cluster.commands.options.key_options import wallet_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.vault_options import joined_urls, signer_option
+from quorumbook.cluster.commands.settlement.vault_options import signer_option
 from quorumbook.cluster.local.deployment import LOCAL_HOST
 from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
@@ -172,11 +172,9 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
 @click.command("deploy", short_help="deploy or check a vault")
 @click.option(
     "--rpc",
-    default=["http://127.0.0.1:8545"],
-    multiple=True,
-    callback=joined_urls,
+    default="http://127.0.0.1:8545",
     envvar="QUORUMBOOK_RPC",
-    help="URL of a chain provider; repeat it for several. Put URLs with API keys in "
+    help="URLs of chain providers, with spaces between them. Put URLs with API keys in "
     "QUORUMBOOK_RPC.",
 )
 @wallet_option(
