@@ -46,6 +46,9 @@ class _Recorder:
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         self._reports[report.nodeid].append(report)
+        if report.failed:  # pytest shows the reason only at the end of a long run.
+            with self._file.with_suffix(".failures").open("a", encoding="utf-8") as reasons:
+                reasons.write(f"== {report.nodeid}\n{report.longreprtext}\n")
         if report.when == "teardown":
             phases = self._reports.pop(report.nodeid)
             outcomes = {one.outcome for one in phases}
