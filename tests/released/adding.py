@@ -4,6 +4,7 @@ Run it on the day of the release; it takes some minutes. Before that, add to `fi
 state can hold now, to `quorumbook.__all__` what users may import now, to the package `web` what
 is new in the web APIs, and to `exchange` what is new in markets files, tools and backups. It needs
 PostgreSQL and NATS. Later versions are checked with these files, which never change.
+Then name the release as the newest in `.ci/run`.
 """
 
 import argparse
