@@ -96,6 +96,8 @@ def test_interrupted_escape_of_four_positions_needs_at_most_1_2_million_gas_and_
     vault.freeze()
     start, sent, asked = vault.web3.eth.block_number, count(1), count(1)
 
+    is_failing = True  # For all retries of the first run.
+
     def poor_node(method: str, parameters: Any) -> Any:
         if method == "eth_call" and len(parameters[1]) < 66 and parameters[1] != "latest":
             return refused(-32000, "missing trie node")
@@ -103,13 +105,14 @@ def test_interrupted_escape_of_four_positions_needs_at_most_1_2_million_gas_and_
             return refused(-32005, "the range is too large")
         if method == "eth_getLogs" and next(asked) <= 4:
             return refused(-32603, "internal error")
-        if method == "eth_sendRawTransaction" and next(sent) == 3:
+        if method == "eth_sendRawTransaction" and next(sent) >= 3 and is_failing:
             return refused(-32603, "internal error")
         return None
 
     with vault.through(poor_node):
         assert "internal error" in vault.owner(ALICE)("escape", code=1)
         assert balance(vault, ALICE) == 98_400_000
+        is_failing = False
         assert vault.owner(ALICE)("escape") == {"paid": 4 * USDC}
 
     assert vault.gas_since(start) <= 1_200_000
