@@ -3,7 +3,7 @@
 import click
 
 from quorumbook.chaos.simulation import quiet_logs
-from quorumbook.chaos.simulation.retail_outages import OUTAGES, run_outage
+from tests.support.chaos.retail_outages import OUTAGES, run_outage
 
 
 @click.command()
