@@ -85,8 +85,10 @@ class BatchSigner:
         last = self._verifier.sequence
         for sequence in range(max(self.signed, state.posted) + 1, last + 1):
             batch = await self._exchange.batch(sequence)
+            if batch is None:
+                return  # A node that has restarted lacks it until it has replayed its log.
             judged = self._verifier.verified.get(sequence)
-            if batch is not None and judged is not None:
+            if judged is not None:
                 if not await self.confirmations.allows(state, batch, judged, last):
                     return
                 if self._backups is not None and not self._backups.allows(batch.record):

@@ -9,6 +9,7 @@ import pytest
 from msgspec.structs import astuple, replace
 from structlog.testing import capture_logs
 
+from quorumbook.client.record_types.confirmation_records import ConfirmationRecord
 from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.settlement.procedures import rotation
 from quorumbook.cluster.settlement.settler import root_verifier
@@ -64,6 +65,31 @@ def test_fills_payouts_withdrawals_and_exits_settle(world: RootSettlers) -> None
     assert vault.withdrawals(1).call()[:2] == [3, 1_000_000]
     assert vault.withdrawals(2).call()[:2] == [2, 10**7 - 15 * 6_000 + 10 * 10_000]
     assert not vault.isLeaving(2).call()
+
+
+def test_batch_is_signed_after_the_node_has_replayed_its_log(world: RootSettlers) -> None:
+    """The settler has verified the batch, and its node restarts before it can sign."""
+    node, asked = world.exchanges[0], []
+
+    async def unconfirmed() -> ConfirmationRecord:
+        return (await world.exchanges[1].confirmation())._replace(required=True)
+
+    async def not_replayed(sequence: int) -> None:
+        asked.append(sequence)
+
+    async def main() -> None:
+        async with world.running(0, 1):
+            with pytest.MonkeyPatch.context() as patch:
+                patch.setattr(node, "confirmation", unconfirmed)
+                world.trade(1)
+                sequence = world.close_batch()
+                await until(lambda: world.settlers[0].verifier.sequence == sequence)
+                patch.setattr(node, "batch", not_replayed)
+                await until(lambda: len(asked) > 12)
+                assert world.settlers[0].signer.signed < sequence
+            await until(lambda: world.vault.posted == sequence)
+
+    asyncio.run(main())
 
 
 def test_dropped_batch_is_sent_again_from_the_files_of_killed_settlers(world: RootSettlers) -> None:
