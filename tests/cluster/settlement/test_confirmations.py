@@ -13,6 +13,7 @@ from threading import Event
 import pytest
 
 from quorumbook.client import Client
+from quorumbook.cluster.load.demonstration import await_final
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.node.confirmation.lateness import TIME_LIMIT_NS
@@ -123,6 +124,7 @@ def test_exchange_that_was_stopped_under_load_needs_nobody(qb: SignedExchange) -
 def test_command_that_was_late_on_all_nodes_waits_for_two_administrators(
     qb: SignedExchange,
 ) -> None:
+    await_final(qb.data)  # The order must not queue behind a settler's report.
     leader = qb.leader()
     followers = [number for number in (1, 2, 3) if number != leader]
     processes = [qb.deployment.running(number) or 0 for number in followers]
@@ -133,9 +135,12 @@ def test_command_that_was_late_on_all_nodes_waits_for_two_administrators(
             os.kill(process, signal.SIGSTOP)
         sent = asyncio.ensure_future(client.orders.place(1, Intent.BUY_YES, 100, 100))
         await asyncio.sleep(LATE_SECONDS)
-        for process in processes:
-            os.kill(process, signal.SIGCONT)
-        await sent
+        # Together, the followers could elect a leader that lacks the entry.
+        os.kill(processes[0], signal.SIGCONT)
+        try:
+            await sent
+        finally:
+            os.kill(processes[1], signal.SIGCONT)
 
     trade(qb.data, send_while_followers_stand_still, "alice")
     sequence = qb.trade()
