@@ -199,11 +199,14 @@ class ClusterNodes:
             await asyncio.sleep(_POLL_SECONDS)
 
     async def rebuilt(self, number: int) -> None:
-        """Wait until a recovering node votes again, without a time limit."""
+        """Wait until a recovering node votes again and has applied that log, without a limit."""
+        wanted = 0
         while True:
             status = await self.nodes[number].status()
             if status is not None and not status.recovering:
-                return
+                wanted = wanted or status.commit_index
+                if status.applied_index >= wanted:
+                    return
             await asyncio.sleep(_POLL_SECONDS)
 
     async def await_leader(self, seconds: float) -> int:
