@@ -40,6 +40,16 @@ def test_order_does_not_trade_while_its_markets_timer_is_late(
     assert waiting.play("at 2 seconds") == f"alice cancelled 1 {reason}"
 
 
+def test_idle_venue_asks_for_a_log_entry_at_the_end_of_the_wait(waiting: Transcript) -> None:
+    venue = waiting.driver.venue
+    due_ns = venue.next_due_ns
+    assert 0 < due_ns - venue.stamp_ns <= 10**9
+    waiting.play("operator schedules rain to close at 5")
+    assert venue.next_due_ns == due_ns
+    waiting.play("operator schedules rain to close at 0.5")
+    assert 0 < venue.next_due_ns < due_ns
+
+
 def test_snapshot_without_the_delay_of_a_waiting_order_is_refused(waiting: Transcript) -> None:
     pages = waiting.driver.checkpoint().values.items()
     kept = [page for page in pages if split_key(page[0])[0] != records.TAKER_DELAY]
