@@ -16,6 +16,7 @@ from bisect import bisect_right
 from collections import defaultdict
 from dataclasses import dataclass
 from datetime import datetime
+from functools import cached_property
 from pathlib import Path
 from typing import Any, Final
 
@@ -66,6 +67,17 @@ class Recorded:
         pairs = zip(self.times, self.answers, strict=True)
         return next((time for time, one in pairs if one["status"] in statuses), float("inf"))
 
+    @cached_property
+    def end(self) -> float:
+        """When it was first shown as finished after the last period of play had begun."""
+        pairs = list(zip(self.times, self.answers, strict=True))
+        # Backwards, so that each period keeps its first answer. Later ones may be old copies.
+        periods = {
+            one["score"]["duration"]: time for time, one in pairs[::-1] if one["status"] in _IN_PLAY
+        }
+        ends = [time for time, one in pairs if one["status"] == "FINISHED"]
+        return next((one for one in ends if one > max(periods.values(), default=0)), ends[-1])
+
     @property
     def last_score(self) -> dict[str, Any]:
         """The provider's last word, which counts as the truth."""
@@ -82,7 +94,7 @@ class Recorded:
     @property
     def wait(self) -> float:
         """The seconds from its end to its payout."""
-        return self.paid_at - self.first({"FINISHED"})
+        return self.paid_at - self.end
 
 
 def read_recording(path: Path, before: int) -> dict[int, Recorded]:
@@ -110,7 +122,7 @@ async def _look(world: World, trader: Client, matches: dict[int, Recorded]) -> N
         markets[market.event].append(market)
     for event in await world.queries.events():
         match, own = matches[int(event.name.partition("#")[2])], markets[event.number]
-        if match.first(_IN_PLAY) + _START_SEEN_SECONDS <= now() < match.first({"FINISHED"}):
+        if match.first(_IN_PLAY) + _START_SEEN_SECONDS <= now() < match.end:
             if match.has_order or own[0].state != MarketState.OPEN:
                 match.lost_order |= not own[0].orders
             else:
@@ -132,7 +144,7 @@ async def _play(matches: dict[int, Recorded]) -> None:
             await world.until(iter((False, True)).__next__)
             await asyncio.sleep(2)
 
-    ends = [one.first({"FINISHED"}) for one in matches.values()]
+    ends = [one.end for one in matches.values()]
     async with running_world(seconds=None) as world, asyncio.TaskGroup() as tasks:
         world.answer = answer
         file = world.file(settings("football", "URL", most=len(matches)))

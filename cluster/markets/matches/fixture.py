@@ -53,6 +53,8 @@ class Fixture(NamedTuple):
     """Why a finished match has no result: fields are missing, or contradict each other."""
     chances: tuple[int, ...] = ()
     """Of the home and the away team in percent, if the provider has odds."""
+    may_go_on: bool = False
+    """Whether it is shown as finished, although extra time or a shoot-out may follow."""
 
     def has_teams(self, digests: tuple[str, str]) -> bool:
         """Return whether these two play, whichever is at home."""

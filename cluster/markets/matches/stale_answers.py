@@ -2,8 +2,10 @@
 
 Providers answer from several servers, of which some are hours behind, and no field shows that. News
 that a match has started or ended counts at once. What may be old must come several times in a row.
+An end that extra time may follow must be repeated too, because a closed market never opens again.
 """
 
+from collections import Counter
 from collections.abc import Mapping
 from typing import Final
 
@@ -12,6 +14,8 @@ from quorumbook.cluster.markets.matches.fixture import Fixture, Status
 REPEATS: Final = 3
 _REPEATS_BACKWARDS: Final = 15
 """In recordings, a match in play was shown as not started for up to ten minutes."""
+_REPEATS_OF_EARLY_END: Final = 30
+"""In a recording, a match was shown as finished for 20 minutes, and then went to extra time."""
 _BEGUN: Final = (Status.PLAYING, Status.FINISHED)
 _WAITING: Final = (Status.UPCOMING, Status.POSTPONED)
 
@@ -26,11 +30,13 @@ class BelievedFixtures:
         """What the last answers have said about each match, and how many in a row."""
         self._starts: dict[str, set[int]] = {}
         """All starts that were given for each match. An old copy has one of them."""
+        self._early_ends: Counter[str] = Counter()
+        """In all, not in a row: old copies must not keep a finished match open."""
 
     def take(self, answer: Mapping[str, Fixture], now_ns: int) -> None:
         """Take the answer to one poll."""
         for name in answer.keys() | self._repeats.keys():
-            new = answer.get(name)
+            new = self._without_early_end(answer.get(name))
             said = new and (new.status, new.starts_ns, _team_ids(new), bool(new.fault))
             last, count = self._repeats.get(name, (None, 0))
             count = count + 1 if said == last else 1
@@ -39,12 +45,22 @@ class BelievedFixtures:
                 del self._repeats[name]
                 self.believed.pop(name, None)
                 self._starts.pop(name, None)
+                self._early_ends.pop(name, None)
             elif new and not new.fault:
                 old, starts = self.believed.get(name), self._starts.setdefault(name, set())
                 is_news = new.starts_ns not in starts and _is_put_off(old, new, now_ns)
                 if is_news or _counts(old, new, count, now_ns):
                     self.believed[name] = new
                 starts.add(new.starts_ns)
+
+    def _without_early_end(self, new: Fixture | None) -> Fixture | None:
+        """Count an end that extra time may follow, and return the match as playing meanwhile."""
+        if new is None or not new.may_go_on:
+            return new
+        self._early_ends[new.id] += 1
+        if self._early_ends[new.id] >= _REPEATS_OF_EARLY_END:
+            return new
+        return new._replace(status=Status.PLAYING, result="", doubt="")
 
 
 def is_overdue(fixture: Fixture, now_ns: int) -> bool:

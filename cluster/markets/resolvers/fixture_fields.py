@@ -25,7 +25,7 @@ from quorumbook.cluster.markets.resolvers.reading import (
     ContradictionError,
     SourceFailedError,
 )
-from quorumbook.cluster.markets.resolvers.result_fields import read_result
+from quorumbook.cluster.markets.resolvers.result_fields import may_go_on, read_result
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _NOT_KNOWN: Final = re.compile(r"|tb[acd]|to be \w+|(?:winner|loser) (?:of |match |\w{0,2}\d).*")
@@ -74,7 +74,8 @@ def _fixture(name: str, entry: object, provider: Provider) -> Fixture:
     if "category" in pointers:
         category = text_if_any(entry, pointers["category"])
     chances = _chances(entry, provider) if status is Status.UPCOMING else ()
-    return Fixture(name, status, starts_ns, teams, result, category, doubt=doubt, chances=chances)
+    found = Fixture(name, status, starts_ns, teams, result, category, doubt=doubt, chances=chances)
+    return found._replace(may_go_on=status is Status.FINISHED and may_go_on(entry))
 
 
 def _start(entry: object, pointer: str) -> int:

@@ -14,6 +14,7 @@ from quorumbook.cluster.markets.resolvers.json_fields import field_at, text_at, 
 from quorumbook.cluster.markets.resolvers.reading import ContradictionError, SourceFailedError
 
 _FOOTBALL: Final = re.compile(r"(.*/score)/(regularTime/home|fullTime/home|winner)")
+_KNOCKOUT: Final = re.compile(r"FINAL|THIRD_PLACE|LAST_\d|ROUND|PLAY_?OFF|QUALIFICATION")
 _RESULT_WORDS: Final = {
     **dict.fromkeys(("home", "home_team"), HOME),
     **dict.fromkeys(("away", "away_team"), AWAY),
@@ -46,6 +47,16 @@ def read_result(entry: object, provider: Provider, teams: tuple[Team, ...]) -> s
         said = ", ".join(f"{name} says {one or 'nothing'}" for name, one in found.items())
         raise ContradictionError(f"has fields that give no clear result: {said}")
     return result
+
+
+def may_go_on(entry: object) -> bool:
+    """Return whether football-data.org shows a knockout match as level, without a shoot-out."""
+    match entry:
+        case {"score": {"duration": "PENALTY_SHOOTOUT"}}:
+            return False
+        case {"stage": str(stage), "score": {"fullTime": {"home": home, "away": away}}}:
+            return bool(home == away and _KNOCKOUT.search(stage))
+    return False
 
 
 def _by_scores(entry: object, provider: Provider) -> dict[str, str]:

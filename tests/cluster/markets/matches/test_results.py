@@ -4,7 +4,8 @@ import orjson
 import pytest
 
 from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.matches.fixture import Fixture
+from quorumbook.cluster.markets.matches.fixture import Fixture, Status
+from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
 from quorumbook.cluster.markets.resolvers.fixture_fields import read_fixtures
 from quorumbook.cluster.markets.resolvers.json_fields import read_document
 from tests.cluster.markets.matches.test_settings import MANUAL, fixture
@@ -29,9 +30,29 @@ def football(score: str, status: str = "FINISHED") -> dict[str, object]:
     return {"id": 1, "utcDate": START, "status": status, "score": fields, **teams}
 
 
-def read(score: str) -> Fixture:
-    document = read_document(orjson.dumps({"matches": [football(score)]}))
+def read(score: str, **more: str) -> Fixture:
+    document = read_document(orjson.dumps({"matches": [football(score) | more]}))
     return read_fixtures(document, FOOTBALL.provider)[0]
+
+
+@pytest.mark.parametrize(
+    ("stage", "score", "needed"),
+    [
+        ("LAST_16", "DRAW REGULAR 0:0", 30),
+        ("FINAL", "DRAW EXTRA_TIME 1:1 1:1 0:0", 30),
+        ("FINAL", "HOME_TEAM REGULAR 1:0", 1),
+        ("FINAL", "- PENALTY_SHOOTOUT 3:3 0:0 0:0 3:3", 1),
+        ("GROUP_STAGE", "DRAW REGULAR 0:0", 1),
+        ("REGULAR_SEASON", "DRAW REGULAR 1:1", 1),
+    ],
+)
+def test_end_must_be_repeated_only_if_play_may_go_on(stage: str, score: str, needed: int) -> None:
+    answers, believed = BelievedFixtures(), []
+    for _ in range(needed):
+        for status in ("IN_PLAY", "FINISHED"):
+            answers.take({"1": read(score, stage=stage, status=status)}, 0)
+        believed.append(answers.believed["1"].status)
+    assert believed == [Status.PLAYING] * (needed - 1) + [Status.FINISHED]
 
 
 @pytest.mark.parametrize(

@@ -167,16 +167,27 @@ async def test_two_providers_pay_only_where_they_agree(world: World) -> None:
         assert [await season.paid(one) for one in (1, 2, 3, 4)] == [HOME, THIRDS, HOME, []]
 
 
-def test_recording_is_replayed_to_its_payout(tmp_path: Path) -> None:
+LEAGUE_WIN = {1_000: football("HOME_TEAM REGULAR 3:0 0:0 0:0 0:0")}
+FINISHED_TOO_EARLY = {
+    900: football("DRAW REGULAR 0:0") | {"stage": "LAST_16"},
+    1_200: football("DRAW EXTRA_TIME 0:0 - 0:0", "IN_PLAY"),
+    1_400: football("HOME_TEAM EXTRA_TIME 1:0 - 1:0"),
+}
+
+
+@pytest.mark.parametrize(("end", "result"), [(LEAGUE_WIN, "home"), (FINISHED_TOO_EARLY, "draw")])
+def test_recording_is_replayed_to_its_payout(
+    tmp_path: Path, end: dict[int, dict[str, object]], result: str
+) -> None:
     answers = {
         -100: football("- REGULAR -", "TIMED"),
         10: football("DRAW REGULAR 0:0", "IN_PLAY"),
         700: football("- REGULAR -", "TIMED"),
         820: football("DRAW REGULAR 0:0", "IN_PLAY"),
-        1_000: football("HOME_TEAM REGULAR 3:0 0:0 0:0 0:0"),
+        **end,
     }
     lines = (orjson.dumps({"seen": BEGINS + seen, "match": one}) for seen, one in answers.items())
     (tmp_path / "answers.jsonl").write_bytes(b"\n".join(lines))
     matches = read_recording(tmp_path / "answers.jsonl", 100)
     assert replay(matches) == []
-    assert (matches[1].paid, matches[1].has_order) == ("home", True)
+    assert (matches[1].paid, matches[1].has_order, matches[1].end) == (result, True, max(end) + 100)
