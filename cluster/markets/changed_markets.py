@@ -7,9 +7,11 @@ the result is known. With other fees, the thief collects them as rebates.
 
 from typing import Final, NamedTuple
 
+import structlog
+
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.markets.listing import Listing
+from quorumbook.cluster.markets.listing import RULES_WITH_DELAY, Listing
 from quorumbook.cluster.markets.model import MarketPlan
 from quorumbook.cluster.output.times import at_text
 from quorumbook.node.domain.terms import FeeShape, MarketState
@@ -18,6 +20,7 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 _OVER: Final = (MarketState.CLOSED, MarketState.RESOLVED, MarketState.VOIDED)
 _MARGIN_NS: Final = 16 * NANOSECONDS_PER_SECOND
 """A time must be in the log's future when its command arrives."""
+_log = structlog.get_logger()
 
 
 class Changed(NamedTuple):
@@ -29,8 +32,13 @@ class Changed(NamedTuple):
     """If not, it has opened, and a creator can do nothing about it."""
 
 
-async def hold_back_changed(client: Client, listing: Listing) -> list[Changed]:
-    """Return the changed markets that trade or were going to, and keep the latter from opening."""
+async def hold_back_changed(
+    client: Client, listing: Listing, *, needs_delay: bool = False
+) -> list[Changed]:
+    """Return the changed markets that trade or were going to, and keep the latter from opening.
+
+    Without `needs_delay`, a shorter taker delay is only logged.
+    """
     found = []
     for plan in listing.plan.markets:
         market = listing.markets.get(plan.name)
@@ -39,14 +47,16 @@ async def hold_back_changed(client: Client, listing: Listing) -> list[Changed]:
         if plan.name in listing.unfinished:
             reason = await _other_fees(client, market, plan)
         else:
-            reason = await _difference(client, market, plan)
+            reason = await _difference(client, market, plan, needs_delay=needs_delay)
         if reason:
             listing.unfinished.discard(plan.name)
             found.append(Changed(market.number, reason, await _hold_back(client, market, plan)))
     return found
 
 
-async def _difference(client: Client, market: MarketRecord, plan: MarketPlan) -> str:
+async def _difference(
+    client: Client, market: MarketRecord, plan: MarketPlan, *, needs_delay: bool
+) -> str:
     times = await client.queries.market_times(market.number)
     if market.state == MarketState.CREATED and not (times and times.opens_at_ns):
         return ""  # It does not open.
@@ -58,7 +68,22 @@ async def _difference(client: Client, market: MarketRecord, plan: MarketPlan) ->
             return ""  # It has just closed, which deletes its times.
         closes = f"closes at {at_text(closes_ns)}" if closes_ns else "never closes"
         return f"it {closes}, and its period ends at {at_text(plan.closes_ns)}"
+    if reason := await shorter_delay(client, market, plan):
+        if needs_delay:
+            return reason
+        _log.warning("market_without_its_delay", market=market.number, reason=reason)
     return await changed_terms(client, market, plan, is_finished=True)
+
+
+async def shorter_delay(client: Client, market: MarketRecord, plan: MarketPlan) -> str:
+    """Return how a market's taker delay is shorter than planned, if the rules have delays."""
+    planned_ns = plan.terms.taker_delay_ns
+    if not planned_ns or (await client.queries.status()).rules_version < RULES_WITH_DELAY:
+        return ""
+    delay_ns = await client.queries.taker_delay(market.number)
+    if delay_ns >= planned_ns:
+        return ""
+    return f"its taker delay is {delay_ns / 1e6:g} ms, and the file has {planned_ns / 1e6:g} ms"
 
 
 async def changed_terms(

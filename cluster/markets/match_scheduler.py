@@ -19,7 +19,7 @@ from quorumbook.client.market_rules import rules_hash
 from quorumbook.cluster.catalogue.tables import Kind, Subjects, own_entry, write_entry
 from quorumbook.cluster.catalogue.team_names import names_digest
 from quorumbook.cluster.markets import listing as steps
-from quorumbook.cluster.markets.changed_markets import changed_terms
+from quorumbook.cluster.markets.changed_markets import changed_terms, shorter_delay
 from quorumbook.cluster.markets.directory import Directory, Listed
 from quorumbook.cluster.markets.false_matches import falsehood, listed_rules
 from quorumbook.cluster.markets.file import MarketsFile
@@ -331,6 +331,8 @@ async def _require_unchanged(client: Client, one: Listing) -> None:
         is_finished = plan.name not in one.unfinished
         reason = await falsehood(client, listed)
         reason = reason or await changed_terms(client, record, plan, is_finished=is_finished)
+        if is_finished:
+            reason = reason or await shorter_delay(client, record, plan)
         terms = await client.queries.market_terms(record.number) if is_finished else None
         if terms is not None and terms.rules_hash != rules_hash(plan.texts.rules):
             reason = reason or "it has other rules"

@@ -81,6 +81,8 @@ class Schedule:
     """The starts of periods, and when each was compared with the file."""
     opened: set[int] = field(default_factory=set)
     """The starts of the periods that were compared when one key could no longer change them."""
+    delayed_after_ns: int = 0
+    """Markets that open later need their delay. Others may be from an older file or older rules."""
     change: str = ""
     changed_at: float = float("-inf")
     """What was last found to differ from the file, and when."""
@@ -210,6 +212,9 @@ class Scheduler(Collector):
 
     async def _advance(self, client: Client, schedule: Schedule) -> None:
         series, now_ns = schedule.series, time.time_ns()
+        if series.terms.taker_delay_ns and not schedule.delayed_after_ns:
+            has_delays = (await client.queries.status()).rules_version >= steps.RULES_WITH_DELAY
+            schedule.delayed_after_ns = now_ns + series.ahead_ns if has_delays else 0
         await self._count_missed(client, schedule, now_ns)
         schedule.broken = ""
         for start_ns in series.starts(now_ns, now_ns + series.lead_ns + series.ahead_ns):
@@ -239,7 +244,9 @@ class Scheduler(Collector):
                 schedule.opened.add(start_ns)
 
     async def _compare(self, client: Client, schedule: Schedule, one: Listing) -> None:
-        for number, reason, is_held_back in await hold_back_changed(client, one):
+        needs_delay = 0 < schedule.delayed_after_ns < one.plan.markets[0].opens_ns
+        changed = await hold_back_changed(client, one, needs_delay=needs_delay)
+        for number, reason, is_held_back in changed:
             _log.error("market_changed", market=number, reason=reason, held_back=is_held_back)
             effect = "does not open" if is_held_back else "IS OPEN, so halt it"
             schedule.change = f"changed market {number} {effect}: {reason}"

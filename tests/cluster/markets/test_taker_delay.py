@@ -3,12 +3,15 @@
 from pathlib import Path
 
 import pytest
+from structlog.testing import capture_logs
 
+from quorumbook.cluster.markets import listing
 from quorumbook.cluster.markets.cells import read_taker_delay
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.subsidy_warnings import subsidy_warnings
-from quorumbook.node.domain.terms import Intent
+from quorumbook.node.domain.terms import Intent, MarketState
 from tests.cluster.markets.maker.test_following import FOLLOW, SIMULATED, Venue, on_price, row
+from tests.cluster.markets.resolvers.fast_time import BEGINS
 from tests.cluster.markets.resolvers.world import World, with_world
 from tests.support.markets import USDC
 from tests.support.sports import EXAMPLES
@@ -47,6 +50,28 @@ async def test_import_sets_the_delay_and_warns_of_a_short_market_without(world: 
     assert [await world.queries.taker_delay(one) for one in (1, 2)] == [2 * 10**9, 0]
     (note,) = await world.sell(world.file(text.replace('"2s"', '"3s"')))
     assert "market 1 keeps the delay" in note
+
+
+@pytest.mark.integration
+@with_world
+async def test_period_without_its_delay_opens_only_if_it_may_be_older(world: World) -> None:
+    text = '[[series]]\nname = "btc"\ntitle = "Up?"\nperiod = "1m"\nahead = "90s"\n'
+    text += f"first = {BEGINS + 60}\n"
+    (series,), client = world.file(text).series, world.exchange.operator
+    for start in (60, 120):
+        one = await listing.survey(client, series.event((BEGINS + start) * 10**9))
+        await listing.create(client, one)
+        await listing.finish(client, one)
+    with capture_logs() as logs:
+        world.scheduler(world.file(text + DELAY))
+        for time, number, is_open in ((65, 1, True), (125, 2, False), (185, 3, True)):
+            await world.until(time)
+            market = await world.queries.market(number)
+            assert market is not None
+            assert (market.state == MarketState.OPEN) == is_open
+    reason = "its taker delay is 0 ms, and the file has 2000 ms"
+    reported = {(one["event"], one["market"]) for one in logs if one.get("reason") == reason}
+    assert reported == {("market_without_its_delay", 1), ("market_changed", 2)}
 
 
 @pytest.mark.integration
