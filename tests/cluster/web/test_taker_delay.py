@@ -11,6 +11,7 @@ from quorumbook.cluster.web.polymarket.identifiers import condition_text
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_agent_answers import Desk, desk, new_desk
 from tests.cluster.web.test_api import another_process
+from tests.cluster.web.test_forkast import Program as ForkastProgram
 from tests.cluster.web.test_page import Visitor, chromium
 from tests.cluster.web.test_page_events import operate
 from tests.cluster.web.test_page_trading import phone
@@ -109,6 +110,29 @@ def test_polymarket_order_is_delayed_and_then_matched_or_canceled(venue: Venue) 
         assert bot("GET", f"/data/order/{name}").json["status"] == "DELAYED"
         operate(venue, lambda admin: admin.close_market(one.market))
     assert "canceled during its delay" in sent.result().json["error"]
+
+
+def test_forkast_order_is_answered_with_its_fill_after_the_delay(venue: Venue) -> None:
+    one, bot = Delayed(venue, 250), ForkastProgram(venue)
+    request = "POST", "order/place/v2", bot.order(one.market, price="0.50", amount="15")
+    placed = bot(*request).json["data"]
+    assert placed["filledAmount"] == "10"
+    assert bot(*request).json["data"] == placed | {"repeated": True}
+
+
+def test_forkast_order_that_waits_is_listed_and_only_the_exchange_cancels_it(venue: Venue) -> None:
+    one, bot = Delayed(venue, 10_000), ForkastProgram(venue)
+    yes = 2 * one.market + 1
+    with ThreadPoolExecutor() as beside:
+        sent = beside.submit(bot, "POST", "order/place/v2", bot.order(one.market))
+        settle(lambda: bot("GET", f"order?outcomeId={yes}").json["data"]["data"])
+        (row,) = bot("GET", f"order?outcomeId={yes}").json["data"]["data"]
+        paths = row["orders_id"], f"{yes}/all", f"market/all?marketId={one.market}"
+        single, *many = (bot("POST", f"order/cancel-order/{path}", {}).json for path in paths)
+        operate(venue, lambda admin: admin.close_market(one.market))
+    assert single["code"] == "order_waiting"
+    assert many == [{"cancelled": 0, "waiting": 1}] * 2
+    assert sent.result().json["code"] == "cancelled_in_delay"
 
 
 def test_agent_learns_of_the_delay_and_gets_the_result(desk: Desk) -> None:
