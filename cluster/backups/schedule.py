@@ -35,7 +35,7 @@ _LOOK_SECONDS: Final = 60.0
 _AGAIN_SECONDS: Final = 3_600.0
 """After which a backup that lacks the database is repeated."""
 _RETRY_SECONDS_MAX: Final = 300.0
-_STATED_SECONDS: Final = 5.0
+_STATED_SECONDS: Final = 15.0
 _STOP_SECONDS: Final = 10.0
 _REPORT_SECONDS: Final = 0.25
 _log = structlog.get_logger()
@@ -154,7 +154,7 @@ class Schedule:
         self.log.copy()
         self._back_up()
         self._statements.copy(self.log.last_index)
-        self._copy_stated_log()
+        has_stated_log = self._copy_stated_log()
         self.log.check()
         self.log.hold()
         if not self._expiry_job.run():
@@ -162,10 +162,16 @@ class Schedule:
             raise DeploymentError(f"the backup was saved, but old ones stay: {reason}")
         if self._lacks_database:
             raise DeploymentError(f"the backup was saved, but {self._lacks_database}")
+        if not has_stated_log:
+            raise DeploymentError(
+                f"the backup was saved, but its log ends at entry {self.log.last_index}, and the "
+                f"nodes' statements name entry {self._statements.stated_index}: run it again"
+            )
 
-    def _copy_stated_log(self) -> None:
-        """Copy the log as far as the statements go. They confirm nothing without their entries.
+    def _copy_stated_log(self) -> bool:
+        """Copy the log as far as the statements go; return False if the journal stays behind.
 
+        Statements confirm nothing without their entries.
         A journal records its commit index up to a second after the node has stated an entry.
         """
         deadline, stated = time.monotonic() + _STATED_SECONDS, self._statements.stated_index
@@ -173,9 +179,10 @@ class Schedule:
         while self.log.last_index < stated:
             if time.monotonic() > deadline:
                 _log.warning("backup_log_behind", last=self.log.last_index, stated=stated)
-                return
+                return False
             time.sleep(0.05)
             self.log.copy()
+        return True
 
     @contextmanager
     def running(self) -> Iterator[None]:

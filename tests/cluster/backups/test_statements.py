@@ -10,6 +10,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.cluster.backups.statements import StatementCopy, statement_files
 from quorumbook.cluster.backups.store import open_store
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.service.backup_progress import read_progress
 from quorumbook.node.audit.past_state import JournalEntry, PastState
 from quorumbook.node.confirmation import restores
@@ -208,6 +209,16 @@ def test_single_backup_waits_for_the_entries_that_its_statements_name(
 
     keys = ("--replicas", node.folder.parent / "replicas.txt")
     assert backup_command("try", tmp_path / "store", *keys)["confirmed_index"] == 40
+
+
+def test_single_backup_fails_without_the_entries_that_its_statements_name(
+    folder: Path, node: GrowingNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("quorumbook.cluster.backups.schedule._STATED_SECONDS", 0)
+    state(node, 40, 40, 40)
+    with pytest.raises(DeploymentError, match=r"ends at entry 30, .* name entry 40"):
+        back_up(node)
+    assert restore(folder, "--confirmed")["log_index"] == 25
 
 
 def test_node_without_statements_adds_nothing(node: GrowingNode, tmp_path: Path) -> None:
