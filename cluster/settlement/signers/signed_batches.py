@@ -1,6 +1,7 @@
 """The record of a signer: which batches it has signed, so that it signs one history."""
 
 import os
+import shutil
 import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -12,6 +13,8 @@ from quorumbook.cluster.settlement.signers.remote_signer import Request
 from quorumbook.cluster.settlement.signers.signers import SignerError
 
 _LOCK_WAIT_S: Final = 5
+_FREE_BYTES: Final = 128 << 10
+"""Room for a commit that splits pages, and for its journal. The check writes only one page."""
 
 
 class SignedBatches:
@@ -60,9 +63,10 @@ class SignedBatches:
                 # Only a write makes SQLite create its journal.
                 database.execute("PRAGMA user_version = 0")
                 database.execute("ROLLBACK")
+                free = shutil.disk_usage(self._file).free
         except SignerError as error:
             return str(error)
-        return ""
+        return f"the disk of the record {self._file} is full" if free < _FREE_BYTES else ""
 
     @contextmanager
     def _opened(self, wait_s: int = _LOCK_WAIT_S) -> Iterator[sqlite3.Connection]:

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import shutil
 import signal
 import socket
 import sqlite3
@@ -20,6 +21,7 @@ from quorumbook.cluster.settlement.signers.signatures import signer
 from quorumbook.cluster.settlement.signers.signer_server import SignedBatches, SignerServer
 from quorumbook.cluster.settlement.signers.signers import SignerError
 from tests.support.chaos.processes import await_true
+from tests.support.node.small_disk import small_disk  # noqa: F401 - a fixture
 from tests.support.settlement.signer_process import (
     FIRST,
     VAULT,
@@ -251,3 +253,12 @@ def test_invalid_signing_record_is_refused(tmp_path: Path) -> None:
 def test_missing_signer_socket_fails_at_once(tmp_path: Path) -> None:
     with pytest.raises(SignerError, match=r"no answer .*: No such file or directory"):
         asyncio.run(open_signer(f"unix:{tmp_path / 'nobody'}"))
+
+
+def test_record_on_a_nearly_full_disk_is_not_healthy(small_disk: Path) -> None:  # noqa: F811
+    record, filler = SignedBatches(small_disk / "signed"), small_disk / "filler"
+    filler.write_bytes(bytes(shutil.disk_usage(small_disk).free - 8_192))
+    assert "is full" in record.trouble()
+    filler.unlink()
+    assert record.trouble() == ""
+    record.close()

@@ -2,31 +2,18 @@
 
 import errno
 import os
-from collections.abc import Iterator
 from pathlib import Path
-from subprocess import run
 
 import pytest
 
 from quorumbook.node.storage.errors import SnapshotFullError
 from quorumbook.node.storage.probe import inspect
 from tests.support.node.crashing_store import commit_next, digests, expected_pages, open_store
+from tests.support.node.small_disk import small_disk
+
+__all__ = ["small_disk"]
 
 pytestmark = pytest.mark.integration
-
-SIZE = 4 << 20
-
-
-@pytest.fixture
-def small_disk(tmp_path: Path) -> Iterator[Path]:
-    """Mount a file system of 4 MiB; skipped by name where that is not allowed."""
-    mounted = tmp_path / "disk"
-    mounted.mkdir()
-    command = ["mount", "-t", "tmpfs", "-o", f"size={SIZE},mode=0700", "tmpfs", str(mounted)]
-    if os.geteuid() != 0 or run(command, check=False, capture_output=True).returncode != 0:
-        pytest.skip("a full disk needs the right to mount a tmpfs")
-    yield mounted
-    run(["umount", "--lazy", str(mounted)], check=True)
 
 
 def test_snapshot_commits_that_failed_on_a_full_disk_catch_up_when_space_is_freed(
