@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 import msgspec
 
 from quorumbook.config.schema import NodeConfig, Profile
-from quorumbook.config.text_files import TextFileError, printable, read_text
+from quorumbook.config.text_files import TextFileError, printable, read_text, toml_fault
 
 _T = TypeVar("_T")
 _DEFAULT = "default"
@@ -81,13 +81,14 @@ def _profile_tree(name: str) -> dict[str, Any]:
 def read(file: Path) -> dict[str, Any]:
     """Return what a file says; raises ConfigError when it is missing or not TOML."""
     try:
-        return tomllib.loads(read_text(file))
+        text = read_text(file)
+        return tomllib.loads(text)
     except OSError as error:
         raise ConfigError(str(file), f"cannot be read: {error.strerror}") from error
     except TextFileError as error:
         raise ConfigError(str(file), error.reason) from error
     except tomllib.TOMLDecodeError as error:
-        raise ConfigError(str(file), f"is not TOML: {error}") from error
+        raise ConfigError(str(file), f"is not TOML: {toml_fault(text, error)}") from error
 
 
 def _merged(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:

@@ -4,6 +4,9 @@ Every file of a user is read here, so that all of them accept the same encodings
 """
 
 import codecs
+import re
+import tomllib
+import unicodedata
 from pathlib import Path
 from typing import Final
 
@@ -34,6 +37,17 @@ def printable(text: str) -> str:
         one if one.isprintable() or one == "\n" else one.encode("unicode_escape").decode()
         for one in text
     )
+
+
+def toml_fault(text: str, error: tomllib.TOMLDecodeError) -> str:
+    """Return the parser's message, and name a character there that only looks like ASCII."""
+    if place := re.search(r"line (\d+), column (\d+)\)$", str(error)):
+        line, column = map(int, place.groups())
+        found = text.split("\n")[line - 1][column - 1 : column]
+        if not found.isascii():
+            name = unicodedata.name(found, "unknown").lower()
+            return f"{error}. Replace the character U+{ord(found):04X} ({name}) there"
+    return str(error)
 
 
 def read_text(file: Path) -> str:

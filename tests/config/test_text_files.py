@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.config import ConfigError, load_node
+from quorumbook.config import ConfigError, load_node, loading
 from quorumbook.config.text_files import TextFileError, decode, read_text
 from tests.support.paths import ROOT
 
@@ -120,3 +120,19 @@ def test_config_error_escapes_terminal_control_sequences(tmp_path: Path) -> None
 
     assert str(caught.value).isprintable()
     assert "\\x1b[2J\\x9b" in str(caught.value)
+
+
+@pytest.mark.parametrize(
+    ("line", "name"),
+    [
+        ("port\u00a0= 1", "no-break space"),
+        ("port =\u00a01", "no-break space"),
+        ("\u200bport = 1", "zero width space"),
+        ("host = \u201ca\u201d", "left double quotation mark"),
+    ],
+)
+def test_pasted_character_that_breaks_toml_is_named(tmp_path: Path, line: str, name: str) -> None:
+    file = tmp_path / "node.toml"
+    file.write_text(f"number = 1\r\n{line}\r\n", "utf-8")
+    with pytest.raises(loading.ConfigError, match=f"line 2.*{name}"):
+        loading.read(file)
