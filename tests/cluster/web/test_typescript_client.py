@@ -80,6 +80,17 @@ def test_client_trades_and_recovers_from_a_broken_network(
     run(project, "node", compile_program(package, project, text), venue.url, market, *keys)
 
 
+def test_commonjs_program_finds_the_package(package: Path, project: Path) -> None:
+    (project / "old.cts").write_text(
+        "import * as client from 'quorumbook';\n"
+        "import type * as schema from 'quorumbook/schema';\n"
+        "console.log(Object.keys(client).length > 0);\n"
+    )
+    options = ("--strict", "--target", "es2022", "--module", "commonjs")
+    run(project, package / "node_modules/.bin/tsc", *options, "old.cts")
+    assert run(project, "node", "old.cjs").startswith("true")
+
+
 def test_example_in_the_docs_runs(venue: Venue, package: Path, project: Path) -> None:
     page = (ROOT / "docs/traders/typescript.md").read_text()
     (text,) = re.findall(r"```ts\n(.*?)```", page, re.DOTALL)
