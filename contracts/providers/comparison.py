@@ -1,14 +1,15 @@
 """Answers calls with what two providers agree on. A third is asked only if they do not."""
 
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from types import MappingProxyType
 from typing import Final
 
 from quorumbook.contracts.json_rpc import Answer, Call, NodeError
 from quorumbook.contracts.providers.answers import BLOCK, DEPTHS, depth_of, is_estimate
-from quorumbook.contracts.providers.member import Asking, Member
+from quorumbook.contracts.providers.lag import LagCheck
+from quorumbook.contracts.providers.member import Ask, Asking, Member
 from quorumbook.contracts.providers.tally import Tally
 
 BEHIND_MAX: Final[Mapping[str, int]] = MappingProxyType(
@@ -26,9 +27,6 @@ OLD_SECONDS: Final[Mapping[str, int]] = MappingProxyType(
 _LOWEST_SECONDS: Final = 300
 _NEAR_BLOCKS: Final = 8
 _NEAR_SECONDS: Final = 2
-
-Ask = Callable[[Member, Sequence[Call]], Asking[list[Answer] | None]]
-"""Returns a provider's answers; None if it has failed."""
 
 
 class NoAgreementError(NodeError):
@@ -71,14 +69,18 @@ class Comparison:
         tallies = {place: Tally(one) for place, one in enumerate(calls) if not is_head(one)}
         yield from self._collect(list(tallies.values()))
         agreed = {place: tally.agreed() for place, tally in tallies.items()}
+        differing = [one for one in tallies.values() if _differs(one)]
         for place, tally in tallies.items():
             tallies[place] = yield from self._at_one_block(tally)
         yield from self._collect(list(tallies.values()))
+        for tally in tallies.values():
+            self._blame(tally)
+        if differing:  # Only one, so that a provider cannot multiply the calls.
+            yield from self._check_lag(differing[0])
         found = []
         for place, call in enumerate(calls):
             if place in tallies:
                 # The fixed block shows who lies, but may be older than what two have agreed on.
-                self._blame(tallies[place])
                 found.append(agreed[place] or self._decide(tallies[place]))
                 continue
             head = yield from self._head(str(depth_of(call)))
@@ -101,8 +103,7 @@ class Comparison:
     def _at_one_block(self, tally: Tally) -> Asking[Tally]:
         """Return the call for a fixed block if providers differ: one may only be a block ahead."""
         depth, (method, parameters) = depth_of(tally.call), tally.call
-        differs = len(tally.answers) > 1 and tally.dissenters() and not is_estimate(tally.call)
-        if not differs or depth not in DEPTHS:
+        if not _differs(tally) or depth not in DEPTHS:
             return tally
         head = yield from self._head(depth)
         if "error" in head:
@@ -116,6 +117,11 @@ class Comparison:
                 member.note_difference(tally.call[0])
         for member, answer in tally.errors.items() if tally.agreed() else ():
             member.rest(f"answers: {answer['error']['message']}")
+
+    def _check_lag(self, tally: Tally) -> Asking[None]:
+        safe_block = max(self._known.newest.get(one, -1) for one in ("safe", "finalized"))
+        for member in (yield from LagCheck(tally, self._ask, safe_block).contradicted()):
+            member.note_difference(tally.call[0])
 
     def _decide(self, tally: Tally) -> Answer:
         method, answers = tally.call[0], list(tally.answers.values())
@@ -195,6 +201,10 @@ class Comparison:
 def is_head(call: Call) -> bool:
     """Return whether a call asks for the newest block of a depth."""
     return call[0] in {BLOCK, "eth_blockNumber"} and depth_of(call) in DEPTHS
+
+
+def _differs(tally: Tally) -> bool:
+    return len(tally.answers) > 1 and bool(tally.dissenters()) and not is_estimate(tally.call)
 
 
 def _blocks(tally: Tally) -> list[Answer]:

@@ -2,7 +2,7 @@
 
 import re
 import time
-from collections.abc import Generator, Sequence
+from collections.abc import Callable, Generator, Sequence
 from typing import Final, TypeVar
 
 from quorumbook.config.chain_providers import provider_name
@@ -94,6 +94,10 @@ class Member:
         except StopIteration as end:
             answers: list[Answer] = end.value
             return answers
+
+
+Ask = Callable[[Member, Sequence[Call]], Asking[list[Answer] | None]]
+"""Returns a provider's answers; None if it has failed."""
 
 
 def is_passing(answer: Answer) -> bool:

@@ -30,6 +30,10 @@ class Tally:
         """Return whether a provider should be asked."""
         return member not in self.answers and member not in self.errors and self.agreed() is None
 
+    def content_of(self, member: Member) -> object:
+        """Return the part of a provider's answer that is compared; None without an answer."""
+        return _content(self.answers[member]) if member in self.answers else None
+
     def agreed(self) -> Answer | None:
         """Return an answer that two providers give, or an estimate that no single one has set."""
         answers = list(self.answers.values())

@@ -216,3 +216,51 @@ def test_two_keys_of_one_host_are_one_provider() -> None:
 
 def test_provider_a_block_behind_hides_nothing_that_the_others_have() -> None:
     assert int(Nodes(Node(), Node(HEAD - 1), Node()).ask(CALL), 16) == HEAD
+
+
+def _events(*blocks: int) -> list[dict[str, Any]]:
+    return [{"blockNumber": hex(one), "logIndex": "0x0", "topics": []} for one in blocks]
+
+
+@pytest.mark.parametrize(
+    ("head", "shown", "true", "is_alarm"),
+    [
+        (HEAD, [], [5], True),
+        (HEAD, [5], [5, HEAD - 200], True),
+        (HEAD, [5, 6], [5], True),
+        (HEAD - 201, [5], [5, HEAD - 200], False),
+        (HEAD, [5], [5, HEAD - 10], False),  # Another node behind its URL may lag.
+        (HEAD + 1, [5, HEAD + 1], [5], False),
+    ],
+)
+def test_hidden_or_invented_event_is_an_alarm_and_lag_is_not(
+    head: int, shown: list[int], true: list[int], *, is_alarm: bool
+) -> None:
+    honest = (Node(eth_getLogs=_events(*true)) for _ in range(2))
+    nodes = Nodes(Node(head, eth_getLogs=_events(*shown)), *honest)
+    assert [int(one["blockNumber"], 16) for one in nodes.ask(("eth_getLogs", [{}]))] == true
+    assert nodes.alarms == [is_alarm, False, False]
+
+
+def test_hidden_event_is_an_alarm_with_two_providers() -> None:
+    nodes = Nodes(Node(eth_getLogs=[]), Node(eth_getLogs=_events(5)), agree=True)
+    with pytest.raises(NodeError, match="differ about eth_getLogs"):
+        nodes.ask(("eth_getLogs", [{}]))
+    assert nodes.alarms == [True, True]
+
+
+@pytest.mark.parametrize(("changed_at", "is_alarm"), [(0, True), (HEAD - 10, False)])
+def test_lie_about_only_the_newest_block_is_an_alarm_and_a_recent_value_is_not(
+    changed_at: int, *, is_alarm: bool
+) -> None:
+    def answer(method: str, parameters: Any) -> Any:
+        if method != "eth_call":
+            return usual(method, parameters)
+        block = parameters[-1]
+        return "0xff" if block == "latest" or int(block, 16) < changed_at else "0x01"
+
+    first = Node()
+    usual, first.answer = first.answer, answer
+    nodes = Nodes(first, Node(eth_call="0x01"), Node(eth_call="0x01"))
+    assert nodes.ask(CALL) == "0x01"
+    assert nodes.alarms == [is_alarm, False, False]
