@@ -45,6 +45,12 @@ def execute(web3: Web3, sender: LocalAccount, transactions: Sequence[Transaction
             f"the node {error}. Look it up before you repeat the command"
             + (f". Also sent: {', '.join(others)}" if others else "")
         ) from error
+    except NodeError as error:
+        sent = [*(one.transaction for one in receipts), *own.pending.values()]
+        if transactions[1:] and (others := [one for one in sent if one not in str(error)]):
+            # The error keeps its class, on which callers depend.
+            error.args = (f"{error}. Already sent: {', '.join(others)}",)
+        raise
     except KeyboardInterrupt as error:
         if not own.pending:
             raise

@@ -1,4 +1,4 @@
-"""What a node's error means for a transaction: the vault reverts, or no block can hold it."""
+"""What a node's error means for a transaction, such as a revert or too low a price."""
 
 from typing import Any, Final
 
@@ -8,6 +8,7 @@ from quorumbook.cluster.chain.rpc_nodes import BadNodeError
 from quorumbook.cluster.chain.vault_chain import RefusedError
 from quorumbook.cluster.output.visible_text import visible
 from quorumbook.contracts import reverts
+from quorumbook.contracts.json_rpc import Answer
 from quorumbook.contracts.providers.answers import is_revert
 
 _TEXT_MAX: Final = 200
@@ -20,6 +21,9 @@ _TOO_LARGE: Final = (
     "oversized data",
 )
 """Messages of several kinds of nodes for a transaction that no block can hold."""
+_KNOWN: Final = ("already known", "already imported", "alreadyknown", "already exists")
+_NONCE_USED: Final = ("nonce too low", "nonce is too low", "oldnonce")
+_TOO_CHEAP: Final = ("underpriced", "less than block base fee", "feetoolow", "fee too low")
 
 
 class TooLargeError(BadNodeError):
@@ -67,3 +71,22 @@ def _answer(error: Web3RPCError) -> dict[str, Any]:
     """Return the error object of a node's answer."""
     answer: Any = (error.rpc_response or {}).get("error")
     return answer if isinstance(answer, dict) else {}
+
+
+def is_accepted(answer: Answer) -> bool:
+    """Return whether a node has taken a transaction, now or earlier."""
+    return "error" not in answer or _mentions(answer, _KNOWN)
+
+
+def is_nonce_used(answer: Answer) -> bool:
+    """Return whether an error says that a block has a transaction with this nonce."""
+    return _mentions(answer, _NONCE_USED)
+
+
+def is_too_cheap(answer: Answer) -> bool:
+    """Return whether an error asks for a higher gas price."""
+    return _mentions(answer, _TOO_CHEAP)
+
+
+def _mentions(answer: Answer, phrases: tuple[str, ...]) -> bool:
+    return any(one in answer["error"]["message"].lower() for one in phrases)

@@ -11,6 +11,7 @@ from typing import Any, Final, NamedTuple
 from eth_account.signers.local import LocalAccount
 from eth_typing import ChecksumAddress
 
+from quorumbook.cluster.chain import node_errors
 from quorumbook.cluster.chain.data_fee import data_gas
 from quorumbook.cluster.chain.node_errors import TooLargeError, explain_answer
 from quorumbook.cluster.chain.steps import (
@@ -36,9 +37,6 @@ _LEAST_GAS: Final = 21_000
 _HASHES_KEPT: Final = 10
 _FIRST_PAUSE_S: Final = 0.05
 _PAUSE_MAX_S: Final = 1.0
-_KNOWN: Final = ("already known", "already imported", "alreadyknown", "already exists")
-_NONCE_USED: Final = ("nonce too low", "nonce is too low", "oldnonce")
-_TOO_CHEAP: Final = ("underpriced", "less than block base fee", "feetoolow", "fee too low")
 
 Reserve = Callable[[Mapping[int, int]], int]
 """Gets the highest costs in wei by nonce; returns how many may be sent, or raises for none."""
@@ -301,7 +299,7 @@ class Sender:
         return {
             one.nonce: name
             for one, (name, _), answer in zip(attempts, signed, answers, strict=True)
-            if _is_accepted(answer)
+            if node_errors.is_accepted(answer)
         }
 
     def _send_alone(self, attempt: _Attempt, terms: _Terms) -> Steps[str]:
@@ -309,13 +307,13 @@ class Sender:
         while True:
             name, call = self._sign(attempt)
             answer = yield from _ask_twice(call, name)
-            if _is_accepted(answer):
+            if node_errors.is_accepted(answer):
                 return name
-            if _mentions(answer, _NONCE_USED):  # Perhaps by this one, whose answer was lost.
+            if node_errors.is_nonce_used(answer):  # Perhaps by this one, whose answer was lost.
                 (receipt,) = yield from _ask(("eth_getTransactionReceipt", [name]), name)
                 if receipt.get("result"):
                     return name
-            if _mentions(answer, _TOO_CHEAP) and self._replaces:
+            if node_errors.is_too_cheap(answer) and self._replaces:
                 attempt = attempt._replace(offer=attempt.offer.raised())
                 self._allowed([attempt], terms)
                 continue
@@ -327,7 +325,7 @@ class Sender:
                 attempt = attempt._replace(gas=attempt.least_gas)  # It may fit without the spare.
                 continue
             reason = f"answers: {answer['error']['message']}"
-            if _mentions(answer, _TOO_CHEAP):
+            if node_errors.is_too_cheap(answer):
                 raise NodeError(
                     f"{reason}. The gas price has risen, or another transaction of {self.address} "
                     f"is pending: try again later, unless a block takes {name}"
@@ -390,14 +388,6 @@ def _ask(call: Call, transaction: str) -> Steps[list[Answer]]:
         return (yield [call])
     except NodeError as error:
         raise UnknownOutcomeError(str(error), transaction) from error
-
-
-def _is_accepted(answer: Answer) -> bool:
-    return "error" not in answer or _mentions(answer, _KNOWN)
-
-
-def _mentions(answer: Answer, phrases: Sequence[str]) -> bool:
-    return any(one in answer["error"]["message"].lower() for one in phrases)
 
 
 def _ether(wei: int) -> str:

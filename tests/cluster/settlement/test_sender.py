@@ -12,6 +12,7 @@ from hexbytes import HexBytes
 from web3 import Web3
 
 from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.chain.executing import execute
 from quorumbook.cluster.chain.sender import Sender, Transaction, UnknownOutcomeError
 from quorumbook.cluster.chain.steps import run
 from quorumbook.contracts import deploy
@@ -112,6 +113,20 @@ def test_receipt_of_a_transaction_that_beats_its_replacement_is_found(payer: Pay
         first = payer.send(1)
         assert payer.send(1, dropping) != first
     assert payer.executed(1) == [first[0]]
+
+
+def test_failed_command_names_the_transaction_that_it_has_already_sent(payer: Payer) -> None:
+    taken: list[str] = []
+
+    def refuse_second(nonce: int, parameters: Any) -> Any:
+        if nonce:
+            return refused(-32000, "transaction underpriced")
+        taken.append(payer.ask(SEND, parameters))
+        return taken[0]
+
+    with payer.through(refuse_second) as (node, _), pytest.raises(NodeError) as caught:
+        execute(node, payer.account, [Transaction(payer.payee, b"", 30_000, 1)] * 2)
+    assert f"Already sent: {taken[0]}" in str(caught.value)
 
 
 def test_gap_after_a_silently_dropped_transaction_is_filled(payer: Payer) -> None:
