@@ -1,7 +1,7 @@
-"""Orders, payments, openings and results whose callers no longer wait. They are not sent again.
+"""Orders, payments, grants, openings and results are not sent again once nobody waits for them.
 
 A command that asks for nothing takes the sequence of each, so later commands still run once and in
-order. Cancels and other commands that may limit a risk are always sent.
+order. Cancels and other commands that only limit a risk are always sent.
 """
 
 from __future__ import annotations
@@ -25,7 +25,8 @@ _DROPPED: Final = frozenset(
         *(commands.SPLIT, commands.MERGE_SETS, commands.CONVERT, commands.MERGE_OUTCOMES),
         *(commands.TRANSFER, commands.WITHDRAW_REQUEST, commands.STOP_LIFT),
         *(commands.MARKET_OPEN, commands.MARKET_RESOLVE, commands.MARKET_VOID),
-        *(commands.EVENT_RESOLVE, commands.PROPOSE, commands.DECIDE),
+        *(commands.EVENT_RESOLVE, commands.PROPOSE, commands.DECIDE, commands.AUCTION_CALL),
+        *(commands.APPROVAL_SET, commands.AGENT_SET, commands.KEY_GRANT),
     }
 )
 

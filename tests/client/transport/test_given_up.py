@@ -1,6 +1,7 @@
 """An order is not sent again after its caller has given up."""
 
 import asyncio
+import struct
 
 import pytest
 
@@ -8,6 +9,7 @@ from quorumbook.client import OutcomeUnknownError, Reply
 from quorumbook.client.transport import session
 from quorumbook.client.transport.given_up import drop_given_up
 from quorumbook.client.transport.resend import ResendQueue
+from quorumbook.node.domain import commands
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import CANCEL, PAUSE, PLACE
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
@@ -41,6 +43,23 @@ def test_halt_is_sent_and_a_resumption_is_not() -> None:
     queue.add(frames.take(), 2)
     drop_given_up(queue, {1: 0.0, 2: 0.0}, 5)
     assert kinds(queue) == [PAUSE, CANCEL]
+
+
+@pytest.mark.parametrize(
+    ("grant", "end"),
+    [
+        (commands.APPROVAL_SET, commands.APPROVAL_END),
+        (commands.APPROVAL_SET, commands.APPROVAL_TIGHTEN),
+        (commands.AGENT_SET, commands.AGENT_REVOKE),
+        (commands.KEY_GRANT, commands.KEY_REVOKE),
+    ],
+)
+def test_revocation_is_sent_and_a_grant_is_not(grant: int, end: int) -> None:
+    queue = ResendQueue(4)
+    for sequence, kind in enumerate((grant, end), 1):
+        queue.add(struct.pack("<IHxxQ", 16, kind, sequence), 1)
+    drop_given_up(queue, {1: 0.0, 2: 0.0}, 5)
+    assert kinds(queue) == [CANCEL, end]
 
 
 @pytest.mark.integration
