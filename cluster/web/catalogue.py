@@ -28,7 +28,8 @@ from quorumbook.cluster.catalogue.tables import (
     read_entries,
     write_entry,
 )
-from quorumbook.cluster.web.side_names import checked_names, is_up_or_down
+from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
+from quorumbook.cluster.web.side_names import checked_names, contradicts, is_up_or_down
 from quorumbook.cluster.web.views.about import MS, About, Evidence, SeriesPeriod, TextChange
 
 __all__ = ["LOST", "Catalogue", "CatalogueError", "Kind", "Subjects", "slug_of"]
@@ -83,6 +84,10 @@ def _about(entry: Entry, number: int, name: str) -> About:
     )
     title, picture = entry["title"] or name, entry["picture"]
     first_title = next((one.before for one in changes if one.field == "title"), title)
+    if contradicts(name, first_title) and contradicts(name, title):
+        # Whoever rewrites a title in the database can rewrite its record of changes, too.
+        others = (one for one in changes if one.field != "title")
+        changes = (TextChange("title", name, int(entry["changed_at"] or 0) // MS), *others)
     period, rule = None, orjson.loads(entry["resolver_rule"] or "{}")
     sides, title = checked_names(name, title, rule)
     if entry["series"]:
@@ -244,6 +249,8 @@ class Catalogue:
         entry = self._entry(
             Kind.EVENT if isinstance(record, EventRecord) else Kind.MARKET, record.number
         )
+        if entry and MATCH_MARKET.fullmatch(record.name) and isinstance(record, MarketRecord):
+            return self.about(Kind.MARKET, record.number, record.name).title
         return (entry and entry["title"]) or record.name
 
     def number(self, kind: Kind, text: str) -> int:

@@ -1,4 +1,4 @@
-"""Checks the database's names for YES and NO against the market's name in the log.
+"""Checks the database's titles, and its names for YES and NO, against the names in the log.
 
 Several programs may write the catalogue. None of them must be able to swap two buttons.
 """
@@ -8,8 +8,12 @@ from collections.abc import Mapping
 from typing import Final
 
 from quorumbook.cluster.catalogue.team_names import MATCH_MARKET, match_titles, names_digest
+from quorumbook.cluster.parsing.titles import log_name, name_key
+from quorumbook.cluster.parsing.typed_names import plain_name
 
-_PERIOD: Final = re.compile(r"[a-z0-9-]+ \d\S*")
+_PERIOD: Final = re.compile(r"[a-z0-9-]+ \d\S*( up)?")
+_SCHEDULED: Final = re.compile(r"[a-z0-9-]+ (#\S+|\d{4}-\d\d-\d\dT\S+( up| >\S+)?)")
+"""The names that the scheduler gives to matches and periods. They are not titles."""
 _ANSWERS: Final = frozenset({"yes", "no", "up", "down"})
 _UNNAMED: Final = match_titles("Home team", "Away team")
 
@@ -17,6 +21,13 @@ _UNNAMED: Final = match_titles("Home team", "Away team")
 def is_up_or_down(name: str) -> bool:
     """Return whether a name has only a series and a time, and so no question of its own."""
     return bool(_PERIOD.fullmatch(name))
+
+
+def contradicts(name: str, title: str) -> bool:
+    """Return whether a name in the log was made from another title."""
+    if not name or _SCHEDULED.fullmatch(name) or MATCH_MARKET.fullmatch(name):
+        return False
+    return all(name_key(log_name(one)) != name_key(name) for one in (title, plain_name(title)))
 
 
 def checked_names(name: str, title: str, rule: Mapping[str, object]) -> tuple[tuple[str, ...], str]:

@@ -6,10 +6,12 @@ import orjson
 import pytest
 
 from quorumbook.cluster.catalogue.team_names import names_digest
+from quorumbook.cluster.parsing.titles import log_name
 from quorumbook.cluster.web.catalogue import _about
 
 EARLIER = "movable:both 2027-01-08T14:00:00Z 1a2b3c4d 5e6f7a8b"
 MATCH = f"{EARLIER} {names_digest('Owls', 'Foxes')}"
+LONG = "Will it rain on any of the seven days before the final, at the stadium?"
 HOME = MATCH.replace("both", "home")
 
 
@@ -39,5 +41,23 @@ def test_sides_have_only_names_that_the_log_confirms(
 def test_only_a_period_is_up_or_down() -> None:
     entry = defaultdict(str, series="a", period_start="0", period_end="1")
     entry["resolver_rule"] = '{"starts": "now"}'
-    names = "a 2030-01-01T14:00:00Z/1h", "a 2030-01-01T14:00:00Z/1h >5", "Will ETH fall?"
+    names = "a 2030-01-01T14:00:00Z/1h up", "a 2030-01-01T14:00:00Z/1h >5", "Will ETH fall?"
     assert [_about(entry, 1, one).up_or_down for one in names] == [True, False, False]
+
+
+@pytest.mark.parametrize("changes", ["", '{"title": {"before": "No rain!", "at_ns": 1}}'])
+@pytest.mark.parametrize(
+    ("name", "title"), [("Rain?", "No rain?"), ("Yes", "No"), (log_name(LONG), f"{LONG} Not?")]
+)
+def test_rewritten_title_is_shown_as_a_change(name: str, title: str, changes: str) -> None:
+    (change,) = _about(defaultdict(str, title=title, changes=changes), 1, name).changes
+    assert (change.field, change.before) == ("title", name)
+
+
+@pytest.mark.parametrize(
+    "name",
+    [log_name(LONG), "", MATCH, "cup #17/2"]
+    + [f"a 2030-01-01T14:00:00Z/1h{end}" for end in ("", " up", " >5")],
+)
+def test_long_or_scheduled_title_is_no_change(name: str) -> None:
+    assert not _about(defaultdict(str, title=LONG), 1, name).changes

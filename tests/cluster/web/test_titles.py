@@ -112,6 +112,7 @@ def test_market_of_a_series_has_period_price_to_beat_and_evidence(
     market = shown(venue, trade(venue.terminal.data, work), evidence=evidence)
     period = {"name": "btc", "starts_at": start * 1_000, "ends_at": (start + 86_400) * 1_000}
     assert (market["name"], market["series"], market["price_to_beat"]) == ("Up?", period, "99.5")
+    assert (market["up_or_down"], market["text_changes"]) == (True, [])
     events = venue.reader("GET", "/v1/events?series=btc&state=all").json["data"]
     assert [(one["id"], one["series"]) for one in events] == [(market["event"], period)]
 
