@@ -34,6 +34,12 @@ def provider_name(url: str) -> str:
     return urlsplit(url).netloc.rpartition("@")[2]
 
 
+def company(url: str) -> str:
+    """Return the last two parts of a host's name; all of an IP address or a name with a port."""
+    name = provider_name(url).lower()
+    return ".".join(name.split(".")[-2:]) if name[-1:].isalpha() else name
+
+
 def independent(urls: Sequence[str]) -> list[str]:
     """Return the first URL of each host, because two keys of one provider are not two opinions.
 

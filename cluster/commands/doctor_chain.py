@@ -1,12 +1,17 @@
 """Finds the vault and the chain providers that a folder's programs use, for `doctor`."""
 
+import os
 import re
+import tomllib
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
+from quorumbook.cluster.markets.programs import remembered_file
+from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE, chain_urls
 from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import ConfigError, load_settler
@@ -23,6 +28,7 @@ class _User(NamedTuple):
 
 def check_chain(root: Path) -> Iterator[Finding]:
     """Yield the findings about the vault, its token and the providers."""
+    yield from _check_feed_providers(root)
     bound, users = bound_vault(root), list(_users(root))
     places = [(provider_urls(bound.url), bound.vault)] if bound else []
     places += [(one.urls, one.vault) for one in users if one.vault]
@@ -46,11 +52,36 @@ def check_chain(root: Path) -> Iterator[Finding]:
         yield from chain_findings.check_payments(urls, vault, dict(_senders(users)))
 
 
+def _check_feed_providers(root: Path) -> Iterator[Finding]:
+    for urls in dict.fromkeys(filter(None, map(provider_urls, _feed_providers(root)))):
+        from quorumbook.cluster.settlement.procedures.chain_findings import check_feed_providers
+
+        yield from check_feed_providers(urls)
+
+
+def _feed_providers(root: Path) -> list[str]:
+    """Return the lists through which programs read Chainlink. Variables replace a file's list."""
+    found = [os.environ.get(CHAINS_VARIABLE, "")]
+    for file in sorted(root.glob("env/*.env")):
+        with suppress(OSError, ValueError):
+            found.append(_variables(file).get(CHAINS_VARIABLE, ""))
+    if not any(found):
+        with suppress(OSError, ValueError, DeploymentError):
+            file = remembered_file(root) or root / "markets" / "markets.toml"
+            table = tomllib.loads(file.read_text("utf-8-sig")).get("resolvers")
+            found.append(" ".join(chain_urls(table)) if isinstance(table, dict) else "")
+    return found
+
+
+def _variables(file: Path) -> dict[str, str]:
+    return dict(re.findall(r"(?m)^(\w+)=(.*)$", file.read_text()))
+
+
 def _users(root: Path) -> Iterator[_User]:
     """Yield each program with providers. One with wrong settings reports that itself."""
     for file in sorted(root.glob("env/*.env")):
         with suppress(OSError, ValueError):
-            values = dict(re.findall(r"(?m)^(\w+)=(.*)$", file.read_text()))
+            values = _variables(file)
             if urls := provider_urls(values.get("QUORUMBOOK_RPC", "")):
                 agree = values.get(AGREE_VARIABLE) == "1"
                 yield _User(file.stem, urls, agree, values.get("VAULT", ""))

@@ -22,7 +22,7 @@ from quorumbook.cluster.markets.resolvers.reading import (
 )
 from quorumbook.cluster.markets.source import Chainlink
 from quorumbook.cluster.output.times import chain_time
-from quorumbook.config.chain_providers import must_agree, provider_name, provider_urls
+from quorumbook.config.chain_providers import company, must_agree, provider_urls
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.providers.provider_list import ProviderList
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -72,7 +72,7 @@ class ChainlinkReader:
         self._nodes = [_Node(url) for url in provider_urls(" ".join(urls))]
         self._chains: dict[_Node, int] = {}
         self._asked_at = float("-inf")
-        self._lists: dict[tuple[int, str], _Node] = {}
+        self._lists: dict[tuple[int, str, bool], _Node] = {}
         self._known: dict[tuple[Chainlink, int], tuple[_Block, Reading | str]] = {}
         """For a time: the first block after it, and the price or why there is none."""
 
@@ -154,12 +154,14 @@ class ChainlinkReader:
         # A company has one vote, also if its node of another chain claims to be of this one.
         by_company: dict[str, str] = {}
         for one in sorted(possible, key=lambda one: one not in self._chains):
-            by_company.setdefault(_company(one.url), one.url)
+            by_company.setdefault(company(one.url), one.url)
         urls = list(by_company.values()) if len(by_company) > 1 else [one.url for one in possible]
-        if not must_agree(max(len(urls), sum(one in self._chains for one in possible))):
+        needs_two = must_agree(max(len(urls), sum(one in self._chains for one in possible)))
+        # A third that names another chain must not end the comparison of the two that are left.
+        if not needs_two and not (urls[1:] and must_agree(len(self._nodes))):
             return possible
-        if (key := (chain, " ".join(urls))) not in self._lists:
-            self._lists[key] = _Node(key[1], chain)
+        if (key := (chain, " ".join(urls), needs_two)) not in self._lists:
+            self._lists[key] = _Node(key[1], chain, needs_two=needs_two)
         return [self._lists[key]]
 
     async def close(self) -> None:
@@ -171,11 +173,11 @@ class ChainlinkReader:
 class _Node:
     """One node of a chain. Every call may raise NodeError."""
 
-    def __init__(self, url: str, chain: int = 0) -> None:
+    def __init__(self, url: str, chain: int = 0, *, needs_two: bool = True) -> None:
         self.url = url
         self.host = ", ".join(str(urlsplit(one).hostname) for one in provider_urls(url))
         self.provider = HttpProvider(
-            ProviderList(url, chain, agree=True), _TIMEOUT_SECONDS, needs_two=True
+            ProviderList(url, chain, agree=True), _TIMEOUT_SECONDS, needs_two=needs_two
         )
 
     async def chain(self) -> int:
@@ -222,12 +224,6 @@ class _Node:
             kind = _NoFeedError if "revert" in message.casefold() else NodeError
             raise kind(f"answers {method} with: {message}")
         return answer["result"]
-
-
-def _company(url: str) -> str:
-    """Return the last two parts of a host's name; all of an IP address or a name with a port."""
-    name = provider_name(url).lower()
-    return ".".join(name.split(".")[-2:]) if name[-1:].isalpha() else name
 
 
 def _quantity(text: object) -> int:

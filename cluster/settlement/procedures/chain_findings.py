@@ -11,25 +11,47 @@ from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
 from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.settlement.procedures.lasting_terms import doubts, token_mistakes
-from quorumbook.config.chain_providers import ADVISED, independent, must_agree, provider_name
+from quorumbook.config.chain_providers import (
+    ADVISED,
+    company,
+    independent,
+    must_agree,
+    provider_name,
+)
 from quorumbook.contracts import deploy
 from quorumbook.contracts.providers.comparison import BEHIND_MAX
 
 _PROVIDERS: Final = "providers"
 _PAGE: Final = "docs/exchange/chain-providers.md"
+_NAME_THREE: Final = f"name three providers of different companies: {_PAGE}"
 _DAYS_LEAST: Final = 3
 
 
 def check_count(who: str, urls: Sequence[str], *, agree: bool) -> Iterator[Finding]:
     """Ask for three providers of different hosts. This makes no call."""
-    advice = f"name three providers of different companies: {_PAGE}"
     urls = independent(urls)
     if not must_agree(len(urls), is_wanted=agree):
-        yield Finding(_PROVIDERS, "warning", f"{who} believes one chain provider", advice)
+        yield Finding(_PROVIDERS, "warning", f"{who} believes one chain provider", _NAME_THREE)
     elif len(urls) < ADVISED:
-        yield Finding(_PROVIDERS, "warning", f"{who} needs both of its two providers", advice)
+        yield Finding(_PROVIDERS, "warning", f"{who} needs both of its two providers", _NAME_THREE)
     elif len(set(map(provider_name, urls))) < len(urls):
-        yield Finding(_PROVIDERS, "warning", f"{who} counts one host as two providers", advice)
+        yield Finding(_PROVIDERS, "warning", f"{who} counts one host as two providers", _NAME_THREE)
+
+
+def check_feed_providers(urls: Sequence[str]) -> Iterator[Finding]:
+    """Ask each provider of Chainlink's feeds for its chain, and ask for three of each chain."""
+    by_chain: dict[int, dict[str, str]] = {}
+    for url in urls:
+        try:
+            with deploy.connect(url) as web3:
+                by_chain.setdefault(web3.eth.chain_id, {})[company(url)] = provider_name(url)
+        except deploy.FAILURES as error:
+            text = f"{provider_name(url)}, for Chainlink: {error}"
+            yield Finding(_PROVIDERS, "warning", text, f"repair or replace it: {_PAGE}")
+    for chain, names in by_chain.items():
+        if len(names) < ADVISED:
+            text = f"Chainlink on chain {chain} is read only through {' and '.join(names.values())}"
+            yield Finding(_PROVIDERS, "warning", text, _NAME_THREE)
 
 
 def check_each(urls: Sequence[str], vault: str) -> Iterator[Finding]:

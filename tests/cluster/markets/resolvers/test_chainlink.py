@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from contextlib import AsyncExitStack
 from dataclasses import replace
 from decimal import Decimal
+from typing import Any
+from unittest.mock import patch
 
 import pytest
 from nacl.signing import SigningKey
@@ -20,10 +22,12 @@ from quorumbook.cluster.markets.resolvers.resolver import Resolver
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.source import parse_source
 from quorumbook.cluster.output.times import chain_time
+from quorumbook.contracts.providers.health import BY_URL
 from quorumbook.contracts.toolchain import missing
 from quorumbook.node.domain.terms import MarketState, Role
 from tests.support.chainlink.feeds import Feeds, running_feeds
 from tests.support.markets import file_of, running_exchange
+from tests.support.settlement.rpc_provider import CannedResponse, Provider
 
 pytestmark = [
     pytest.mark.slow,
@@ -201,6 +205,24 @@ def test_next_node_is_asked_and_no_failure_shows_its_key(feeds: Feeds) -> None:
     assert read(feeds, at, (down, feeds.url)).value == 101
     with pytest.raises(SourceFailedError, match=r"^the node at 127.0.0.1 cannot be reached$"):
         read(feeds, at, (down,))
+
+
+def test_node_of_another_chain_leaves_the_other_two_compared(feeds: Feeds) -> None:
+    def lie(method: str, parameters: Any) -> Any:
+        found = feeds.ask(method, *parameters)
+        return found.replace(f"{101 * USD:064x}", f"{1:064x}") if method == "eth_call" else found
+
+    at = feeds.update(101 * USD)
+    feeds.wait(1)
+    with Provider(lambda *_: "0x1").running() as other, Provider(lie).running() as liar:
+        with (
+            patch.dict(BY_URL, clear=True),
+            pytest.raises(SourceFailedError, match="differ about eth_call"),
+        ):
+            read(feeds, at, (other.url, liar.url, feeds.url))
+        liar.before = lambda _: CannedResponse("", 502)
+        with patch.dict(BY_URL, clear=True):
+            assert read(feeds, at, (other.url, liar.url, feeds.url)).value == 101
 
 
 def test_wrong_chain_or_address_is_a_failure(feeds: Feeds) -> None:
