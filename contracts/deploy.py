@@ -106,15 +106,16 @@ class Finding(NamedTuple):
 
 
 @contextmanager
-def connect(url: str, *, needs_two: bool = False) -> Iterator[Web3]:
+def connect(url: str, *, needs_two: bool = False, agree: bool = False) -> Iterator[Web3]:
     """Give a connection to one or more providers. Errors name hosts, and never a whole address.
 
-    `ProviderList.ask` explains `needs_two`. It also compares two that have not opted in.
+    `ProviderList.ask` explains `needs_two`. Two providers are then compared while both answer.
+    With `agree`, the exchange has opted in, and both must answer.
     """
     is_list = len(provider_urls(url)) > 1
     seconds = _TIMEOUT_IN_LIST_S if is_list else _TIMEOUT_S
     providers = ProviderList(url, agree=needs_two, tries=_TRIES)
-    needs_two = needs_two and must_agree(len(providers.health))
+    needs_two = needs_two and must_agree(len(providers.health), is_wanted=agree)
     web3 = Web3(NodeProvider(providers, seconds, needs_two=needs_two))
     web3.middleware_onion.remove("validation")  # It asks for the chain's ID before every call.
     try:

@@ -111,9 +111,11 @@ class VaultReader:
 
 
 @contextmanager
-def open_vault(url: str, vault: str, *, needs_two: bool = False) -> Iterator[VaultReader]:
+def open_vault(
+    url: str, vault: str, *, needs_two: bool = False, agree: bool = False
+) -> Iterator[VaultReader]:
     """Give the vault at an address. Raises DeploymentRefusedError where there is none."""
-    with deploy.connect(url, needs_two=needs_two) as web3:
+    with deploy.connect(url, needs_two=needs_two, agree=agree) as web3:
         found = VaultReader(url, web3, deploy.address(vault))
         if not _is_vault(found):
             raise deploy.DeploymentRefusedError(

@@ -11,7 +11,7 @@ from quorumbook.cluster.backups.restore_point import RestorePoint, read_point, w
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.cluster.settlement.bound_vault import bound_vault, settlers_providers
 from quorumbook.config.chain_providers import must_agree, provider_urls
 from quorumbook.config.settler import is_http_address
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
@@ -31,7 +31,8 @@ def require_agreement(data: Path, rpc: str | None) -> bool:
         if state is None or halt not in await client.queries.pauses():
             return False
         assert point is not None
-        await _compare(client, state, _chain_nodes(data, rpc), point)
+        _, agree = settlers_providers(data)
+        await _compare(client, state, _chain_nodes(data, rpc), point, agree=agree)
         return True
 
     with failures_explained():
@@ -59,7 +60,7 @@ def _chain_nodes(data: Path, rpc: str | None) -> tuple[str, ...]:
 
 
 async def _compare(
-    client: Client, state: VaultRecord, urls: tuple[str, ...], point: RestorePoint
+    client: Client, state: VaultRecord, urls: tuple[str, ...], point: RestorePoint, *, agree: bool
 ) -> None:
     from quorumbook.cluster.chain.vault_chain import ChainError
     from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
@@ -78,7 +79,7 @@ async def _compare(
             tries=_TRIES,
             may_scan=True,
             agree=True,
-            needs_two="always" if must_agree(len(urls)) else "never",
+            needs_two="always" if must_agree(len(urls), is_wanted=agree) else "never",
         )
     )
     try:

@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections.abc import Awaitable, Callable, Iterator, Sequence
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
@@ -13,6 +13,8 @@ from quorumbook.client import Client
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.clients import read
+from quorumbook.config import ConfigError, load_settler
+from quorumbook.config.chain_providers import independent, must_agree, provider_urls
 
 DEVELOPMENT: Final = "dev"
 REACHED_SECONDS_MAX: Final = 180.0
@@ -48,6 +50,19 @@ def vault_file(root: Path) -> Path:
 def settler_file(root: Path) -> Path:
     """Return the configuration of a settler of this machine, to look at the chain with."""
     return root / "settler-1" / "settler.toml"
+
+
+def settlers_providers(root: Path) -> tuple[str, bool]:
+    """Return the providers of a settler in a folder, if any, and whether two of them must agree."""
+    for file in (
+        *sorted(root.glob("settler-*/settler.toml")),
+        *sorted(root.glob("machines/*/settler-*/settler.toml")),
+    ):
+        with suppress(ConfigError):
+            chain = load_settler(file).chain
+            urls = " ".join(chain.urls)
+            return urls, must_agree(len(independent(provider_urls(urls))), is_wanted=chain.agree)
+    return "", False
 
 
 def deposit(root: Path, owners: Sequence[bytes], amount: int) -> None:

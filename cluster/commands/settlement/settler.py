@@ -2,7 +2,6 @@
 
 import asyncio
 import sys
-from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -28,9 +27,8 @@ from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import print_lines, usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.settlement.bound_vault import chain_failures_explained
+from quorumbook.cluster.settlement.bound_vault import chain_failures_explained, settlers_providers
 from quorumbook.cluster.venue.play_money import require_no_play_money
-from quorumbook.config import ConfigError, load_settler
 
 if TYPE_CHECKING:
     from quorumbook.cluster.chain.vault_chain import Chain
@@ -92,9 +90,7 @@ def bind(
     async def work(client: Client) -> int:
         await require_no_play_money(client)
         if await client.vault.state(linearizable=True) is None:
-            await asyncio.to_thread(
-                _check_binding, rpc or _settlers_urls(data), chain_id, vault, fee_owner
-            )
+            await asyncio.to_thread(_check_binding, data, rpc, chain_id, vault, fee_owner)
         return (await client.vault.bind(chain_id, *addresses)).result
 
     account = trade(data, work)
@@ -104,18 +100,9 @@ def bind(
     )
 
 
-def _settlers_urls(data: Path) -> str:
-    for file in (
-        *data.glob("settler-*/settler.toml"),
-        *data.glob("machines/*/settler-*/settler.toml"),
-    ):
-        with suppress(ConfigError):
-            return " ".join(load_settler(file).chain.urls)
-    return ""
-
-
-def _check_binding(urls: str, chain_id: int, vault: str, fee_owner: str) -> None:
-    if not urls:
+def _check_binding(data: Path, rpc: str | None, chain_id: int, vault: str, fee_owner: str) -> None:
+    own, agree = settlers_providers(data)
+    if not (urls := rpc or own):
         print_lines("warning: without --rpc or QUORUMBOOK_RPC, the vault is not checked", err=True)
         if sys.stdin.isatty():
             click.confirm("A binding is for good. Bind it unchecked?", abort=True, err=True)
@@ -123,7 +110,7 @@ def _check_binding(urls: str, chain_id: int, vault: str, fee_owner: str) -> None
     from quorumbook.cluster.settlement.procedures.lasting_terms import check_binding
 
     with chain_failures_explained():
-        check_binding(urls, chain_id, vault, fee_owner)
+        check_binding(urls, chain_id, vault, fee_owner, agree=agree)
 
 
 @click.command("status", short_help="show the vault's state and progress")

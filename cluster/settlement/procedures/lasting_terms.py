@@ -58,9 +58,11 @@ def doubts(web3: Web3, guardian: str, fee_owner: str) -> Iterator[str]:
             yield f"the guardian {address} is one key, and nobody can replace it if it is lost"
 
 
-def check_binding(urls: str, chain_id: int, vault: str, fee_owner: str) -> None:
+def check_binding(
+    urls: str, chain_id: int, vault: str, fee_owner: str, *, agree: bool = False
+) -> None:
     """Raise DeploymentRefusedError unless a new exchange can settle with this vault."""
-    with open_vault(urls, vault, needs_two=True) as found:
+    with open_vault(urls, vault, needs_two=True, agree=agree) as found:
         owner = deploy.address(found.call("accounts", 1)[0])
         if found.chain_id != chain_id:
             reason = f"the vault is on chain {found.chain_id}, not {chain_id}"

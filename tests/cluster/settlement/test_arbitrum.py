@@ -1,6 +1,7 @@
 """Commands with Circle's USDC, real Safes, and providers that follow Arbitrum's rules."""
 
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -9,6 +10,10 @@ from quorumbook.cluster.chain.executing import execute
 from quorumbook.cluster.chain.node_errors import TooLargeError
 from quorumbook.cluster.chain.sender import Transaction
 from quorumbook.cluster.chain.vault_reader import open_vault
+from quorumbook.cluster.commands.settlement.settler import _check_binding
+from quorumbook.cluster.machines.placement import Vault
+from quorumbook.cluster.machines.program_settings import settler_settings
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.procedures import chain_findings
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
@@ -94,6 +99,19 @@ def test_bind_refuses_wrong_terms_and_account_show_explains_a_plain_transfer(sit
         (warning,) = terminal("account", "show", chain.circle)["warnings"]
     assert f"sent straight to the vault, in {sent.to_0x_hex()}" in warning
     assert "sent straight to the vault" in _troubles(site)
+
+
+def test_bind_needs_both_of_two_providers_once_the_settlers_do(site: Site, tmp_path: Path) -> None:
+    dead, file = ArbitrumProvider(site.chain.url), tmp_path / "settler-1" / "settler.toml"
+    dead.outage = DOWN
+    file.parent.mkdir()
+    with dead.running():
+        vault = Vault(urls=(dead.url, site.providers[0].url), chain_id=42161, address=site.vault)
+        file.write_text(settings := settler_settings(1, 9000, vault))
+        with pytest.raises(DeploymentError, match="two providers must agree"):
+            _check_binding(tmp_path, None, 42161, site.vault, site.guardian.address)
+        file.write_text(settings.replace("agree = true", ""))
+        _check_binding(tmp_path, None, 42161, site.vault, site.guardian.address)
 
 
 def test_command_finds_its_transaction_after_an_outage_that_took_the_answer(site: Site) -> None:
