@@ -25,6 +25,7 @@ from quorumbook.cluster.settlement.bound_vault import (
     settler_file,
 )
 from quorumbook.contracts import deploy
+from tests.support.exchanges import Operators
 from tests.support.paths import ROOT
 from tests.support.settlement.development_chain import CHAINS, need_anvil
 from tests.support.terminal import Terminal, settle
@@ -36,13 +37,13 @@ SIDE_PROCESSES = ["chain", "settler-1", "settler-2", "settler-3"]
 
 @pytest.fixture(params=[DEVELOPMENT, *([ANVIL] if ANVIL in CHAINS else [])])
 def qb(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Terminal]:
-    """Start a cluster with a development chain, and stop all its processes afterwards."""
+    """Start a real exchange with a development chain, and stop all its processes afterwards."""
     if request.param == ANVIL:
         need_anvil()
-    terminal = Terminal(tmp_path / "cluster")
+    terminal = Operators(tmp_path / "cluster")
     base = str(free_base_port())
     try:
-        chain = ("--chain", request.param)
+        chain = ("--kind", "real", "--chain", request.param)
         terminal("up", *chain, "--profile", "dev", "--base-port", base, "--detach")
         yield terminal
     finally:

@@ -21,6 +21,7 @@ from quorumbook.cluster.settlement.bound_vault import await_settled, settler_fil
 from quorumbook.cluster.settlement.state_tree.root_payload import Payment, RootPayload, write
 from quorumbook.node.wallet.keccak import keccak
 from tests.cluster.settlement.test_exits import DAY, USDC
+from tests.support.exchanges import Operators
 from tests.support.monitoring.background_trading import prepare
 from tests.support.monitoring.settlement_faults import SETTLERS, BoundVault
 from tests.support.terminal import Terminal, settle
@@ -30,10 +31,9 @@ pytestmark = pytest.mark.soak
 
 @pytest.fixture
 def cluster(tmp_path: Path) -> Iterator[Terminal]:
-    terminal = Terminal(tmp_path / "cluster")
+    terminal = Operators(tmp_path / "cluster")
     try:
-        options = ("--base-port", str(free_base_port()), "--detach")
-        terminal("up", "--chain", "dev", *options)
+        terminal("up", "--kind", "real", "--base-port", str(free_base_port()), "--detach")
         terminal("config", "limit", "batch_seconds", "1")
         prepare(terminal)
         yield terminal
