@@ -22,6 +22,7 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 _LEAST_NS: Final = 2 * NANOSECONDS_PER_SECOND
 _MARGIN_MAX_NS: Final = 30 * NANOSECONDS_PER_SECOND
 _RECHECK_MAX_NS: Final = 300 * NANOSECONDS_PER_SECOND
+_PUBLISHED_WITHIN_NS: Final = 3 * NANOSECONDS_PER_SECOND
 _GAP_NS: Final = 120 * NANOSECONDS_PER_SECOND
 """So long may pass between two tries of a resolver that runs."""
 
@@ -94,6 +95,11 @@ class Case:
         """How long before the end of the window the source is read for the last time."""
         usual = min(_MARGIN_MAX_NS, max(_LEAST_NS, (self.window_ns or 0) // 3))
         return self.least_margin_ns or usual
+
+    def may_be_unpublished(self, now_ns: int) -> bool:
+        """Return whether the start or the end is so recent that a sound source may lack it."""
+        times = self.rule.start_ns, self.rule.end_ns
+        return not self.poll_ns and any(0 <= now_ns - one < _PUBLISHED_WITHIN_NS for one in times)
 
     def next_reading_ns(self, resolution: ResolutionRecord) -> int:
         """Return when the source must be read again, while a result is proposed or disputed."""

@@ -190,7 +190,9 @@ class Resolver:
                     self._fail(case, f"the exchange rejects the result: {error.code.name}")
                 pause = _backoff(case, _READ_PAUSE_MAX_SECONDS)  # Each try reads the source.
             except (NotYetError, SourceFailedError, MarketsFileError, DatabaseError) as error:
-                self._fail(case, "" if isinstance(error, NotYetError) else str(error))
+                is_early = case.may_be_unpublished(self._clock())
+                if not (is_early and isinstance(error, SourceFailedError)):
+                    self._fail(case, "" if isinstance(error, NotYetError) else str(error))
                 pause = max(LOOK_SECONDS, _backoff(case, _READ_PAUSE_MAX_SECONDS))
                 if case.poll_ns and case.is_verified:  # The next reading waits for its turn.
                     pause = LOOK_SECONDS

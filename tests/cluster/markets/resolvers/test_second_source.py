@@ -2,8 +2,10 @@
 
 import pytest
 from aiohttp import web
+from structlog.testing import capture_logs
 
 from quorumbook.cluster.markets.model import MarketsFileError
+from tests.cluster.markets.resolvers.fast_time import BEGINS
 from tests.cluster.markets.resolvers.world import CHAINLINK, HALF, YES, World, now, with_world
 
 pytestmark = pytest.mark.integration
@@ -36,6 +38,23 @@ async def test_winner_is_paid_only_if_both_sources_name_it(
     assert (await world.queries.resolution(1) is None) == bool(failure)
     assert await world.paid(450) == paid
     assert "do not agree 80 seconds after the close, both" in (await world.entry())["rules"]
+
+
+@pytest.mark.parametrize(("late", "is_error"), [(1.5, False), (15, True)])
+@with_world
+async def test_value_that_comes_a_moment_after_the_close_is_no_error(
+    world: World, late: float, *, is_error: bool
+) -> None:
+    def answer(request: web.Request) -> object:
+        asked = int(request.path.rpartition("/")[2]) - BEGINS
+        return {} if asked > 10 and now() < asked + late else {"price": 99}
+
+    world.answer, file = answer, world.file(world.row(BOTH))
+    await world.sell(file)
+    with capture_logs() as logs:
+        await world.resolvers(file)
+        assert await world.paid(450) == YES
+    assert any(one["event"] == "resolver_failed" for one in logs) == is_error
 
 
 @with_world
