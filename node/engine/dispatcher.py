@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 
@@ -57,9 +59,10 @@ class Dispatcher:
 
     def __init__(self, state: State, result: CommandResult) -> None:
         """Execute on `state`, and write results into `result`, which the caller clears."""
-        self.state: State = state
-        self.result: CommandResult = result
-        self.request: OrderRequest = OrderRequest()
+        # mypyc passes a final attribute on without counting a reference.
+        self.state: Final[State] = state
+        self.result: Final[CommandResult] = result
+        self.request: Final[OrderRequest] = OrderRequest()
 
     def execute(self, session: Session, kind: i64, frame: bytes, offset: i64) -> Code:
         """Check the sender's key and role, and execute the command."""

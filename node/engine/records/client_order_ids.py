@@ -86,11 +86,11 @@ class ClientOrderIds:
 
     def free(self, client_order_id: i64) -> None:
         """Allow an id to be used again."""
-        if not self.has(client_order_id):
-            raise KeyError(client_order_id)
         ids = self.ids
+        gap: i64 = -1 if self.count == 0 else self._find(client_order_id)
+        if gap < 0 or ids[gap] == _FREE:
+            raise KeyError(client_order_id)
         mask: i64 = len(ids) - 1
-        gap = self._find(client_order_id)
         place = (gap + 1) & mask
         while ids[place] != _FREE:
             # Close the gap, or later probes would stop there. An entry never moves before its hash.
@@ -160,7 +160,7 @@ class RecentIds(Page):
     def __init__(self, account: i64, names: ClientOrderIds) -> None:
         """Start with none."""
         super().__init__(RECENT_IDS, account)
-        self.names: ClientOrderIds = names
+        self.names: Final[ClientOrderIds] = names
         self.ids: vec[i64] = vec[i64]()
         # The number of deleted ids at the front. The others are moved up only now and then.
         self.forgotten: i64 = 0

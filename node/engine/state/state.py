@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right, insort
-from typing import Any
+from typing import Any, Final
 
 from librt.strings import BytesWriter, write_i64_le
 from librt.vecs import vec
@@ -128,7 +128,7 @@ class State(Record):
         self.operator_count: i64 = 0
         self.session_count: i64 = 0
         self.limits: vec[i64] = vec[i64](genesis.limits)
-        self.treasury: Treasury = Treasury()
+        self.treasury: Final[Treasury] = Treasury()
         self.accounts: list[Account | None] = [None]  # By number; slot 0 is never used.
         self.accounts_by_address: PartitionedDict[Account] = PartitionedDict()
         self.events: list[Event | None] = [None]  # None also for those that are archived.
@@ -144,9 +144,9 @@ class State(Record):
         self.watched_sessions: dict[int, Session] = {}
         self.venue_pause: Pause = Pause(number_in(PAUSE_VENUE, 0))
         self.paused: i64 = 0  # Scopes that are paused now: mostly none. Derived.
-        self.pages: Pages = Pages()
+        self.pages: Final[Pages] = Pages()
         self.jobs: JobQueue = JobQueue(self.pages)
-        self.orders: Orders = Orders(self.pages)
+        self.orders: Final[Orders] = Orders(self.pages)
         self.delays: Delays = Delays(self.pages)
         self.timers: Timers = Timers(self.pages)
         self.account_pages: PageTable = PageTable(self.pages, records.ACCOUNT)
@@ -169,7 +169,7 @@ class State(Record):
         self.archive: Archive = Archive(self.pages)
         # The extra work that this group's commands have caused; not saved, see `work_quotas`.
         self.work_done: i64 = 0
-        self.writer: EventWriter = EventWriter()
+        self.writer: Final[EventWriter] = EventWriter()
         self.venue_page: Page = PageTable(self.pages, records.VENUE).put(0, self)
         self.treasury_page: Page = PageTable(self.pages, records.TREASURY).put(0, self.treasury)
 
