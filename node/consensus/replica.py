@@ -11,6 +11,7 @@ import asyncio
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
+from quorumbook.node.consensus.apply_backlog import ApplyBacklog
 from quorumbook.node.consensus.clock_watch import ClockWatch
 from quorumbook.node.consensus.errors import (
     ConsensusError,
@@ -163,6 +164,7 @@ class Replica(ReplicaStatus):
         self._telling: asyncio.TimerHandle | None = None
         self._sending: asyncio.TimerHandle | None = None
         self._slice_ends = self._hinted_at = 0.0
+        self._backlog: ApplyBacklog | None = None
 
     def _open_journal(self, directory: Path, files: FileSystem, segment_bytes: int) -> Journal:
         def nonce() -> int:
@@ -217,7 +219,12 @@ class Replica(ReplicaStatus):
             history=self._members.history,
         )
         guard.recovery.on_recovered = marker.clear
+        guard.election.is_second_choice = self._is_second_choice
         return guard
+
+    def _is_second_choice(self) -> bool:
+        is_behind = self._backlog is not None and self._backlog.is_long and not self.ready
+        return self.clock.differs_from_quorum or is_behind
 
     # Members.
 
@@ -373,12 +380,20 @@ class Replica(ReplicaStatus):
     def _apply_committed(self) -> None:
         core = self._core
         if core.applied_index == core.commit_index:
+            self._backlog = None
             return
         if self.guard.receiver.installing:
             return  # The state is about to be replaced by a later one.
-        self._slice_ends = self._now() + self._timing.apply_slice
+        now = self._now()
+        self._slice_ends = now + self._timing.apply_slice
         self.stats.entries_applied += core.apply_committed(self._slice_over)
         done = core.applied_index
+        if done == core.commit_index:
+            self._backlog = None
+        elif self._backlog is None:
+            self._backlog = ApplyBacklog(now, done)
+        else:
+            self._backlog.update(now, done, core.commit_index)
         while self._proposed and self._proposed[0] <= done:
             del self._proposed[0]
         if done < core.commit_index or (core.is_leader and self.has_group()):

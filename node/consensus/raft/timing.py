@@ -19,7 +19,7 @@ class Timing:
     wrong_clock_delay: float = 3.0
     """Time that others have to take the leadership if this node's clock is off.
 
-    It then leads if nobody else does.
+    The same holds while it has a long `ApplyBacklog`. It then leads if nobody else does.
     """
     commit_delay: float = 0.001
     """Delay before the commit index is sent alone, if no entries carry it."""
