@@ -122,7 +122,7 @@ CONFIRMATIONS: Final = (
         "statement-of-any-history",
         "a statement counts by its index, whatever its digest is",
         _RULES,
-        "if (is_usable and self._has(point, key)) or point == self.vouched:",
+        "if (is_usable and self._has(point, key)) or point in (self.vouched, *self.recent):",
         "if is_usable and point.log_index <= self.tip.log_index:",
         breaks=_HISTORY,
         options=_TWO_HISTORIES,

@@ -25,6 +25,8 @@ from quorumbook.node.confirmation.statement import (
 
 POINTS_KEPT: Final = 8_192
 POINTS_SAVED: Final = 128
+POINTS_UNHEARD: Final = 512
+"""How far a replica may have come after the last of its statements that has arrived."""
 SNAPSHOTS_STATED: Final = 4
 
 
@@ -48,7 +50,7 @@ class History:
         """The oldest and the newest statement about entries that are not applied here yet."""
         self._snapshots = saved.snapshots
         self.recent = saved.recent
-        """The last points up to `vouched`. After a restart, another node may still be at one."""
+        """Points up to `vouched` at which another node may be. A restart must not lose them."""
         self._begin(tip, snapshot)
         if snapshot in saved.snapshots and tip.log_index > saved.point.log_index:
             self.continues = True  # It took that snapshot itself.
@@ -171,14 +173,23 @@ class History:
         self._snapshots = self.recent = ()
 
     def _vouch(self, point: Point) -> None:
-        first = max(self.vouched.log_index, point.log_index - POINTS_SAVED) + 1
-        kept = ((at, self._points[at % POINTS_KEPT]) for at in range(first, point.log_index + 1))
-        new = [one for at, one in kept if one.log_index == at]
-        self.recent = (*self.recent, *new)[-POINTS_SAVED:]
+        if point != self.vouched:
+            self.recent = self._points_to_save(point.log_index)
         self.vouched, self.continues = point, True
         if self.doubt is not None and self.doubt.log_index <= point.log_index:
             self.doubt = None
         self._note_snapshot()
+
+    def _points_to_save(self, end: int) -> tuple[Point, ...]:
+        """Return the last points up to `end`, and those after each replica's last statement."""
+        wanted = set(range(max(0, end - POINTS_SAVED) + 1, end + 1))
+        for key, one in self.matched.items():
+            if key != self.own_key:
+                heard = one.point.log_index
+                wanted.update(range(heard + 1, min(heard + POINTS_UNHEARD, end) + 1))
+        saved = {one.log_index: one for one in self.recent}
+        found = ((at, saved.get(at) or self._points[at % POINTS_KEPT]) for at in sorted(wanted))
+        return tuple(one for at, one in found if one.log_index == at)
 
     @property
     def counting(self) -> list[ReplicaKey]:

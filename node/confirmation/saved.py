@@ -33,7 +33,7 @@ class Saved(msgspec.Struct, frozen=True):
     restore: int = 0
     """See `restores`."""
     recent: tuple[Point, ...] = ()
-    """The last points up to `point`."""
+    """Points up to `point` at which another replica may be."""
 
 
 def encode_saved(saved: Saved) -> bytes:

@@ -4,7 +4,7 @@ import pytest
 from blake3 import blake3
 from nacl.signing import SigningKey
 
-from quorumbook.node.confirmation.history import POINTS_KEPT, History
+from quorumbook.node.confirmation.history import POINTS_KEPT, POINTS_SAVED, POINTS_UNHEARD, History
 from quorumbook.node.confirmation.replica_keys import ReplicaKey
 from quorumbook.node.confirmation.saved import Saved, decode_saved, encode_saved
 from quorumbook.node.confirmation.statement import (
@@ -251,3 +251,35 @@ def test_restarted_node_still_knows_a_recent_point_of_another_replica() -> None:
     after = History(Saved(new, recent=before.recent), (), new, None)
     after.receive(Statement(b"other", old, (), (), b""))
     assert after.stated_index_of(b"other") == 1
+
+
+def restarted(history: History) -> History:
+    """Return the node after a start from a snapshot of its last point."""
+    saved = Saved(history.vouched, history.replicas, recent=history.recent)
+    return History(decode_saved(encode_saved(saved)), history.matched.values(), history.tip, None)
+
+
+def test_restarted_node_knows_where_a_replica_stopped_long_ago() -> None:
+    history = node()
+    apply(history, 20)
+    hear(history, [3], point(20))
+    for last in (1_000, 2_000):
+        apply(history, last)
+        history = restarted(history)
+    assert len(history.recent) == POINTS_UNHEARD + POINTS_SAVED
+
+    hear(history, [3], point(200))
+    assert history.included() == [point(200).digest]
+
+
+def test_saved_points_are_those_of_the_history_that_the_administrator_has_accepted() -> None:
+    history = node()
+    apply(history, 30)
+    history.replaced(point(15, "b"), snapshot(15))
+    apply(history, 35, "b")
+    assert history.accept(point(35, "b"))
+
+    history = restarted(history)
+    hear(history, [2], point(25))
+    hear(history, [3], point(25, "b"))
+    assert history.included() == [point(25, "b").digest]
