@@ -136,6 +136,8 @@ class Assembly:
         self._view = VenueReads(venue, lambda: self.replica.clock.log_time_ns)
         self._view.confirmation = self.confirmations.record
         self._leadership = LeadershipView(config, self._proposer)
+        members = MembersView(lambda: self.replica, cluster_keys, lambda: self.machine.venue)
+        self.confirmations.on_required = members.check_entries
         self.gateway = Gateway(
             identity=GatewayIdentity(genesis.cluster_id, config.number),
             limits=_gateway_limits(config),
@@ -146,7 +148,7 @@ class Assembly:
             note=ground.note_login,
             tls=ground.credentials.clients if ground.credentials is not None else None,
             tracer=tracer,
-            members=MembersView(lambda: self.replica, cluster_keys),
+            members=members,
         )
         self.replica = self._open_replica(cluster_keys, recovering=recovering)
         if tracer is not None:

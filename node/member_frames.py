@@ -15,6 +15,9 @@ from quorumbook.node.protocol.messages import MemberState
 MAX_NUMBERS: Final = 4
 _CHANGE: Final = Struct(f"<ihhqq4i{MAX_NUMBERS}i{MAX_HOST_BYTES}s")
 """A MEMBERS_CHANGE up to its proof."""
+_HEAD: Final = Struct("<ihhq")
+_FIELDS_SIZE: Final = _CHANGE.size - _HEAD.size
+"""A signed request begins with the same fields."""
 _MEMBER: Final = Struct(f"<q10iqq{MAX_HOST_BYTES}s")
 _PROOF_CONTEXT: Final = "quorumbook members change 1"
 
@@ -40,6 +43,21 @@ def encode_change(
     return body + (_proof(body, public_key, cluster_key) if cluster_key else bytes(32))
 
 
+def encode_signed_change(
+    request: int, signed: bytes, public_key: bytes, cluster_key: bytes
+) -> bytes:
+    """Return a MEMBERS_CHANGE_SIGNED with what `sign_request` has returned."""
+    header = (messages.MEMBERS_CHANGE_SIGNED_SIZE, messages.MEMBERS_CHANGE_SIGNED, 0)
+    body = _HEAD.pack(*header, request) + signed[:_FIELDS_SIZE]
+    return body + _proof(body, public_key, cluster_key) + signed[_FIELDS_SIZE:]
+
+
+def signed_request_in(frame: bytes) -> bytes:
+    """Return the signed request in a MEMBERS_CHANGE_SIGNED; b"" for a MEMBERS_CHANGE."""
+    rest = frame[messages.MEMBERS_CHANGE_SIZE :]
+    return frame[_HEAD.size : _CHANGE.size] + rest if rest else b""
+
+
 def decode_change(frame: bytes) -> tuple[int, MembersChange]:
     """Return the request's number and the change. Nothing is checked."""
     request, based_on, action, client, peer, http, *numbers, raw = _CHANGE.unpack_from(frame)[3:]
@@ -50,7 +68,7 @@ def decode_change(frame: bytes) -> tuple[int, MembersChange]:
 
 def is_proven(frame: bytes, public_key: bytes, cluster_keys: Sequence[bytes]) -> bool:
     """Return whether somebody with one of `cluster_keys` has made this frame for `public_key`."""
-    body, proof = frame[: _CHANGE.size], frame[_CHANGE.size :]
+    body, proof = frame[: _CHANGE.size], frame[_CHANGE.size : messages.MEMBERS_CHANGE_SIZE]
     return any(hmac.compare_digest(proof, _proof(body, public_key, key)) for key in cluster_keys)
 
 

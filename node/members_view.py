@@ -1,23 +1,43 @@
-"""The members of the cluster, in the form that the gateway uses."""
+"""The members of the cluster, for the gateway, and who may change them."""
 
 from collections.abc import Callable, Mapping
 
+import structlog
+
 from quorumbook.node.consensus.errors import NotLeaderError
 from quorumbook.node.consensus.peers.peer_handshake import ClusterKeys
+from quorumbook.node.consensus.raft.entry_check import EntryCheck
 from quorumbook.node.consensus.replica import Replica
+from quorumbook.node.domain import terms
+from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.interfaces import BarrierLostError
 from quorumbook.node.membership.member_list import Membership
 from quorumbook.node.membership.progress import MemberProgress
-from quorumbook.node.membership.requests import MemberRequest
+from quorumbook.node.membership.requests import ChangeRefusedError, MemberRequest, Refusal
+from quorumbook.node.membership.signed_requests import (
+    SIGNED_MEMBER_RULES,
+    follows_from,
+    read_request,
+)
+from quorumbook.node.membership.steps import is_step
+
+log = structlog.get_logger("consensus")
 
 
 class MembersView:
     """Implements the gateway's `Members` with a replica."""
 
-    def __init__(self, replica: Callable[[], Replica], cluster_keys: ClusterKeys) -> None:
+    def __init__(
+        self,
+        replica: Callable[[], Replica],
+        cluster_keys: ClusterKeys,
+        venue: Callable[[], Venue] | None = None,
+    ) -> None:
         """Use the replica that `replica` returns: it is created after the gateway."""
         self._replica = replica
         self.cluster_keys = cluster_keys
+        self._venue = venue
+        self._logged_term = 0
 
     @property
     def membership(self) -> Membership:
@@ -45,7 +65,62 @@ class MembersView:
 
     async def change(self, request: MemberRequest) -> None:
         """Return when the new list is applied. Raises ChangeRefusedError or BarrierLostError."""
+        venue = self._signing_venue()
+        if venue is None:
+            request = request._replace(signed=b"")  # Older programs could not read the entry.
+        elif _request_in(request.signed, venue) != request:
+            raise ChangeRefusedError(Refusal.UNSIGNED, "the request needs an operator's signature")
         try:
             await self._replica().change_members(request)
         except NotLeaderError as error:
             raise BarrierLostError(str(error)) from error
+
+    def _signing_venue(self) -> Venue | None:
+        """Return the state if it takes only signed requests."""
+        venue = self._venue() if self._venue else None
+        if venue and venue.requires_signatures and venue.rules_version >= SIGNED_MEMBER_RULES:
+            return venue
+        return None
+
+    # As a follower.
+
+    def check_entries(self) -> None:
+        """From now on, store no malformed entry, and no list that the leader has made up."""
+        guard = self._replica().guard
+        guard.matching.count_valid = EntryCheck(guard.history, self._allows).count_valid
+
+    def _allows(self, before: Membership, listed: Membership, signed: bytes) -> bool:
+        venue = self._signing_venue()
+        if venue is None or is_step(before, listed) or self._is_told(before, listed):
+            return True
+        request = _request_in(signed, venue)
+        if request is not None and follows_from(before, request, listed):
+            return True
+        if self._logged_term != self._replica().term:
+            self._logged_term = self._replica().term
+            log.warning("member_list_refused", leader=self.leader, version=listed.version)
+        return False
+
+    def _is_told(self, before: Membership, listed: Membership) -> bool:
+        """Return whether two peers have told this list, or a later one that it can lead to.
+
+        A joining node has no list to compare the first with. And a true list can lack a valid
+        signature, if it was appended while the switch or its key's stop was being committed.
+        """
+        told = self.membership
+        if listed.version != before.version + 1:
+            return False
+        if listed.version >= told.version:
+            return listed.encode() == told.encode()
+        staying = set(before.voters) & set(told.voters)
+        return staying <= set(listed.voters) and listed.next_number <= told.next_number
+
+
+def _request_in(signed: bytes, venue: Venue) -> MemberRequest | None:
+    def operator_of(public_key: bytes) -> int | None:
+        key = venue.key_by_public(public_key)
+        if key is None or key.role != terms.OPERATOR or key.revoked or key.is_stopped():
+            return None
+        return key.number
+
+    return read_request(signed, venue.genesis.cluster_id, venue.stamp_ns, operator_of)

@@ -13,7 +13,7 @@ from quorumbook.node.membership.member_list import (
     NO_MEMBERS,
     Address,
     Membership,
-    decode_membership,
+    decode_list_entry,
 )
 
 _CACHED_LISTS: Final = 64
@@ -40,7 +40,7 @@ class Commit(NamedTuple):
 @lru_cache(maxsize=_CACHED_LISTS)
 def list_in(payload: bytes) -> Membership:
     """Return the list in a log entry."""
-    return decode_membership(payload[len(MEMBERS) :])
+    return decode_list_entry(payload[len(MEMBERS) :])[0]
 
 
 def is_removed(membership: Membership, number: int) -> bool:

@@ -1,6 +1,7 @@
 """Asks the leader for the member list, and sends it an operator's requests."""
 
 import asyncio
+import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Hashable, Iterable
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -20,14 +21,16 @@ from quorumbook.cluster.local.status import why_unserved
 from quorumbook.cluster.members.report import Report
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.config import Endpoint
-from quorumbook.node.member_frames import MembersChange, encode_change
+from quorumbook.node.member_frames import MembersChange, encode_change, encode_signed_change
 from quorumbook.node.membership.member_list import MEMBER_RULES, Membership
 from quorumbook.node.membership.members_file import MEMBERS_FILE, members_text
-from quorumbook.node.membership.requests import ChangeRefusedError, Refusal
+from quorumbook.node.membership.requests import Change, ChangeRefusedError, MemberRequest, Refusal
+from quorumbook.node.membership.signed_requests import sign_request
 from quorumbook.node.protocol import messages, refusals
 
 _T = TypeVar("_T")
 _FEWEST_NODES: Final = 3
+_SIGNATURE_LASTS_NS: Final = 300 * 10**9
 _EXPLAINED: Final[dict[int, str]] = {
     refusals.SUBJECT_UNKNOWN: "the nodes run a version without member changes: upgrade them first",
     refusals.NOT_PERMITTED: "this needs an operator's key that is not stopped",
@@ -38,6 +41,7 @@ _REASONS: Final = {
     Refusal.BUSY: "the leader is still committing another change",
     Refusal.NO_MAJORITY: "a majority of the voters does not answer the leader: start them first",
     Refusal.STALE: "the members keep changing",
+    Refusal.UNSIGNED: "the leader refuses the request's signature: check this machine's clock",
 }
 
 
@@ -53,6 +57,10 @@ def _key_file(root: Path) -> Path:
         for file in (*root.glob("keys/history.key"), *root.glob("web-*/broker.key")):
             return file
         raise
+
+
+def _lacks_signature(error: QueryRefusedError) -> bool:
+    return error.reason == refusals.PROOF_INVALID and error.detail == Refusal.UNSIGNED
 
 
 class MemberAccess:
@@ -105,12 +113,25 @@ class MemberAccess:
 
         async def ask(reader: Reader) -> Report:
             await reader.ask(messages.MEMBERS)  # An older node would close the connection.
-            answer = await reader.ask_with(
-                lambda request: encode_change(request, change, public, cluster_key)
-            )
+            try:
+                answer = await reader.ask_with(
+                    lambda request: encode_change(request, change, public, cluster_key)
+                )
+            except QueryRefusedError as error:  # Older nodes do not know the signed form.
+                if cluster_key is None or not _lacks_signature(error):
+                    raise
+                signed = self._sign(change)
+                answer = await reader.ask_with(
+                    lambda request: encode_signed_change(request, signed, public, cluster_key)
+                )
             return await self._take(answer.records)
 
         return self._run(ask)
+
+    def _sign(self, change: MembersChange) -> bytes:
+        request = MemberRequest(Change(change.action), *change[1:])
+        cluster_id = bytes.fromhex(self._deployment.cluster_id)
+        return sign_request(request, self._key, cluster_id, time.time_ns() + _SIGNATURE_LASTS_NS)
 
     async def _take(self, records: bytes) -> Report:
         if not records:
@@ -186,7 +207,7 @@ class MemberAccess:
         try:
             return asyncio.run(run())
         except QueryRefusedError as error:
-            if error.reason == refusals.MEMBERS_UNCHANGED:
+            if error.reason == refusals.MEMBERS_UNCHANGED or _lacks_signature(error):
                 why = Refusal(error.detail)
                 reason = _REASONS.get(why, f"the leader has refused the request: {why.name}")
                 raise ChangeRefusedError(why, reason) from error

@@ -15,7 +15,7 @@ from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.command_types import CommandType
 from quorumbook.node.domain.commands import RECORD_FRAME
 from quorumbook.node.domain.groups import GROUP_HEADER_SIZE
-from quorumbook.node.membership.member_list import decode_membership
+from quorumbook.node.membership.member_list import decode_list_entry
 from quorumbook.node.storage.backup import is_backup, restore_backup
 
 _MEMBERS_KIND: Final = MEMBERS_ENTRY[0]
@@ -89,7 +89,7 @@ def describe_entry(entry: JournalEntry) -> dict[str, Any]:
 def describe_members(payload: bytes) -> dict[str, Any]:
     """Return a member list, and in `findings` how it is malformed."""
     try:
-        listed = decode_membership(payload)
+        listed, _signed = decode_list_entry(payload)
     except ValueError as error:
         return {"members": [], "findings": [str(error)]}
     members = [

@@ -70,6 +70,8 @@ class Confirmations:
         self.snapshots: Final = CheckedSnapshots(store, self._other_keys)
         self._common = CommonSnapshot(self._take_snapshot)
         self._guard: RaftGuard | None = None
+        self.on_required: Callable[[], None] = lambda: None
+        """Called once, when the node runs and knows that the exchange requires signatures."""
         self._timer: asyncio.TimerHandle | None = None
         self._writing: asyncio.Future[None] | None = None
         self._has_failed = self._has_new_keys = False
@@ -150,6 +152,7 @@ class Confirmations:
         self._machine.hold_snapshots(self._has_saved)
         self._machine.before_entry = self._before_entry
         self._guard.ahead_limit_ns = TIME_LIMIT_NS
+        self.on_required()
         self._reading = ConfirmationReading(is_required=True)
         self._timer = asyncio.get_running_loop().call_later(0, self._on_timer)
 

@@ -336,7 +336,7 @@ class Connection(asyncio.Protocol):
             services.registrations.register(self, frame)
         elif kind in {messages.QUERY, messages.PREVIEW}:
             services.queries.ask(self, frame)
-        elif kind == messages.MEMBERS_CHANGE and services.members is not None:
+        elif kind in {messages.MEMBERS_CHANGE, messages.MEMBERS_CHANGE_SIGNED} and services.members:
             services.members.change(self, frame)
         elif kind == messages.SUBSCRIBE:
             services.feeds.subscribe(self, frame)
@@ -447,4 +447,5 @@ _STEPS = {
     messages.QUERY: handshake.QUERY_RECEIVED,
     messages.PREVIEW: handshake.QUERY_RECEIVED,
     messages.MEMBERS_CHANGE: handshake.QUERY_RECEIVED,
+    messages.MEMBERS_CHANGE_SIGNED: handshake.QUERY_RECEIVED,
 }

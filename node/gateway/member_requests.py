@@ -14,6 +14,7 @@ from quorumbook.node.member_frames import (
     is_proven,
     member_records,
     public_records,
+    signed_request_in,
 )
 from quorumbook.node.membership.requests import Change, ChangeRefusedError, MemberRequest, Refusal
 from quorumbook.node.protocol import encoding, messages, refusals
@@ -96,7 +97,7 @@ class MemberRequests:
             self._end(connection, request, change, refusal, detail)
             return
         connection.queries_waiting += 1
-        self._tasks.start(self._carry_out(connection, request, change))
+        self._tasks.start(self._carry_out(connection, request, change, signed_request_in(frame)))
 
     def _check(
         self, connection: ClientConnection, frame: bytes, change: MembersChange
@@ -116,7 +117,7 @@ class MemberRequests:
         return refusals.NONE, 0
 
     async def _carry_out(
-        self, connection: ClientConnection, request: int, change: MembersChange
+        self, connection: ClientConnection, request: int, change: MembersChange, signed: bytes
     ) -> None:
         assert self._members is not None
         assert connection.key is not None
@@ -126,8 +127,13 @@ class MemberRequests:
                 if change.action == messages.TRANSFER_LEADER:
                     await self._transfer(self._members, change.numbers)
                 else:
-                    fields = (change.based_on, change.numbers, change.address)
-                    asked = MemberRequest(Change(change.action), *fields, connection.key.number)
+                    fields = (
+                        change.based_on,
+                        change.numbers,
+                        change.address,
+                        connection.key.number,
+                    )
+                    asked = MemberRequest(Change(change.action), *fields, signed)
                     await self._members.change(asked)
         except ChangeRefusedError as error:
             refusal, detail = refusals.MEMBERS_UNCHANGED, error.refusal
@@ -163,6 +169,8 @@ class MemberRequests:
         result = refusals.Refusal(refusal).name if refusal else "OK"
         if refusal == refusals.MEMBERS_UNCHANGED:
             result = Refusal(detail).name
+            if detail == Refusal.UNSIGNED:  # Released command lines fail at an unknown detail.
+                refusal = refusals.PROOF_INVALID
         self._note(
             "member_request",
             role=terms.Role(connection.key.role).name if connection.key else "",

@@ -2,6 +2,7 @@
 
 import struct
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from enum import IntEnum
 from typing import Final, NamedTuple, Self
@@ -12,6 +13,8 @@ MEMBER_RULES: Final = 3
 """The first rules under which a log may hold member lists: older programs stop at one."""
 MAX_HOST_BYTES: Final = 64
 """REDIRECT has no room for more."""
+SIGNED_REQUEST_SIZE: Final = 208
+"""See `signed_requests`."""
 
 _HEAD: Final = struct.Struct("<QQIIBB")
 """version, key, next number, first number of a node that joined, founders as bits, member count."""
@@ -150,6 +153,13 @@ class Membership:
 
 NO_MEMBERS: Final = Membership.founding({})
 """What a joining node counts by, until its log has a list."""
+
+
+def decode_list_entry(data: bytes) -> tuple[Membership, bytes]:
+    """Return the list in a log entry, and the signed request after it or b"". Raises ValueError."""
+    with suppress(ValueError):
+        return decode_membership(data[:-SIGNED_REQUEST_SIZE]), data[-SIGNED_REQUEST_SIZE:]
+    return decode_membership(data), b""
 
 
 def decode_membership(data: bytes) -> Membership:

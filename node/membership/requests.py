@@ -47,6 +47,8 @@ class MemberRequest(NamedTuple):
     address: Address | None = None
     key: int = 0
     """The number of the key that asks."""
+    signed: bytes = b""
+    """The same request with that key's signature: see `signed_requests`."""
 
 
 class Refusal(IntEnum):
@@ -69,6 +71,8 @@ class Refusal(IntEnum):
     """The change would not end with 3 or 5 voters."""
     NO_CHANGE = 11
     NO_NUMBERS_LEFT = 12
+    UNSIGNED = 13
+    """The exchange needs an operator's signature, and it is missing, wrong or expired."""
 
 
 class ChangeRefusedError(Exception):

@@ -30,3 +30,10 @@ def next_list(
     return current.successor(
         promoted if member.number == promoted.number else member for member in current.members
     )
+
+
+def is_step(current: Membership, following: Membership) -> bool:
+    """Return whether `next_list` can give `following`, whoever has caught up or is silent."""
+    choices = [(), *((number,) for number in current.numbers)]
+    steps = (next_list(current, 0, ready, silent) for ready in choices for silent in choices)
+    return any(step is not None and step.encode() == following.encode() for step in steps)

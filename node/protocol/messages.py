@@ -227,6 +227,15 @@ MEMBERS_CHANGE_HOST: Final = 56  # bytes 64
 MEMBERS_CHANGE_PROOF: Final = 120  # bytes 32
 MEMBERS_CHANGE_SIZE: Final = 152
 
+MEMBERS_CHANGE_SIGNED: Final = 278
+"""A MEMBERS_CHANGE with the operator's signature, which the other nodes check."""
+# As in MEMBERS_CHANGE: request, based_on, action, client_port, peer_port, http_port, nodes, host,
+# proof.
+MEMBERS_CHANGE_SIGNED_EXPIRY: Final = 152  # i64
+MEMBERS_CHANGE_SIGNED_PUBLIC_KEY: Final = 160  # bytes 32
+MEMBERS_CHANGE_SIGNED_SIGNATURE: Final = 192  # bytes 64
+MEMBERS_CHANGE_SIGNED_SIZE: Final = 256
+
 # NEWEST: The newest event of a stream that the client follows, in a HEARTBEAT.
 NEWEST_STREAM: Final = 0  # i32
 NEWEST_FEED: Final = 4  # i32
@@ -356,7 +365,7 @@ RECOVERING: Final = 4
 NOT_CONNECTED: Final = 5
 PROGRAM_TOO_OLD: Final = 6
 
-LAST_MESSAGE: Final = 277
+LAST_MESSAGE: Final = 278
 
 CLIENT_MESSAGE_SIZES: Final[dict[int, int]] = {
     LOGIN: LOGIN_SIZE,
@@ -370,6 +379,7 @@ CLIENT_MESSAGE_SIZES: Final[dict[int, int]] = {
     REGISTER: REGISTER_SIZE,
     APPROVE: APPROVE_SIZE,
     MEMBERS_CHANGE: MEMBERS_CHANGE_SIZE,
+    MEMBERS_CHANGE_SIGNED: MEMBERS_CHANGE_SIGNED_SIZE,
 }
 """The messages that a client may send."""
 
@@ -497,3 +507,4 @@ class MessageType(IntEnum):
     MEMBERS_CHANGE = MEMBERS_CHANGE
     REGISTER = REGISTER
     REGISTERED = REGISTERED
+    MEMBERS_CHANGE_SIGNED = MEMBERS_CHANGE_SIGNED

@@ -3,6 +3,8 @@
 Nothing that matches is ever cut.
 """
 
+from collections.abc import Callable
+
 from quorumbook.node.consensus.errors import LogContradictionError
 from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.consensus.journal.journal_recovery import Entry
@@ -18,6 +20,11 @@ class LogMatching:
         self._core = core
         self._journal = journal
         self.duplicates = 0
+        self.count_valid: Callable[[list[Entry], int, int], int] | None = None
+        """See `EntryCheck`. None while this node believes its leader."""
+        self.refused_term = 0
+        """The term of a leader whose last new entry was not valid; else 0."""
+        self.refused_index = 0
 
     def receive(self, peer: int, message: Append) -> tuple[bool, int]:
         """Store entries of the current leader; return whether they fit, and the next index wanted.
@@ -45,6 +52,11 @@ class LogMatching:
             self._core.receive_heartbeat(peer, message.term, 0)
             return False, wanted
         return True, self._extend(peer, message, (previous, previous_term), entries)
+
+    def refuses(self, term: int) -> bool:
+        """Return whether this log cannot go on with the next entry of the leader of `term`."""
+        # A snapshot may have taken this node past that entry.
+        return term == self.refused_term != 0 and self._core.commit_index < self.refused_index
 
     def _find_mismatch(self, previous: int, previous_term: int) -> int | None:
         """Return None if our log has (previous, term), else the index to send from."""
@@ -79,6 +91,11 @@ class LogMatching:
             known += 1
         self.duplicates += known
         entries = entries[known:]
+        if entries and self.count_valid is not None:
+            count = self.count_valid(entries, previous[1], message.term)
+            self.refused_term = message.term if count < len(entries) else 0
+            self.refused_index = previous[0] + 1 + count
+            entries = entries[:count]
         if not entries:
             self._core.receive_heartbeat(peer, message.term, min(message.commit, previous[0]))
             return previous[0] + 1

@@ -72,7 +72,7 @@ class MemberChanges:
             raise ChangeRefusedError(
                 Refusal.NO_MAJORITY, "a majority of the voters does not answer the leader"
             )
-        self._append(following)
+        self._append(following, request.signed)
         return following
 
     def heartbeat(self) -> None:
@@ -130,11 +130,11 @@ class MemberChanges:
             and self._now() - progress.last_answer_at <= self._timing.answered_within
         )
 
-    def _append(self, following: Membership) -> None:
+    def _append(self, following: Membership, signed: bytes = b"") -> None:
         before, after = set(self._history.newest.voters), set(following.voters)
         assert len(before ^ after) <= 1, f"the voters {before} cannot become {after} at once"
         assert self._core.number in after
-        self._core.propose(MEMBERS + following.encode())
+        self._core.propose(MEMBERS + following.encode() + signed)
 
     def _hand_over(self, following: Membership) -> None:
         """Ask the voters that stay to lead, by turns: one may decline, if its clock is off.

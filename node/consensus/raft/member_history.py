@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable
 
 from quorumbook.node.consensus.journal.journal_record import MEMBERS_ENTRY
 from quorumbook.node.consensus.journal.journal_recovery import Entry
-from quorumbook.node.membership.member_list import Membership, decode_membership
+from quorumbook.node.membership.member_list import Membership, decode_list_entry, decode_membership
 
 
 class MemberHistory:
@@ -38,7 +38,7 @@ class MemberHistory:
         """Start over with a snapshot's list, b"" for none, and the entries after that snapshot."""
         self._lists = [(0, decode_membership(snapshot_list) if snapshot_list else self._first)]
         self._lists += [
-            (index, decode_membership(payload[1:]))
+            (index, decode_list_entry(payload[1:])[0])
             for payload, index, _term in entries
             if payload.startswith(MEMBERS_ENTRY) and index > snapshot_index
         ]
@@ -46,7 +46,7 @@ class MemberHistory:
 
     def append(self, index: int, payload: bytes) -> None:
         """Count by the list in the entry that the journal has just appended."""
-        self._lists.append((index, decode_membership(payload[1:])))
+        self._lists.append((index, decode_list_entry(payload[1:])[0]))
         self.on_change()
 
     def cut(self, index: int) -> None:

@@ -10,7 +10,7 @@ decided in the parts.
 
 from collections.abc import Callable, Sequence
 from random import Random
-from typing import Any
+from typing import Any, Final
 
 from quorumbook.node.consensus.log_group import EMPTY_GROUP_SIZE, group_stamp_ns
 from quorumbook.node.consensus.peers.member_lists import MemberLists
@@ -60,6 +60,8 @@ from quorumbook.node.consensus.raft.voters import Voters
 from quorumbook.node.membership.member_list import Address, Membership, Wanted
 
 __all__ = ["NO_DIGEST", "RaftGuard", "ignore_divergence"]
+
+_USUAL_TERMS: Final = 1_000_000_000
 
 
 def ignore_divergence(_peer: int, _index: int, _ours: bytes, _theirs: bytes) -> None:
@@ -243,6 +245,8 @@ class RaftGuard:
             return
         if kind is not Gossip and kind is not KnownMembers and not self.rules.may_take_part(peer):
             return
+        if self.ahead_limit_ns != 0 and self._is_impossible(getattr(message, "term", 0)):
+            return
         handle = self._of_leader.get(kind)
         if handle is not None:
             if self._check_leader_term(peer, message.term):  # type: ignore[union-attr]
@@ -254,6 +258,13 @@ class RaftGuard:
                 handle(progress, message)
             return
         self._others[kind](progress, message)
+
+    def _is_impossible(self, term: int) -> bool:
+        """Return whether a term is above the microseconds since 1970.
+
+        After the highest term, nobody could be elected. This limit grows, so one more soon fits.
+        """
+        return term > _USUAL_TERMS and term > self.clock.wall_ns() // 1_000
 
     def receive_part(self, peer: int) -> None:
         """Count a part of a long message from the leader as a heartbeat.
@@ -298,7 +309,8 @@ class RaftGuard:
         if self.ahead_limit_ns != 0 and self._is_early(message):
             self.early_messages += 1  # It is no sign of life either, so another node is elected.
             return
-        self.election.record_leader_contact()
+        if not self.matching.refuses(message.term):  # Otherwise another node should be elected.
+            self.election.record_leader_contact()
         self.clock.update_from_leader(message.stamp_ns)
         if self.receiver.installing:
             # The log is about to be replaced, so only answer that this node is alive.
@@ -306,6 +318,8 @@ class RaftGuard:
             accepted, wanted = True, 1
         else:
             accepted, wanted = self.matching.receive(progress.peer, message)
+            if message.entries and self.matching.refuses(message.term):
+                return  # They come again after the next heartbeat, when this node may know more.
         answer = Appended(message.term, message.probe, wanted, accepted, self.recovery.active)
         if message.entries:
             self.outbound.send_when_durable(progress.peer, answer)

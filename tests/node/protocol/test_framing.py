@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from quorumbook.node.domain import commands, events
 from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES, COMMAND_SIZES
 from quorumbook.node.domain.replies import REPLY, REPLY_SIZE
-from quorumbook.node.member_frames import MembersChange, encode_change
+from quorumbook.node.member_frames import MembersChange, encode_change, encode_signed_change
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.command_frames import CommandFrames, bytes_of_frames, renumber
 from quorumbook.node.protocol.encoding import (
@@ -378,6 +378,7 @@ def test_scanner_accepts_every_encoded_client_message() -> None:
         encode_register(1, bytes(128), bytes(65)),
         encode_approve(1, bytes(272)),
         encode_change(1, MembersChange(1), bytes(32), None),
+        encode_signed_change(1, bytes(208), bytes(32), bytes(32)),
     ]
     one = scanner()
     one.feed(b"".join(sent))

@@ -23,10 +23,16 @@ from quorumbook.node.domain.terms import Intent, Side, TimeInForce
 from quorumbook.node.domain.vault_records import BATCH_SIGNATURES, BATCH_SIZE, SIGNATURE_SIZE
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
-from quorumbook.node.member_frames import MembersChange, encode_change, member_records
+from quorumbook.node.member_frames import (
+    MembersChange,
+    encode_change,
+    encode_signed_change,
+    member_records,
+)
 from quorumbook.node.membership.member_list import Address, ListedMember, Membership, Wanted
 from quorumbook.node.membership.progress import MemberProgress
-from quorumbook.node.membership.requests import Change
+from quorumbook.node.membership.requests import Change, MemberRequest
+from quorumbook.node.membership.signed_requests import sign_request
 from quorumbook.node.protocol import encoding, messages
 from quorumbook.node.protocol.book_orders import book_frames
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -243,6 +249,9 @@ def session_layer() -> Iterator[tuple[str, bytes]]:
     address = Address("node-4.example", 7_440, 7_441, 7_442)
     change = MembersChange(Change.REPLACE, 6, (2,), address)
     yield "MEMBERS_CHANGE", encode_change(7, change, public, nonce)
+    asked = MemberRequest(Change.REPLACE, *change[1:])
+    signed = sign_request(asked, key, cluster_id, 1_700_000_000_000_000_000)
+    yield "MEMBERS_CHANGE_SIGNED", encode_signed_change(7, signed, public, nonce)
     listed = Membership(6, (ListedMember(4, address, wanted=Wanted.LEAVE),), 5, 4)
     progress = MemberProgress(True, 12, 0.25, False, False, True, True)
     yield "MEMBER record", member_records(listed, 4, {4: progress})[0]
