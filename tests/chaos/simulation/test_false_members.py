@@ -86,7 +86,7 @@ def assert_honest_nodes_start_and_lead(cluster: LiarCluster) -> None:
 
 def test_nodes_start_again_after_false_messages_and_malformed_entries(cluster: LiarCluster) -> None:
     liar = cluster.liar
-    liar.node.replica.guard.receive = lambda *_answer: None  # type: ignore[method-assign, assignment]
+    liar.node.replica.guard.receive = lambda *_answer: None  # type: ignore[method-assign]
     for peer in liar.peers * 2:
         liar.send(peer, KnownMembers(alone(cluster)))
         liar.send(peer, NewerTerm(2**64 - 1))
