@@ -152,6 +152,11 @@ def main() -> None:
             raise
         report_failure(f"{reason_of(error)} ({TRACEBACK_VARIABLE}=1 shows where)")
         sys.exit(FAILED)
+    except Exception as error:
+        if not isinstance(error.__cause__, KeyboardInterrupt):
+            raise
+        report_failure(str(error))  # It says what Ctrl-C has left unfinished.
+        sys.exit(FAILED)
 
 
 def _named_paths() -> list[Path]:

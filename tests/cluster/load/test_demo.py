@@ -120,7 +120,7 @@ class TestRunningDemo:
     """These share one demonstration, and wait for real minutes."""
 
     def test_report_fits_80_columns_and_begins_with_the_checks(self, demo: Demo) -> None:
-        report = "".join(demo.lines).partition("logs offline\n\n")[2]
+        report = "".join(demo.lines).partition("kind: trial, on a development chain\n\n")[2]
 
         assert report.startswith("ok ")
         assert re.search(r"answered ([1-9]\d*) of \1 requests", report)
