@@ -20,6 +20,9 @@ from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, Verifi
 from quorumbook.cluster.settlement.signers.signatures import SignatureError, signer
 from quorumbook.cluster.settlement.signers.signers import Signer, Vault
 
+RESEND_S: Final = 30.0
+"""Time between two checks that the oldest waiting batch still has this replica's signature."""
+
 
 class BatchSigner:
     """Adds this replica's signature to every batch that the vault has not settled."""
@@ -48,6 +51,7 @@ class BatchSigner:
         self._terms: VaultSettings | None = None
         self._key_set = 0
         self._ledger = verifier.ledger
+        self._checked_at = 0.0
         self.signed = 0
         """The last batch that has this replica's signature."""
         self.unposted: Final = Lateness("batch_not_posted")
@@ -82,6 +86,18 @@ class BatchSigner:
         # The ledger was rebuilt: batches may differ from before.
         if self._ledger is not self._verifier.ledger:
             self._ledger, self.signed = self._verifier.ledger, 0
+        if min(self.unposted.seconds, clock() - self._checked_at) >= RESEND_S:
+            self._checked_at = clock()
+            await self._check_signature(state.posted + 1)
+        await self._sign_waiting(state)
+
+    async def _check_signature(self, sequence: int) -> None:
+        """Have batches signed again if a lying leader or a restore has dropped a signature."""
+        batch, number = await self._exchange.batch(sequence), await self._exchange.key()
+        if batch is not None and all(one.key != number for one in batch.signatures):
+            self.signed = min(self.signed, sequence - 1)
+
+    async def _sign_waiting(self, state: VaultRecord) -> None:
         last = self._verifier.sequence
         for sequence in range(max(self.signed, state.posted) + 1, last + 1):
             batch = await self._exchange.batch(sequence)

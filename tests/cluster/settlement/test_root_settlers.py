@@ -12,7 +12,7 @@ from structlog.testing import capture_logs
 from quorumbook.client.record_types.confirmation_records import ConfirmationRecord
 from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.settlement.procedures import rotation
-from quorumbook.cluster.settlement.settler import root_verifier
+from quorumbook.cluster.settlement.settler import batch_signer, root_verifier
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key
 from quorumbook.cluster.settlement.signers.signers import Signer
@@ -87,6 +87,27 @@ def test_batch_is_signed_after_the_node_has_replayed_its_log(world: RootSettlers
                 patch.setattr(node, "batch", not_replayed)
                 await until(lambda: len(asked) > 12)
                 assert world.settlers[0].signer.signed < sequence
+            await until(lambda: world.vault.posted == sequence)
+
+    asyncio.run(main())
+
+
+def test_signature_that_a_leader_has_dropped_is_sent_again(
+    world: RootSettlers, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(batch_signer, "RESEND_S", 0.5)
+
+    async def drop(*_signature: object) -> None:
+        """Answer that it was added."""
+
+    async def main() -> None:
+        async with world.running(0, 1):
+            with monkeypatch.context() as patch:
+                patch.setattr(world.exchanges[0], "sign_batch", drop)
+                world.trade(1)
+                sequence = world.close_batch()
+                await until(lambda: world.settlers[0].signer.signed == sequence)
+            assert world.vault.posted < sequence
             await until(lambda: world.vault.posted == sequence)
 
     asyncio.run(main())
