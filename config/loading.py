@@ -82,11 +82,12 @@ def read(file: Path) -> dict[str, Any]:
     """Return what a file says; raises ConfigError when it is missing or not TOML."""
     try:
         text = read_text(file)
-        return tomllib.loads(text)
     except OSError as error:
         raise ConfigError(str(file), f"cannot be read: {error.strerror}") from error
     except TextFileError as error:
         raise ConfigError(str(file), error.reason) from error
+    try:
+        return tomllib.loads(text)
     except tomllib.TOMLDecodeError as error:
         raise ConfigError(str(file), f"is not TOML: {toml_fault(text, error)}") from error
 
