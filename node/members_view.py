@@ -1,6 +1,8 @@
 """The members of the cluster, for the gateway, and who may change them."""
 
+import asyncio
 from collections.abc import Callable, Mapping
+from typing import Final
 
 import structlog
 
@@ -22,6 +24,7 @@ from quorumbook.node.membership.signed_requests import (
 from quorumbook.node.membership.steps import is_step
 
 log = structlog.get_logger("consensus")
+_LOOK_SECONDS: Final = 0.001
 
 
 class MembersView:
@@ -65,15 +68,36 @@ class MembersView:
 
     async def change(self, request: MemberRequest) -> None:
         """Return when the new list is applied. Raises ChangeRefusedError or BarrierLostError."""
-        venue = self._signing_venue()
-        if venue is None:
-            request = request._replace(signed=b"")  # Older programs could not read the entry.
-        elif _request_in(request.signed, venue) != request:
-            raise ChangeRefusedError(Refusal.UNSIGNED, "the request needs an operator's signature")
+        self._checked(request)
         try:
-            await self._replica().change_members(request)
+            await self._apply_whole_log(request)
+            await self._replica().change_members(self._checked(request))
         except NotLeaderError as error:
             raise BarrierLostError(str(error)) from error
+
+    async def _apply_whole_log(self, request: MemberRequest) -> None:
+        """Wait for the state that followers check the next entry against, unless it is refused.
+
+        The log may hold the key's stop, the switch to signatures, or a time after the expiry.
+        """
+        replica = self._replica()
+        replica.proposal_holds += 1
+        try:
+            while replica.is_leader and replica.guard.core.applied_index < replica.last_index:
+                replica.guard.changes.check(request)
+                await asyncio.sleep(_LOOK_SECONDS)
+        finally:
+            replica.proposal_holds -= 1
+            replica.schedule_pass()
+
+    def _checked(self, request: MemberRequest) -> MemberRequest:
+        """Return the request as the log takes it. Raises ChangeRefusedError."""
+        venue = self._signing_venue()
+        if venue is None:
+            return request._replace(signed=b"")  # Older programs could not read the entry.
+        if _request_in(request.signed, venue) != request:
+            raise ChangeRefusedError(Refusal.UNSIGNED, "the request needs an operator's signature")
+        return request
 
     def _signing_venue(self) -> Venue | None:
         """Return the state if it takes only signed requests."""
@@ -102,18 +126,16 @@ class MembersView:
         return False
 
     def _is_told(self, before: Membership, listed: Membership) -> bool:
-        """Return whether two peers have told this list, or a later one that it can lead to.
+        """Return whether this is a joining node's first list, and fits what its peers have told.
 
-        A joining node has no list to compare the first with. And a true list can lack a valid
-        signature, if it was appended while the switch or its key's stop was being committed.
+        That node has no list to check the request against. All others need the signature.
         """
         told = self.membership
-        if listed.version != before.version + 1:
+        if before.members or listed.version != 1:
             return False
         if listed.version >= told.version:
             return listed.encode() == told.encode()
-        staying = set(before.voters) & set(told.voters)
-        return staying <= set(listed.voters) and listed.next_number <= told.next_number
+        return listed.next_number <= told.next_number
 
 
 def _request_in(signed: bytes, venue: Venue) -> MemberRequest | None:

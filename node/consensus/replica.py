@@ -157,6 +157,7 @@ class Replica(ReplicaStatus):
         # Tells whether the source may have a group, so that another pass is worth it.
         self.has_group: Callable[[], bool] = lambda: True
         self._proposed: list[int] = []
+        self.proposal_holds = 0  # No group is proposed while it is above 0.
         self._barriers = ReadBarriers(self.guard, self.schedule_pass)
         self._loop: asyncio.AbstractEventLoop | None = None
         self._disk: Disk | None = None
@@ -368,6 +369,7 @@ class Replica(ReplicaStatus):
         while (
             len(self._proposed) < timing.groups_in_flight
             and self.ready
+            and self.proposal_holds == 0
             and self.guard.election.transferring_to is None
             and self.has_group()
         ):

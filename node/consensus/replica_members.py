@@ -20,7 +20,7 @@ from quorumbook.node.consensus.raft.member_history import MemberHistory
 from quorumbook.node.consensus.raft.raft_core import RaftCore
 from quorumbook.node.consensus.raft.raft_guard import RaftGuard
 from quorumbook.node.consensus.recovery_marker import RecoveryMarker
-from quorumbook.node.membership.member_list import NO_MEMBERS, Address, Membership
+from quorumbook.node.membership.member_list import NO_MEMBERS, Address, Membership, Wanted
 
 REMOVED_MARKER: Final = "removed"
 
@@ -31,7 +31,7 @@ class ReplicaMembers:
     A committed list is never cut, so it is safe to act on one that a peer tells. It is never used
     to count a majority: that is the list in the node's own log, in `history`.
 
-    Once commands are signed, one node may lie. A told list then counts when two peers tell it.
+    Once commands are signed, one node may lie. A told list then counts when two voters tell it.
     """
 
     def __init__(
@@ -87,9 +87,8 @@ class ReplicaMembers:
 
         def told(peer: int, committed: Membership) -> None:
             self._told[peer] = committed
-            tellers = sum(one.encode() == committed.encode() for one in self._told.values())
             try:
-                if tellers > 1 or not self._doubts_peers():
+                if not self._doubts_peers() or self._count_tellers(committed) > 1:
                     self.learn(committed)
             except RemovedError as error:  # The transport would only close the connection.
                 fail(error)
@@ -108,6 +107,12 @@ class ReplicaMembers:
         guard.on_members_changed = dial
         self._on_committed = spread
         dial()
+
+    def _count_tellers(self, listed: Membership) -> int:
+        """Count only voters, if any are known: a joining node repeats what one peer tells it."""
+        voters = self.committed.voters + self.history.newest.voters
+        tellers = [peer for peer, one in self._told.items() if one.encode() == listed.encode()]
+        return len([peer for peer in tellers if peer in voters or not voters])
 
     def _has_lost_its_disk(self, committed: Membership, core: RaftCore) -> bool:
         """Return whether this node runs from a second copy of the folder that it joined with.
@@ -133,10 +138,19 @@ class ReplicaMembers:
             return
         self.committed = committed
         if committed.has_removed(self._node):
-            self._files.close(self._files.create(self._directory / REMOVED_MARKER))
-            self._files.sync_directory(self._directory)
+            if not self._doubts_removal():
+                self._files.close(self._files.create(self._directory / REMOVED_MARKER))
+                self._files.sync_directory(self._directory)
             raise RemovedError(self._node)
         self._on_committed()
+
+    def _doubts_removal(self) -> bool:
+        """Return whether the peers must tell the removal again after each start.
+
+        A recovering voter can repeat a lie. So a voter stops for good only if its log agrees.
+        """
+        own = self.history.newest.member(self._node)
+        return self._doubts_peers() and own is not None and own.votes and own.wanted is Wanted.STAY
 
     # Requests that wait for their entry.
 

@@ -22,7 +22,7 @@ def next_list(
     voters = len(current.voters)
     # Beside a dead voter, one more would raise the majority: a single failure would stop all.
     removes_first = bool(leaving and successors) and leaving[0] in silent and voters % 2 == 1
-    if voters > len(current.final_voters) or removes_first:
+    if leaving and (voters > len(current.final_voters) or removes_first):
         return current.successor(one for one in current.members if one.number != leaving[0])
     if not successors:
         return None

@@ -60,6 +60,12 @@ class MemberChanges:
 
     def request(self, request: MemberRequest) -> Membership:
         """Append the list that `request` asks for, and return it. Raises ChangeRefusedError."""
+        following = self.check(request)
+        self._append(following, request.signed)
+        return following
+
+    def check(self, request: MemberRequest) -> Membership:
+        """Return the list that `request` would append now. Raises ChangeRefusedError."""
         if self._rules.required() < MEMBER_RULES:
             raise ChangeRefusedError(
                 Refusal.OLD_RULES,
@@ -72,7 +78,6 @@ class MemberChanges:
             raise ChangeRefusedError(
                 Refusal.NO_MAJORITY, "a majority of the voters does not answer the leader"
             )
-        self._append(following, request.signed)
         return following
 
     def heartbeat(self) -> None:

@@ -1,5 +1,6 @@
 """Once commands are signed, one peer cannot change the members or keep the others from starting."""
 
+import asyncio
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
@@ -12,9 +13,12 @@ from quorumbook.chaos.simulation.liar.liar_cluster import LiarCluster
 from quorumbook.chaos.simulation.members.member_operator import request_at
 from quorumbook.chaos.simulation.seed_run import _bury
 from quorumbook.chaos.simulation.setting import CLIENT_PORT, HTTP_PORT, PEER_PORT
+from quorumbook.node.consensus.errors import RemovedError
+from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.consensus.peers.peer_messages import Append, KnownMembers, NewerTerm
 from quorumbook.node.consensus.raft.raft_core import GROUP, MEMBERS, NO_OP
-from quorumbook.node.membership.member_list import Address, Membership
+from quorumbook.node.members_view import MembersView
+from quorumbook.node.membership.member_list import Address, Membership, Wanted
 from quorumbook.node.membership.requests import Change, MemberRequest, requested_list
 from quorumbook.node.membership.signed_requests import sign_request
 
@@ -132,17 +136,52 @@ def test_leader_that_insists_on_a_false_list_is_replaced(cluster: LiarCluster) -
     assert [one.replica.guard.history.newest.version for one in liar.honest_nodes] == [0, 0]
 
 
-def test_follower_takes_unsigned_lists_that_two_peers_have_committed(cluster: LiarCluster) -> None:
-    liar, late = cluster.liar, cluster.hosts[cluster.liar.peers[1]]
-    late.kill()
-    liar.honest_nodes[0].replica.guard.matching.count_valid = None  # As just before the switch.
-    request_at(liar.host, ADD)
+def test_fooled_learner_is_no_second_teller(cluster: LiarCluster) -> None:
+    liar = cluster.liar
+    (listed,) = request_at(liar.host, signed(cluster, ADD))
     reach(cluster, lambda: cluster.is_quiet)
-    request_at(liar.host, MemberRequest(Change.REMOVE, 1, (4,)))
-    reach(cluster, lambda: cluster.is_quiet)
+    lie = listed.successor(one for one in listed.members if one.number in {cluster.liar_number, 4})
+    for one in liar.honest_nodes:
+        for teller in (cluster.liar_number, 4):
+            one.replica.guard.on_members_told(teller, lie)
+        assert one.replica.membership == listed
 
-    restart_host(late)
-    reach(cluster, lambda: late.node is not None and cluster.is_quiet)
+
+def test_voters_start_again_after_a_removal_that_nobody_asked_for(cluster: LiarCluster) -> None:
+    for one in cluster.liar.honest_nodes:
+        with pytest.raises(RemovedError):
+            one.replica._members.learn(alone(cluster))  # As from the liar and a recovering voter.
+    assert_honest_nodes_start_and_lead(cluster)
+
+
+def test_follower_that_lacks_a_committed_change_needs_its_signature(cluster: LiarCluster) -> None:
+    liar, asked = cluster.liar, signed(cluster, ADD)
+    true = liar.node.replica.membership
+    added = requested_list(true, asked)
+    for node in liar.honest_nodes:
+        node.replica._members.committed = added.successor(true.members)
+    for wanted in (Wanted.LEAVE, Wanted.VOTE):
+        marked = true.successor(one._replace(wanted=wanted) for one in true.members)
+        assert not is_stored(cluster, MEMBERS + marked.encode())
+    assert is_stored(cluster, MEMBERS + added.encode() + asked.signed)
+
+
+def test_leader_checks_a_request_against_its_whole_log(cluster: LiarCluster) -> None:
+    liar, node = cluster.liar, cluster.liar.node
+    view = MembersView(lambda: node.replica, list, lambda: node.machine.venue)
+    tasks: list[asyncio.Task[None]] = []
+
+    def ask_after_a_later_stamp(lasts_ns: int) -> None:
+        group = build_group([], 0, liar.stamp_ns(), rules_version=node.machine.venue.rules_version)
+        node.replica.guard.core.propose(GROUP + group)
+        tasks.append(liar.host.loop.create_task(view.change(signed(cluster, ADD, lasts_ns))))
+
+    liar.host.loop.run_inside(lambda: ask_after_a_later_stamp(0))
+    reach(cluster, tasks[0].done)
+    assert "signature" in str(tasks[0].exception())
+    liar.host.loop.run_inside(lambda: ask_after_a_later_stamp(MINUTE_NS))
+    reach(cluster, tasks[1].done)
+    assert (node.replica.membership.version, node.replica.proposal_holds) == (1, 0)
 
 
 def test_new_node_replaces_the_peer_that_has_put_it_into_recovery(cluster: LiarCluster) -> None:

@@ -75,3 +75,9 @@ def test_step_changes_one_voter_that_the_operator_has_named() -> None:
     assert not is_step(REPLACING, REPLACING.successor([one, two, voter]))
     assert not is_step(REPLACING, replace(promoted, founders=(1,)))
     assert not is_step(THREE, THREE.successor([one, two]))
+
+
+def test_voter_that_is_marked_to_vote_lets_nobody_leave() -> None:
+    one, two, three = THREE.members
+    marked = THREE.successor([one, two, three._replace(wanted=Wanted.VOTE)])
+    assert not is_step(marked, marked.successor([one, two]))
