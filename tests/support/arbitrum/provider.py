@@ -66,6 +66,8 @@ class ArbitrumProvider(Provider):
             if self._lacks(block):
                 return refused(-32000, "header not found") if _BLOCK_AT[method] else None
         found = _renumbered(self._ask(method, *parameters))
+        if method == "eth_getBlockByNumber" and parameters[0] == "0x0" and first.startswith("0x"):
+            found["number"] = first  # Anvil's first block stands for all up to the offset.
         is_estimate = method == "eth_estimateGas" and isinstance(found, str)
         return hex(int(found, 16) + _data_gas(first)) if is_estimate else found
 
