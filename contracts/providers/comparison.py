@@ -173,8 +173,13 @@ class Comparison:
                 continue
             # Of three, the highest may be a lie.
             behind = _number(blocks[1 if blocks[2:] else 0]) - _number(answer)
-            is_old = time.time() - _seconds(answer) > OLD_SECONDS[depth]
-            if behind > BEHIND_MAX[depth] and (is_old or blocks[2:]):
+            is_old = _is_old(answer, depth)
+            # On a chain with slow blocks, a stopped one would hold the other back for long.
+            is_other_enough = not blocks[2:] and not self._needs_two
+            has_stopped = (
+                is_old and is_other_enough and behind > 1 and not _is_old(blocks[0], depth)
+            )
+            if has_stopped or (behind > BEHIND_MAX[depth] and (is_old or blocks[2:])):
                 member.rest(f"is {behind} blocks behind")
                 self._members.remove(member)
                 del tally.answers[member]
@@ -218,6 +223,10 @@ def _number(block: Answer) -> int:
 
 def _seconds(block: Answer) -> int:
     return int(block["result"]["timestamp"], 16)
+
+
+def _is_old(block: Answer, depth: str) -> bool:
+    return time.time() - _seconds(block) > OLD_SECONDS[depth]
 
 
 def _no_agreement(tally: Tally) -> NoAgreementError:

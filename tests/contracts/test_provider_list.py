@@ -264,3 +264,11 @@ def test_lie_about_only_the_newest_block_is_an_alarm_and_a_recent_value_is_not(
     nodes = Nodes(first, Node(eth_call="0x01"), Node(eth_call="0x01"))
     assert nodes.ask(CALL) == "0x01"
     assert nodes.alarms == [is_alarm, False, False]
+
+
+def test_stopped_spare_does_not_hold_back_a_chain_with_slow_blocks() -> None:
+    first, spare = Node(), Node(HEAD - 10)
+    nodes = Nodes(first, spare, agree=True)
+    first.now += 3_600  # It stays current, however long the test takes.
+    spare.now -= 120
+    assert int(nodes.ask(LATEST, needs_two=False)["number"], 16) == HEAD
