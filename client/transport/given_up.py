@@ -1,7 +1,8 @@
 """Orders, payments, grants, openings and results are not sent again once nobody waits for them.
 
 A command that asks for nothing takes the sequence of each, so later commands still run once and in
-order. Cancels and other commands that only limit a risk are always sent.
+order. Cancels and other commands that only limit a risk are always sent. A grant that lowers a
+budget looks like any other, so its caller must repeat it.
 """
 
 from __future__ import annotations
