@@ -4,10 +4,9 @@ It stops after them: four idle clusters would take a third of two cores from the
 """
 
 import secrets
-from collections.abc import Callable, Iterator
+from collections.abc import Container, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
-from functools import cache
 from pathlib import Path
 from typing import Final
 
@@ -21,7 +20,7 @@ from quorumbook.cluster.settlement.bound_vault import deposit
 from tests.support.exchanges import running_exchange
 from tests.support.terminal import Terminal, settle
 from tests.support.web.browser import Browser, Wallet, approve
-from tests.support.web.venue_kinds import kind_for
+from tests.support.web.venue_kinds import kind_for, kind_of
 from tests.support.web.web_process import fast_requests
 
 WALLETS: Final = 30
@@ -118,22 +117,48 @@ class SharedVenue(Venue):
         return wallet
 
 
+class Venues:
+    """Gives the exchange of a kind, and starts it at the first call."""
+
+    def __init__(self, folders: pytest.TempPathFactory) -> None:
+        self._folders = folders
+        self._running: dict[Kind, tuple[Venue, ExitStack]] = {}
+
+    def __call__(self, kind: Kind) -> Venue:
+        if kind not in self._running:
+            with ThreadPoolExecutor(1) as thread:  # Playwright's event loop may run in this one.
+                self._running[kind] = thread.submit(self._start, kind).result()
+        return self._running[kind][0]
+
+    def _start(self, kind: Kind) -> tuple[Venue, ExitStack]:
+        with ExitStack() as ending:
+            exchange = running_exchange(self._folders.mktemp(kind) / "cluster", kind, web=True)
+            return SharedVenue(ending.enter_context(exchange), kind), ending.pop_all()
+
+    def stop(self, keep: Container[str] = ()) -> None:
+        """Stop the exchanges of all other kinds."""
+        for kind in [one for one in self._running if one not in keep]:
+            self._running.pop(kind)[1].close()
+
+
 @pytest.fixture(scope="package")
-def venues(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Callable[[Kind], Venue]]:
-    """Return a function that gives the exchange of a kind, and starts it at the first call."""
+def venues(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venues]:
+    """Share exchanges between the files of this folder."""
+    shared = Venues(tmp_path_factory)
+    yield shared
+    shared.stop()
 
-    @cache
-    def start(kind: Kind) -> Venue:
-        exchange = running_exchange(tmp_path_factory.mktemp(kind) / "cluster", kind, web=True)
-        return SharedVenue(ending.enter_context(exchange), kind)
 
-    # Playwright's event loop may run in this thread.
-    with ExitStack() as ending, ThreadPoolExecutor(1) as thread:
-        yield lambda kind: thread.submit(start, kind).result()
+@pytest.fixture(scope="module", autouse=True)
+def _no_idle_venues(request: pytest.FixtureRequest, venues: Venues) -> None:
+    """Stop the exchanges that a file with long tests does not use: each takes a fifth of a core."""
+    tests = [one for one in request.session.items if one.path == request.path]
+    if any(one.get_closest_marker(name) for one in tests for name in ("slow", "soak")):
+        venues.stop({kind_of(one) for one in tests if "venue" in one.fixturenames})
 
 
 @pytest.fixture(scope="module")
-def venue(request: pytest.FixtureRequest, venues: Callable[[Kind], Venue]) -> Venue:
+def venue(request: pytest.FixtureRequest, venues: Venues) -> Venue:
     """Return the shared exchange of the kind that this file's tests use."""
     return venues(Kind(getattr(request, "param", kind_for(request.path))))
 
@@ -149,7 +174,7 @@ def each_path(
     assert (fast_requests(venue.url) > before) == (request.param == "fast")
 
 
-@pytest.fixture(scope="package")
+@pytest.fixture(scope="module")
 def protected_venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
     """Start a second cluster that is protected. Only slow tests use it."""
     data = tmp_path_factory.mktemp("protected") / "cluster"
