@@ -179,7 +179,9 @@ def protected_venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]
     """Start a second cluster that is protected. Only slow tests use it."""
     data = tmp_path_factory.mktemp("protected") / "cluster"
     try:
-        yield Venue(data, "--protect")
+        with ThreadPoolExecutor(1) as thread:  # As in `Venues`.
+            started = thread.submit(Venue, data, "--protect")
+        yield started.result()
     finally:
         if data.exists():
             stop_all(Terminal(data).deployment)
