@@ -8,7 +8,7 @@ import pytest
 from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text
 from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder
-from tests.cluster.web.conftest import Venue
+from tests.cluster.web.conftest import Venue, Venues
 from tests.support.paths import ROOT
 from tests.support.web.public_clients.environment import (
     Environment,
@@ -41,6 +41,12 @@ def examples(language: str) -> list[tuple[str, str]]:
         if "/polymarket" in program:
             found.append((heading, program))
     return found
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _new_exchange(venues: Venues) -> None:
+    """The examples choose their market themselves, and other files leave orders there."""
+    venues.stop()
 
 
 @pytest.fixture(scope="module")
