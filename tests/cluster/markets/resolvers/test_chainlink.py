@@ -165,7 +165,7 @@ def test_times_during_a_sequencer_outage_and_the_hour_after_it_are_refused(feeds
 
 def test_resolvers_settle_a_good_reading_and_leave_a_stale_one(feeds: Feeds) -> None:
     times = {"good": feeds.update(101 * USD), "stale": feeds.wait(5_000)}
-    now_ns = feeds.wait(1) * SECOND
+    now_ns = feeds.wait(5) * SECOND  # In the first seconds, a missing value is no failure.
     source = ", ".join(f"{key} = {json.dumps(value)}" for key, value in table(feeds).items())
     file = file_of(
         "".join(
