@@ -194,7 +194,9 @@ def pack(folder: Path, archive: Path) -> None:
 def unpack(archive: Path, folder: Path) -> None:
     """Unpack an archive of ours into a new folder, with the modes that secrets have."""
     with tarfile.open(archive) as packed:
-        packed.extractall(folder, filter="fully_trusted")  # noqa: S202 - with the modes of keys
+        # The Python of Debian 12 lacks the argument `filter`.
+        packed.extraction_filter = lambda member, _path: member
+        packed.extractall(folder)  # noqa: S202 - with the modes of keys
 
 
 def unpack_cluster(archive: Path, data: Path) -> None:
