@@ -154,7 +154,8 @@ def _no_idle_venues(request: pytest.FixtureRequest, venues: Venues) -> None:
     """Stop the exchanges that a file with long tests does not use: each takes a fifth of a core."""
     tests = [one for one in request.session.items if one.path == request.path]
     if any(one.get_closest_marker(name) for one in tests for name in ("slow", "soak")):
-        venues.stop({kind_of(one) for one in tests if "venue" in one.fixturenames})
+        users = (one for one in tests if "venue" in getattr(one, "fixturenames", ()))
+        venues.stop(set(map(kind_of, users)))
 
 
 @pytest.fixture(scope="module")
