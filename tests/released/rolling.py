@@ -35,7 +35,8 @@ def sources_of(commit: str, folder: Path) -> Path | None:
     if done.returncode:
         return None
     with tarfile.open(fileobj=BytesIO(done.stdout)) as packed:
-        packed.extractall(folder, filter="data")
+        packed.extraction_filter = getattr(tarfile, "data_filter", None)  # Debian 12 lacks it.
+        packed.extractall(folder)  # noqa: S202 - this project's own sources
     return folder
 
 
