@@ -190,7 +190,7 @@ def test_every_unit_exists_and_prometheus_scrapes_every_program(tmp_path: Path) 
         "quorumbook": ["10.0.0.1:7412", "10.0.0.2:7422", "10.0.0.3:7432"],
         "quorumbook-settler": ["10.0.0.1:7413", "10.0.0.2:7423", "10.0.0.3:7433"],
         "quorumbook-web": ["10.0.0.4:7500", "10.0.0.5:7501"],
-        "quorumbook-history": ["10.0.0.7:7404", "10.0.0.7:7405"],
+        "quorumbook-history": ["10.0.0.7:7404", "10.0.0.7:7415"],
         "quorumbook-backup": ["10.0.0.1:7403", "10.0.0.2:7403"],
     }
 
