@@ -27,6 +27,7 @@ from quorumbook.node.domain.signing import MAX_WRITE_BYTES
 from quorumbook.node.protocol.messages import (
     CLIENT_MESSAGE_SIZES,
     FIRST_MESSAGE,
+    HIGHEST_MESSAGE,
     LAST_MESSAGE,
     TRACE_CONTEXT,
 )
@@ -54,14 +55,15 @@ RULES_SET_SINCE: Final[i64] = 2
 """Nodes that know only rules 1 do not know the command: they would store another reply."""
 MESSAGES_FROM: Final[i64] = FIRST_MESSAGE
 RECORD_PREFIX: Final[i64] = RECORD_FRAME
-MESSAGES_TO: Final[i64] = LAST_MESSAGE
+MESSAGES_TO: Final[i64] = LAST_MESSAGE  # Released programs may import it.
+HIGHEST_KIND: Final[i64] = HIGHEST_MESSAGE
 TRACE_CONTEXT_KIND: Final[i64] = TRACE_CONTEXT
 COMMAND_START: Final[i64] = COMMAND_SEQUENCE + 8
 """Bytes of a command up to its sequence."""
 
 
 def _message_sizes() -> list[int]:
-    return [CLIENT_MESSAGE_SIZES.get(kind, 0) for kind in range(FIRST_MESSAGE, LAST_MESSAGE + 1)]
+    return [CLIENT_MESSAGE_SIZES.get(kind, 0) for kind in range(FIRST_MESSAGE, HIGHEST_MESSAGE + 1)]
 
 
 def _names_slot(kind: i64, flags: i64) -> bool:
@@ -247,7 +249,7 @@ class FrameScanner:
             self._end(FRAME_LENGTH_INVALID, length)
             return False
         required = self._command_size(kind)
-        if MESSAGES_FROM <= kind <= MESSAGES_TO:
+        if MESSAGES_FROM <= kind <= HIGHEST_KIND:
             required = i64(self._message_sizes[kind - MESSAGES_FROM])
         if required == 0:
             if kind != SIGNED_KIND or not self.signs:

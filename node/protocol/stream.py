@@ -11,6 +11,7 @@ from quorumbook.node.protocol.messages import (
     FIRST_MESSAGE,
     HEARTBEAT,
     HEARTBEAT_SIZE,
+    HIGHEST_MESSAGE,
     LAST_MESSAGE,
     MAX_SERVER_FRAME,
     NEWEST_SIZE,
@@ -23,7 +24,8 @@ REPLY_LENGTH: Final[i64] = REPLY_SIZE
 EVENTS_FROM: Final[i64] = FIRST_PRIVATE_EVENT
 EVENT_LEAST: Final[i64] = EVENT_HEADER_SIZE
 MESSAGES_FROM: Final[i64] = FIRST_MESSAGE
-MESSAGES_TO: Final[i64] = LAST_MESSAGE
+MESSAGES_TO: Final[i64] = LAST_MESSAGE  # Released programs may import it.
+HIGHEST_KIND: Final[i64] = HIGHEST_MESSAGE
 HEARTBEAT_TYPE: Final[i64] = HEARTBEAT
 HEARTBEAT_LEAST: Final[i64] = HEARTBEAT_SIZE
 HEARTBEAT_STEP: Final[i64] = NEWEST_SIZE
@@ -31,7 +33,7 @@ LONGEST: Final[i64] = MAX_SERVER_FRAME
 
 
 def _message_sizes() -> list[int]:
-    return [NODE_MESSAGE_SIZES.get(kind, -1) for kind in range(FIRST_MESSAGE, LAST_MESSAGE + 1)]
+    return [NODE_MESSAGE_SIZES.get(kind, -1) for kind in range(FIRST_MESSAGE, HIGHEST_MESSAGE + 1)]
 
 
 class NodeStream:
@@ -115,7 +117,7 @@ def _class_of(kind: i64, length: i64) -> i64:
     if kind == HEARTBEAT_TYPE:
         is_whole = (length - HEARTBEAT_LEAST) % HEARTBEAT_STEP == 0
         return 3 if HEARTBEAT_LEAST <= length <= LONGEST and is_whole else 0
-    if MESSAGES_FROM <= kind <= MESSAGES_TO:
+    if MESSAGES_FROM <= kind <= HIGHEST_KIND:
         required = NODE_MESSAGE_SIZE_LIST[kind - MESSAGES_FROM]
         if required == 0:
             return 3 if 48 <= length <= LONGEST else 0

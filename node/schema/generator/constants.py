@@ -139,7 +139,8 @@ def _message_tables(layouts: list[Layout]) -> list[str]:
         if one.definition.sender != "client"
     ]
     return [
-        f"LAST_MESSAGE: Final = {max(one.definition.number or 0 for one in found)}",
+        "LAST_MESSAGE: Final = 277  # A released value. Later messages have higher types.",
+        f"HIGHEST_MESSAGE: Final = {max(one.definition.number or 0 for one in found)}",
         _table("CLIENT_MESSAGE_SIZES", client) + '\n"""The messages that a client may send."""',
         _table("NODE_MESSAGE_SIZES", node)
         + '\n"""The messages that a node may send; 0 where the size varies."""',
