@@ -50,6 +50,8 @@ def end_on_sigterm() -> None:
 
     So a process that has started nodes also stops them.
     """
+    if threading.current_thread() is not threading.main_thread():
+        return  # Only the main thread receives signals.
 
     def end(_number: int, _frame: FrameType | None) -> None:
         unwind(SystemExit(1))
