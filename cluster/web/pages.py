@@ -34,7 +34,8 @@ _FOR_EVER: Final = {**_HEADERS, "Cache-Control": "max-age=31536000, immutable"}
 _BRIEFLY: Final = {**_HEADERS, "Cache-Control": "public, max-age=0, s-maxage=5"}
 _NEVER: Final = {**_HEADERS, "Cache-Control": "no-store"}
 _PAGES: Final = re.compile(
-    r"(index\.html|events(/[^/]+)?|series/[^/]+|leaderboard|agents|portfolio|operator)?/?"
+    r"(index\.html|(events|moderate|members)(/[^/]+)?|series/[^/]+"
+    r"|leaderboard|agents|portfolio|operator|login|account)?/?"
 )
 """The paths that page/src/main.ts shows something for."""
 _TITLE: Final = b"<title>Quorumbook</title>"
@@ -81,9 +82,10 @@ class Pages:
             return file_response(content, kind, headers, asked)
         index = self._files.get("index.html")
         if index is None:
-            return Response(_MISSING, 404, media_type="text/plain")
+            return Response(_MISSING, 404, _NEVER, "text/plain")
         if "." in path.rpartition("/")[2] and path != "index.html":
-            return Response(b"There is no such file.\n", 404, media_type="text/plain")
+            # During an upgrade, the next web process may have the file.
+            return Response(b"There is no such file.\n", 404, _NEVER, "text/plain")
         if not await self._is_logged_in(asked):  # A trader may need the page to cancel.
             try:
                 await services.read_queue.turn_of_visitor(services.peer_of(asked, hop))

@@ -2,8 +2,10 @@
 import { withTerms } from './access';
 import { post, remove } from './api';
 import { type Approval, approvals, approve, loadApprovals } from './approvals';
+import { now } from './clock';
 import type { Schemas } from './contract';
 import { decimal } from './numbers';
+import { stored } from './storage';
 import type { Wallet } from './wallet';
 
 export type Agent = Approval & { subaccount: Schemas['Subaccount'] };
@@ -34,7 +36,7 @@ export const agents = (): Agent[] | undefined =>
     .sort((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || b.expires_at - a.expires_at);
 
 export const nameOf = (agent: Agent): string =>
-  agent.keys[0]?.label || (isRunning(agent) && localStorage.getItem(LAST_NAME)) || `Agent ${agent.slot}`;
+  agent.keys[0]?.label || (isRunning(agent) && stored[LAST_NAME]) || `Agent ${agent.slot}`;
 
 /** Gives an agent a new key, and revokes its others. In this order, as an approval ends with its last key. */
 export async function replaceKey(agent: Agent, name: string): Promise<NewKey> {
@@ -44,7 +46,7 @@ export async function replaceKey(agent: Agent, name: string): Promise<NewKey> {
     scopes: ['read', 'trade'],
     slot,
   });
-  localStorage.removeItem(LAST_NAME);
+  delete stored[LAST_NAME];
   for (const { id } of agent.keys) await remove(`/v1/api-keys/${id}`);
   await loadApprovals().catch(() => undefined); // the secret is shown in any case
   return { name, slot, key: `${made.key.id}:${made.secret}` };
@@ -59,12 +61,12 @@ export async function startAgent(
 ): Promise<NewKey> {
   // A new approval would also revive the old key, which may be why the agent was stopped.
   const renewed = ended && (await replaceKey(ended, name));
-  if (!ended) localStorage.setItem(LAST_NAME, name);
+  if (!ended) stored[LAST_NAME] = name;
   const terms = (): object => ({
     slot: ended?.slot ?? 'new',
     deposit: decimal(amount),
     budget: decimal(budget),
-    expires_at: Date.now() + Math.round(hours * HOUR_MS),
+    expires_at: now() + Math.round(hours * HOUR_MS),
   });
   const agent = (await withTerms(() => approve(wallet, terms(), sent))) as Agent;
   // After the exchange has replaced its broker's key, the approval opens another subaccount.

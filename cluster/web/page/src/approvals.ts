@@ -1,5 +1,6 @@
 // Approvals: what the wallet allows this exchange's server to do for its account.
 import { Failure, get, post, remove } from './api';
+import { now } from './clock';
 import type { Schemas } from './contract';
 import { exchange } from './exchange';
 import { prepareWallet } from './network';
@@ -29,7 +30,7 @@ export const approvals = (): Approvals | undefined =>
 
 /** The approval under which this page trades, while it lasts. */
 export const pageApproval = (): Approval | undefined =>
-  approvals()?.data.find((one) => one.slot === 0 && one.state === 'active' && one.expires_at > Date.now());
+  approvals()?.data.find((one) => one.slot === 0 && one.state === 'active' && one.expires_at > now());
 
 export async function loadApprovals(): Promise<Approvals> {
   const account = exchange.session!.account!;
@@ -76,7 +77,7 @@ export async function approve(wallet: Wallet, terms: object, sent?: () => void):
       method: 'eth_signTypedData_v4',
       params: [owner, JSON.stringify(prepared.typed_data)],
     });
-  const until = Date.now() + (signature ? SIGNED_PATIENCE_MS : CHAIN_PATIENCE_MS);
+  const until = now() + (signature ? SIGNED_PATIENCE_MS : CHAIN_PATIENCE_MS);
   for (;;) {
     try {
       const done = await post<Approval>('/v1/approvals', { approval, signature });
@@ -84,7 +85,7 @@ export async function approve(wallet: Wallet, terms: object, sent?: () => void):
       return done;
     } catch (error) {
       // It counts once, so it is safe to send again.
-      if (!(error instanceof Failure) || error.status === 'rejected' || Date.now() > until) throw error;
+      if (!(error instanceof Failure) || error.status === 'rejected' || now() > until) throw error;
       await pause();
     }
   }
@@ -93,7 +94,7 @@ export async function approve(wallet: Wallet, terms: object, sent?: () => void):
 /** The terms of the page's own approval. */
 export const pageTerms = (budget: number, days: number): object => ({
   budget: budget.toFixed(2),
-  expires_at: Date.now() + Math.round(days * DAY_MS),
+  expires_at: now() + Math.round(days * DAY_MS),
 });
 
 /** Ends an approval, which cancels its orders. */

@@ -5,6 +5,7 @@ import { getShared, reason } from './api';
 import type { Card, List, Schemas } from './contract';
 import { cardView } from './event-card';
 import { Loading } from './loading';
+import { moderatorBar } from './moderator-parts';
 import { dollars } from './numbers';
 import { entitle, go, parameter } from './routes';
 import { hasOwnName, site } from './site';
@@ -149,6 +150,7 @@ export class EventList extends View {
           ${state() === 'open' ? this.#select('sort', 'Order of the events', ORDERS) : ''}
         </div>
       </form>
+      ${moderatorBar()}
       ${
         state() === 'over' && !parameter('search')
           ? html`<p class="periods">

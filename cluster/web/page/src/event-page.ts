@@ -23,6 +23,7 @@ import {
   titleOf,
   tradedIn,
 } from './market-words';
+import { moderatorActions } from './moderator-parts';
 import { closing, dollars, shares, shortTime } from './numbers';
 import './open-orders';
 import './order-book';
@@ -44,7 +45,12 @@ export class EventPage extends View {
   #outcome: Outcome = 'yes';
   #leave?: () => void;
   #timer?: ReturnType<typeof setInterval>;
+  #hasEdited = false;
   readonly #event = new Loading(() => this.#load());
+  readonly #reload = (): void => {
+    this.#hasEdited = true;
+    void this.#event.start();
+  };
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -77,7 +83,7 @@ export class EventPage extends View {
   }
 
   async #fetch(): Promise<Event> {
-    const isEditor = exchange.session?.scopes.includes('operator'); // who must see what was just saved
+    const isEditor = this.#hasEdited || exchange.session?.scopes.includes('operator'); // who must see what was just saved
     if (this.follows) return (await loadSeries(this.slug, isEditor ? 0 : 1)).current;
     const path = `/v1/events/${encodeURIComponent(this.slug)}`;
     const event = await getShared<Event>(path, isEditor ? 0 : 2);
@@ -162,7 +168,7 @@ export class EventPage extends View {
               <a href="#rules">Full rules</a>
             </p>
             ${several && market.description && market.description !== rule ? html`<p class="text"><b>${market.name}:</b> ${market.description}</p>` : ''}
-            ${changesView(event, market)}
+            ${changesView(event, market)} ${moderatorActions(event, market, this.#reload)}
           </section>
           ${
             event.series
@@ -203,11 +209,7 @@ export class EventPage extends View {
         </div>
         ${
           isOperator
-            ? html`<catalogue-editor
-                .about=${event}
-                .market=${market}
-                @saved=${() => this.#event.start()}
-              ></catalogue-editor>`
+            ? html`<catalogue-editor .about=${event} .market=${market} @saved=${this.#reload}></catalogue-editor>`
             : isDone
               ? this.#over(market)
               : html` <order-ticket

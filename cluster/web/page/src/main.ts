@@ -8,6 +8,8 @@ import './event-list';
 import './event-page';
 import { exchange } from './exchange';
 import './leaderboard-page';
+import { memberNotice, memberPages, visitorButtons } from './member-parts';
+import { moderatorLink, moderatorPages } from './moderator-parts';
 import { bare, playCurrency, shortAddress } from './numbers';
 import './operator-page';
 import './payout-notices';
@@ -16,14 +18,15 @@ import './portfolio-page';
 import { linkReferrer } from './rewards';
 import { entitle, follow, go, parts } from './routes';
 import { footerView, isDark, logoView, site } from './site';
+import { stored } from './storage';
 import { redraw, redrawNow, View } from './view';
 
 const SHORT_NAME = 7; // a longer name of play money would cover the links on a phone
 const root = document.documentElement;
-if (localStorage.theme) root.dataset.theme = localStorage.theme;
+if (stored.theme) root.dataset.theme = stored.theme;
 
 function changeTheme(): void {
-  root.dataset.theme = localStorage.theme = isDark() ? 'light' : 'dark';
+  root.dataset.theme = stored.theme = isDark() ? 'light' : 'dark';
   redrawNow(); // charts read their colours
 }
 
@@ -58,11 +61,14 @@ export class Page extends View {
           ${exchange.status?.history ? link('Leaders', '/leaderboard', page === 'leaderboard') : ''}
           ${isOperator ? link('Operator', '/operator', page === 'operator') : link('Portfolio', '/portfolio', page === 'portfolio')}
           ${isOperator ? '' : html`<span class="far">${link('Agents', '/agents', page === 'agents')}</span>`}
+          ${moderatorLink()}
         </nav>
         ${this.#connection()} ${this.#account()}
         <button class="theme" aria-label="Change theme" @click=${changeTheme}></button>
       </header>
-      <main id="main" tabindex="-1">${playNotice()}<access-notice></access-notice>${this.#page(page)}</main>
+      <main id="main" tabindex="-1">
+        ${playNotice()}${memberNotice()}<access-notice></access-notice>${this.#page(page)}
+      </main>
       ${footerView()}
       <connect-dialog></connect-dialog>
       <payout-notices></payout-notices>`;
@@ -82,8 +88,7 @@ export class Page extends View {
     if (!session) return '';
     if (session.scopes.includes('operator'))
       return html`<button class="plain link" @click=${() => exchange.leave()}>Log out</button>`;
-    if (playCurrency && !session.account)
-      return html`<button class="main" @click=${() => this.dispatchEvent(new Event('connect'))}>Join</button>`;
+    if (playCurrency && !session.account) return visitorButtons();
     if (!session.address)
       return html`<button
         class="main"
@@ -98,7 +103,7 @@ export class Page extends View {
     >`;
   }
 
-  #page(page: string): TemplateResult {
+  #page(page: string): TemplateResult | string {
     const [, slug] = parts();
     if (page === 'events' && slug) return html`<event-page .slug=${slug}></event-page>`;
     if (page === 'series' && slug) return html`<event-page follows .slug=${slug}></event-page>`;
@@ -107,6 +112,8 @@ export class Page extends View {
     if (page === 'agents') return html`<agents-page></agents-page>`;
     if (page === 'operator') return html`<operator-page></operator-page>`;
     if (page === 'events') return html`<event-list></event-list>`;
+    const others = { ...memberPages, ...moderatorPages };
+    if (Object.hasOwn(others, page)) return others[page]!();
     entitle('Not found');
     return html`<h1>There is no such page</h1>
       <p><button @click=${() => go('/')}>All events</button></p>`;

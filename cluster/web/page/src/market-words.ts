@@ -1,5 +1,6 @@
 // How events and markets are named, and what their prices mean in words.
 import { html, type TemplateResult } from 'lit';
+import { now } from './clock';
 import type { Card, CardMarket, Event, Market, Outcome, Side, Ticker } from './contract';
 import { cents, chance, complement, decimal, shortTime, volume } from './numbers';
 
@@ -32,7 +33,7 @@ export function timeWords(
 ): string {
   if (markets.some((market) => market.postponed && !isOver(market))) return 'postponed';
   const start = !series && markets.find((market) => !isOver(market))?.starts_at;
-  if (start) return `${start > Date.now() ? 'starts' : 'started'} ${shortTime(start)}`;
+  if (start) return `${start > now() ? 'starts' : 'started'} ${shortTime(start)}`;
   return end ? `${markets.every(isOver) ? 'closed' : 'closes'} ${write(end)}` : '';
 }
 

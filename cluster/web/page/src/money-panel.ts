@@ -3,10 +3,12 @@ import { customElement, state } from 'lit/decorators.js';
 import { get, post } from './api';
 import { askApproval, obtainApproval } from './approval-dialog';
 import { approvals, DAY_MS, endApproval, loadApprovals, pageApproval } from './approvals';
+import { elapsed } from './clock';
 import type { PaidWithdrawal, Schemas, Withdrawal } from './contract';
 import { exchange } from './exchange';
 import { codeOf, networkName } from './network';
 import { date, decimal, dollars, fee, hour, read, shares, shortAddress, typed } from './numbers';
+import { onDemand } from './on-demand';
 import { tabs } from './tabs';
 import { View } from './view';
 import { deposit, depositWait, send, Step, steps, usdcOf } from './transfers';
@@ -97,7 +99,7 @@ export class MoneyPanel extends View {
       this.#readWithdrawals(),
       this.#readApprovals(),
       this.#loadForms(),
-      (!this.#terms || (this.tab === 'withdraw' && Date.now() >= this.#termsDue)) && this.#readTerms(),
+      (!this.#terms || (this.tab === 'withdraw' && elapsed() >= this.#termsDue)) && this.#readTerms(),
     ]);
     clearTimeout(this.#timer);
     if (this.isConnected) this.#timer = setTimeout(() => this.#look(), EVERY_MS);
@@ -106,7 +108,9 @@ export class MoneyPanel extends View {
   async #loadForms(): Promise<void> {
     const vault = exchange.status?.vault;
     if (this.#forms || !vault || !(vault.relays || hasPasskey())) return;
-    this.#forms = await import('./relay-forms').catch((error) => void (this.#loadTrouble = walletTrouble(error)));
+    this.#forms = await onDemand(import('./relay-forms')).catch(
+      (error) => void (this.#loadTrouble = walletTrouble(error)),
+    );
     this.requestUpdate();
   }
 
@@ -125,14 +129,14 @@ export class MoneyPanel extends View {
   }
 
   async #readApprovals(): Promise<void> {
-    if (!exchange.session?.account || Date.now() < this.#approvalsDue) return;
-    this.#approvalsDue = Date.now() + APPROVALS_EVERY_MS;
+    if (!exchange.session?.account || elapsed() < this.#approvalsDue) return;
+    this.#approvalsDue = elapsed() + APPROVALS_EVERY_MS;
     await loadApprovals().catch(() => undefined);
   }
 
   async #readTerms(): Promise<void> {
     if (!exchange.session?.account || !exchange.status?.vault) return;
-    this.#termsDue = Date.now() + TERMS_EVERY_MS;
+    this.#termsDue = elapsed() + TERMS_EVERY_MS;
     this.#terms = await get<Terms>('/v1/withdrawal-terms').catch(() => this.#terms);
     this.requestUpdate();
   }

@@ -1,4 +1,5 @@
 // How numbers and times look and are read. Exact sums come from the server; what is computed here is only shown.
+import { now } from './clock';
 // The examples are those of an American visitor: everything follows the browser's locale.
 const LOCALE = visitorsLocale();
 type Amount = string | number;
@@ -145,7 +146,7 @@ const dayOfYear = timeFormat({ day: 'numeric', month: 'short', year: 'numeric' }
 const clock = timeFormat({ timeStyle: 'short' });
 const exactClock = timeFormat({ timeStyle: 'medium' });
 const fullDay = timeFormat({ dateStyle: 'long' });
-const isToday = (time: number): boolean => new Date(time).toDateString() === new Date().toDateString();
+const isToday = (time: number): boolean => new Date(time).toDateString() === new Date(now()).toDateString();
 
 /** 2:03:21 PM today, Dec 22 2:03 PM before. */
 export const when = (time: number): string =>
@@ -153,7 +154,7 @@ export const when = (time: number): string =>
 
 /** Mar 11, with the year if it is another one. */
 export const date = (time: number): string =>
-  (new Date(time).getFullYear() === new Date().getFullYear() ? day : dayOfYear).format(time);
+  (new Date(time).getFullYear() === new Date(now()).getFullYear() ? day : dayOfYear).format(time);
 
 /** March 11, 2027, 2:15 PM */
 export const closing = (time: number): string => `${fullDay.format(time)}, ${clock.format(time)}`;

@@ -8,6 +8,7 @@ import { connect } from './connect-dialog';
 import type { Market, NewOrder, Outcome, PlacedOrder, Preview, Side } from './contract';
 import { exchange } from './exchange';
 import { eventNameOf, isOver, priceText, sideName } from './market-words';
+import { afterBet } from './member-parts';
 import { dollars, playCurrency, shares, typed } from './numbers';
 import { type Draft, firstPrice, type Kind, orderOf, stepPrice, type Unit } from './order-draft';
 import { joining, mayJoin } from './play';
@@ -262,6 +263,7 @@ export class OrderTicket extends View {
             this.answer &&
             html`<h3 aria-level=${this.isSheet ? 2 : nothing}>${this.answer.title}</h3>
               <p>${this.answer.text}</p>
+              ${this.answer.title.startsWith('✓') ? afterBet() : ''}
               <button type="button" class="main" @click=${this.answer.act}>${this.answer.next}</button>`
           }
         </div>

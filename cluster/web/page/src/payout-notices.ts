@@ -4,6 +4,7 @@ import type { Schemas } from './contract';
 import { exchange } from './exchange';
 import { fullNameOf } from './market-words';
 import { dollars } from './numbers';
+import { reloadNotice } from './on-demand';
 import { View } from './view';
 
 const SHOWN_MS = 20_000;
@@ -33,6 +34,7 @@ export class PayoutNotices extends View {
 
   protected override render(): TemplateResult {
     return html`<div class="notices" role="status">
+      ${reloadNotice()}
       ${this.payouts.map((payout) => {
         const market = exchange.markets.get(payout.market);
         return html`<div class="panel">

@@ -5,11 +5,12 @@ import { exchange } from './exchange';
 import { networkName } from './network';
 import { unlock } from './passkey';
 import { vault } from './relays';
+import { stored } from './storage';
 import { redrawNow, View } from './view';
 
 const ASKED = 3;
 
-export const hasSavedWords = (owner: string): boolean => Boolean(localStorage[`words saved ${owner}`]);
+export const hasSavedWords = (owner: string): boolean => Boolean(stored[`words saved ${owner}`]);
 
 @customElement('words-dialog')
 export class WordsDialog extends View {
@@ -91,7 +92,7 @@ export class WordsDialog extends View {
     const entered = [...this.querySelectorAll('input')].map(({ value }) => value.trim().toLowerCase());
     const wrong = this.asked.find((place, index) => entered[index] !== this.words[place]);
     if (wrong !== undefined) return void (this.trouble = `Word ${wrong + 1} is not right. Look at the words again.`);
-    localStorage[`words saved ${this.owner}`] = 'yes';
+    stored[`words saved ${this.owner}`] = 'yes';
     this.#close();
     redrawNow();
   };

@@ -1,10 +1,13 @@
 // Deposits and transfers that take one signature and no ETH. The browser keeps each until its outcome is known.
 import { withTerms } from './access';
 import { Failure, get, post } from './api';
+import { now } from './clock';
 import type { Decimal, Schemas } from './contract';
 import { exchange } from './exchange';
 import { prepareWallet } from './network';
 import { dollars, shortAddress } from './numbers';
+import { onDemand } from './on-demand';
+import { listIn, stored } from './storage';
 import { pause } from './transfers';
 import { redrawNow } from './view';
 import { passkeyWallet, type Wallet } from './wallet';
@@ -40,7 +43,7 @@ export const walletView = (): WalletView | undefined => views.get(owner());
 /** How its last payment has ended. */
 export const lastNews = (): string => news.get(owner()) ?? '';
 export const forgetNews = (): void => void news.delete(owner());
-export const payments = (whose = owner()): Payment[] => JSON.parse(localStorage[`payments ${whose}`] ?? '[]');
+export const payments = (whose = owner()): Payment[] => listIn(stored[`payments ${whose}`]);
 /** While a payment may still be executed, a second one could pay twice. */
 export const isPaying = (): boolean => payments().some(({ wait }) => wait !== 'booking');
 
@@ -51,7 +54,7 @@ function keep(whose: string, payment: Payment, ending?: string): void {
   const all = payments(whose).filter(({ authorization }) => authorization !== payment.authorization);
   if (ending) news.set(whose, ending);
   else all.push(payment);
-  localStorage[`payments ${whose}`] = JSON.stringify(all);
+  stored[`payments ${whose}`] = JSON.stringify(all);
   redrawNow();
 }
 
@@ -84,7 +87,7 @@ function check({ primaryType, message }: Prepared['typed_data'], amount: Decimal
 }
 
 async function sign(wallet: Wallet, whose: string, typed: object): Promise<unknown> {
-  if (wallet === passkeyWallet) return (await (await import('./passkey')).unlock(whose)).signData(typed);
+  if (wallet === passkeyWallet) return (await (await onDemand(import('./passkey'))).unlock(whose)).signData(typed);
   await prepareWallet(wallet, whose, exchange.status!.vault!.chain_id);
   return wallet.request({ method: 'eth_signTypedData_v4', params: [whose, JSON.stringify(typed)] });
 }
@@ -97,7 +100,7 @@ export async function pay(wallet: Wallet, amount: Decimal, to?: string): Promise
   check(prepared.typed_data, amount, to);
   const signature = await sign(wallet, whose, prepared.typed_data);
   const { authorization } = prepared;
-  const payment: Payment = { authorization, signature, amount, to, signedAt: Date.now(), wait: 'waiting' };
+  const payment: Payment = { authorization, signature, amount, to, signedAt: now(), wait: 'waiting' };
   keep(whose, payment);
   void follow(whose, payment, true);
 }
@@ -118,7 +121,7 @@ async function ask(whose: string, payment: Payment, isFirst: boolean): Promise<b
     relay = await post<Relay>('/v1/relays', { authorization, signature });
   } catch (error) {
     if (isFirst && error instanceof Failure && error.status === 'rejected') return end(sentence(error.message));
-    if (Date.now() > payment.signedAt + GIVE_UP_MS)
+    if (now() > payment.signedAt + GIVE_UP_MS)
       return end(
         `We can’t tell whether ${dollars(amount)} was sent. Check what your wallet holds before you try again.`,
       );

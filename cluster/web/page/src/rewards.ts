@@ -7,6 +7,7 @@ import { exchange } from './exchange';
 import { Loading } from './loading';
 import { bare, cents, count, dollars, shares } from './numbers';
 import { marketLink } from './open-orders';
+import { stored } from './storage';
 import { View } from './view';
 
 type Terms = Schemas['RewardTerms'];
@@ -20,7 +21,7 @@ const SHOWN_POOLS = 10;
 // The code leaves the address, so that nobody passes it on by sharing a page.
 const address = new URL(location.href);
 if (address.searchParams.has('ref')) {
-  localStorage.referrer = address.searchParams.get('ref');
+  stored.referrer = address.searchParams.get('ref')!;
   address.searchParams.delete('ref');
   history.replaceState(null, '', address);
 }
@@ -29,11 +30,11 @@ let linking: Promise<void> | undefined;
 
 /** Names the referrer as soon as there is an account. It never fails, so an order can wait for it. */
 export function linkReferrer(): Promise<void> {
-  if (!localStorage.referrer || !exchange.session?.account) return Promise.resolve();
-  return (linking ??= put('/v1/rewards/referrer', { code: localStorage.referrer }).then(
-    () => localStorage.removeItem('referrer'),
+  if (!stored.referrer || !exchange.session?.account) return Promise.resolve();
+  return (linking ??= put('/v1/rewards/referrer', { code: stored.referrer }).then(
+    () => void delete stored.referrer,
     (error) => {
-      if (error instanceof Failure && error.status === 'rejected') localStorage.removeItem('referrer');
+      if (error instanceof Failure && error.status === 'rejected') delete stored.referrer;
       else setTimeout(() => (linking = undefined), LINK_AGAIN_MS);
     },
   ));

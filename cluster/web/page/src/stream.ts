@@ -1,5 +1,6 @@
 // One WebSocket for everything that changes. It connects again by itself and continues where it was.
 import { ascending } from './api';
+import { now, setClock } from './clock';
 import type { Channels } from './contract';
 
 /** What this file reads of any message. */
@@ -31,7 +32,6 @@ export class Stream {
   #wait = 250;
   #retry?: ReturnType<typeof setTimeout>;
   #listing?: ReturnType<typeof setTimeout>;
-  #clockError = 0;
   readonly #topics = new Map<string, Topic>();
 
   constructor(readonly changed: () => void) {
@@ -47,7 +47,7 @@ export class Stream {
 
   /** The server's time: a countdown must be right where this device's clock is not. */
   now(): number {
-    return Date.now() + this.#clockError;
+    return now();
   }
 
   /** Calls `receive` with the present state, then with each change. Returns what ends it. */
@@ -125,9 +125,7 @@ export class Stream {
   }
 
   #receive(message: Message & { live?: boolean; time?: number }): void {
-    // A smaller difference is the heartbeat's delay.
-    if (message.live !== undefined && message.time && Math.abs(message.time - this.now()) > 1_000)
-      this.#clockError = message.time - Date.now();
+    if (message.live !== undefined && message.time) setClock(message.time);
     const was = this.state;
     if (message.live !== false) {
       this.heard = Date.now();

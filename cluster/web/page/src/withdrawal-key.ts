@@ -1,5 +1,6 @@
 // Withdrawals at an exchange whose rules have no approvals: a key that never leaves the browser signs them.
 import { get, post } from './api';
+import { now } from './clock';
 import type { Schemas } from './contract';
 import { exchange } from './exchange';
 import { prepareWallet } from './network';
@@ -34,7 +35,7 @@ async function withdrawalKey(wallet: Wallet, owner: string): Promise<{ key: Cryp
   }
   const publicKey = toHex(new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey)));
   const { data } = await get<Schemas['WithdrawalKeys']>('/v1/withdrawal-keys');
-  const usable = data.some((key) => key.public_key === publicKey && (key.expires_at ?? Infinity) > Date.now());
+  const usable = data.some((key) => key.public_key === publicKey && (key.expires_at ?? Infinity) > now());
   if (!usable) {
     await prepareWallet(wallet, owner, exchange.status!.vault!.chain_id);
     const prepared = await post<Schemas['PreparedKey']>('/v1/withdrawal-keys/prepare', {
