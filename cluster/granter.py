@@ -1,5 +1,6 @@
 """The granter: opens an account for each wallet that has joined, and credits its play money once.
 
+It also executes the requests of moderators.
 It has an operator's key, so that the web process needs none. The database only says who waits.
 Whether somebody has had a grant is read from the exchange, so no crash or restore repeats one.
 """
@@ -18,6 +19,7 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metri
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.database import DatabaseError, Transaction, open_database
 from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.catalogue.moderation_tables import waiting_requests
 from quorumbook.cluster.catalogue.play_tables import (
     Waiting,
     note_granted,
@@ -25,6 +27,8 @@ from quorumbook.cluster.catalogue.play_tables import (
     waiting_users,
 )
 from quorumbook.cluster.catalogue.store import LIMITS, Store, now_ms
+from quorumbook.cluster.moderation.actions import ACTIONS
+from quorumbook.cluster.moderation.jobs import run_requests
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.service.source import Source
@@ -102,6 +106,7 @@ class Granter:
             try:
                 await self._connect()
                 has_served = await self._serve()
+                await self._moderate()
             except (ClientError, DatabaseError) as error:
                 if str(error) != self._status.failure:
                     _log.warning("granter_failed", reason=str(error))
@@ -136,6 +141,19 @@ class Granter:
                 _log.info("granted", wallet=f"0x{one.address.hex()}", amount=amount)
             await self._store.write(partial(note_granted, address=one.address))
         return bool(waiting)
+
+    async def _moderate(self) -> None:
+        """Run the moderators' requests, unless another granter does."""
+        if not await self._store.read(waiting_requests):
+            return
+        await self._require_play_money()
+        release = await asyncio.to_thread(self._store.database.claim, "moderation")
+        if release is not None:
+            try:
+                requests = await self._store.read(waiting_requests)
+                await run_requests(self._client, self._store, requests, ACTIONS)
+            finally:
+                release()
 
 
 def _work(transaction: Transaction) -> tuple[int, list[Waiting]]:

@@ -17,7 +17,13 @@ from quorumbook.client.history.database import (
     Transaction,
     open_database,
 )
-from quorumbook.cluster.catalogue import key_wallets, play_tables, public_accounts, reward_tables
+from quorumbook.cluster.catalogue import (
+    key_wallets,
+    moderation_tables,
+    play_tables,
+    public_accounts,
+    reward_tables,
+)
 from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
 
 PICTURES: Final = "web_pictures"
@@ -25,8 +31,15 @@ _NEVER_COPIED: Final = ("web_logins", "web_requests", "web_changes")
 """People log in again, so no login that has ended can return. Requests expire in minutes.
 The log of changes comes last, because deleting the others adds to it."""
 _LEADERBOARD: Final = "web_leaderboard"
-_OTHER_SCHEMAS: Final = (play_tables, public_accounts, reward_tables, key_wallets)
+_OTHER_SCHEMAS: Final = (
+    play_tables,
+    public_accounts,
+    reward_tables,
+    key_wallets,
+    moderation_tables,
+)
 """Modules with tables and migrations of their own, which a database may lack."""
+_RESTORED: Final = "a backup was restored: check whether this has happened, and ask again if not"
 _ROWS: Final = 200
 """In memory at a time; a picture is a row."""
 
@@ -96,6 +109,9 @@ def load_tables(file: Path, database: Database, *, only: str = "") -> None:
         for other in _OTHER_SCHEMAS:
             for one in (database, copy) if copy.version(other.SCHEMA) else ():
                 one.migrate(other.SCHEMA, other.MIGRATIONS)
+        if copy.version(moderation_tables.SCHEMA):
+            with copy.transaction() as changed:  # They may have run since the backup.
+                moderation_tables.fail_waiting(changed, _RESTORED)
         with (
             copy.transaction(read_only=True) as source,
             database.transaction(limits=MAINTENANCE_LIMITS) as target,

@@ -19,6 +19,7 @@ from quorumbook.cluster.catalogue import (
     heartbeats,
     key_wallets,
     live_prices,
+    moderation_tables,
     public_accounts,
     reward_tables,
 )
@@ -36,6 +37,7 @@ _OTHER_SCHEMAS: Final = (
     public_accounts,
     reward_tables,
     key_wallets,
+    moderation_tables,
 )
 """Modules with tables and migrations of their own, which an older program does not look at."""
 

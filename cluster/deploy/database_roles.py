@@ -21,20 +21,20 @@ ROLES: Final = (
 OWNERS: Final = {"web": "web", "history": "recorder"}
 """By the first word of a table's name, or of a name in `schema_versions`."""
 GRANTS: Final = (
-    ("^history_", "SELECT", ("web", "publisher", "payer", OPERATOR)),
+    ("^history_", "SELECT", ("web", "publisher", "granter", "payer", OPERATOR)),
     ("^web_(?!logins$|requests$)", "SELECT", ("backup", OPERATOR)),
-    ("^web_catalogue$", "SELECT, INSERT, UPDATE", ("scheduler", "resolver", OPERATOR)),
+    ("^web_catalogue$", "SELECT, INSERT, UPDATE", ("scheduler", "resolver", "granter", OPERATOR)),
     ("^web_live_prices$", "SELECT, INSERT, UPDATE", ("resolver",)),
     ("^web_pictures$", "SELECT, INSERT", ("scheduler", OPERATOR)),
     ("^web_play_settings$", "SELECT", ("granter",)),
-    ("^web_play_users$", "SELECT, UPDATE", ("granter",)),
+    ("^web_(play_users|moderation_requests)$", "SELECT, UPDATE", ("granter",)),
     ("^web_(reward_|referral)", "SELECT", ("payer",)),
     ("^web_reward_(books|cursors|days|due)$", "INSERT, UPDATE", ("payer",)),
     ("^web_reward_(earnings|pending)$", "INSERT, DELETE", ("payer",)),
     ("^web_reward_(excluded|payments)$", "INSERT", ("payer",)),
     ("^web_(reward_(excluded|pools|settings)|referral_terms)$", "INSERT", (OPERATOR,)),
     ("^web_reward_(excluded|pending)$", "DELETE", (OPERATOR,)),
-    ("^web_changes$", "INSERT", ("scheduler", "resolver", OPERATOR)),  # A trigger does it.
+    ("^web_changes$", "INSERT", ("scheduler", "resolver", "granter", OPERATOR)),  # By a trigger.
 )
 """What others than its owner may do with a table."""
 

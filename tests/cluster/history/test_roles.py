@@ -114,7 +114,9 @@ def expected_rights(role: str, table: str) -> set[str]:
     if table == "schema_versions":
         return {"SELECT", "INSERT", "UPDATE"} if role in {"web", "recorder"} else {"SELECT"}
     if table.startswith("history_"):
-        reads = role in {"web", "publisher", "payer", "operator"} or table in FOR_EVERYBODY
+        reads = (
+            role in {"web", "publisher", "granter", "payer", "operator"} or table in FOR_EVERYBODY
+        )
         return ALL if role == "recorder" else {"SELECT"} if reads else set()
     assert table.startswith("web_")
     if role == "operator":
@@ -130,6 +132,7 @@ def expected_rights(role: str, table: str) -> set[str]:
         "scheduler": {**texts, "web_pictures": {"SELECT", "INSERT"}},
     }
     others["granter"] = {"web_play_settings": {"SELECT"}, "web_play_users": {"SELECT", "UPDATE"}}
+    others["granter"] |= {**texts, "web_moderation_requests": {"SELECT", "UPDATE"}}
     return ALL if role == "web" else others.get(role, {}).get(table, set())
 
 

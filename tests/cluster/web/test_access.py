@@ -97,6 +97,7 @@ def test_every_writing_route_refuses_a_blocked_wallet_or_opens_no_position(
         for one in table
         if one.method != "GET" and one.weight is not Weight.CANCEL
         if one.access in {Access.READ, Access.TRADE}
+        if not one.path.startswith("/v1/moderation/")  # They refuse everybody with real money.
     }
     assert writes - ALWAYS_ALLOWED == set(answers)
     for path, answer in answers.items():

@@ -1246,6 +1246,57 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/moderation': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get whether this login may moderate. Only on an exchange with play money */
+    get: operations['get_own_role'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/requests': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List who did what: the last 100 actions */
+    get: operations['list_moderation_requests'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/requests/{id}': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get an action, to learn whether it still waits */
+    get: operations['get_moderation_request'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/rewards': {
     parameters: {
       query?: never;
@@ -2771,6 +2822,35 @@ export interface components {
       account: number | null;
       /** @default accepted */
       status: string;
+    };
+    /**
+     * OwnRole
+     * @description A `founder` may also appoint moderators. An API key is always a `member`.
+     */
+    OwnRole: {
+      /** @enum {unknown} */
+      role: 'founder' | 'member' | 'moderator';
+    };
+    /**
+     * ModerationRequests
+     * @description The newest actions, the newest first.
+     */
+    ModerationRequests: {
+      data: components['schemas']['ModerationRequest'][];
+    };
+    /**
+     * ModerationRequest
+     * @description An action of a moderator. `reason` says why it has failed, or what it waits for.
+     */
+    ModerationRequest: {
+      id: string;
+      asked_at: number;
+      asked_by: string;
+      action: string;
+      subject: string;
+      /** @enum {unknown} */
+      state: 'done' | 'failed' | 'waiting';
+      reason: string;
     };
     /**
      * RewardTerms
@@ -6310,6 +6390,97 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['Joined'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_own_role: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['OwnRole'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_moderation_requests: {
+    parameters: {
+      query?: {
+        subject?: string;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ModerationRequests'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_moderation_request: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path: {
+        id: string;
+      };
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ModerationRequest'];
         };
       };
       /** @description Not done */

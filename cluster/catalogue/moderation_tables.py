@@ -1,0 +1,154 @@
+"""The moderators of an exchange with play money, and what they have asked the granter to do.
+
+The tables have migrations of their own, so an older program can still use the other tables.
+"""
+
+import secrets
+import time
+from collections.abc import Mapping, Sequence
+from typing import Any, Final, Literal, NamedTuple
+
+import orjson
+
+from quorumbook.client.history.database import Transaction
+
+SCHEMA: Final = "web_moderation"
+REQUESTS: Final = "web_moderation_requests"
+FOUNDER: Final = b""
+"""Stands for the operator's login and the command line, which have no wallet."""
+Role = Literal["founder", "moderator", "member"]
+"""A founder is a moderator who may also appoint others."""
+State = Literal["waiting", "done", "failed"]
+
+
+def _create(transaction: Transaction) -> None:
+    for statement in (
+        "TABLE web_moderators (address BYTEA PRIMARY KEY, role TEXT NOT NULL)",
+        (
+            f"TABLE {REQUESTS} (id TEXT PRIMARY KEY, asked_ns BIGINT NOT NULL, "
+            "asked_by BYTEA NOT NULL, action TEXT NOT NULL, subject TEXT NOT NULL, "
+            "state TEXT NOT NULL, reason TEXT NOT NULL, arguments TEXT NOT NULL, "
+            "progress TEXT NOT NULL)"
+        ),
+        f"INDEX web_moderation_by_time ON {REQUESTS} (asked_ns)",
+        f"INDEX web_moderation_by_subject ON {REQUESTS} (subject, asked_ns)",
+        f"INDEX web_moderation_waiting ON {REQUESTS} (asked_ns) WHERE state = 'waiting'",
+    ):
+        transaction.execute(f"CREATE {statement}")
+
+
+MIGRATIONS: Final = (_create,)
+
+
+class Request(NamedTuple):
+    """One action of a moderator. The row stays as the record of who did what."""
+
+    id: str
+    asked_ns: int
+    asked_by: bytes
+    action: str
+    subject: str
+    """Such as "event 7" or "account 12". Requests with the same subject run in their order."""
+    state: State
+    reason: str
+    """Why it has failed, or what it waits for."""
+    arguments: dict[str, Any]
+    progress: dict[str, Any]
+    """What the granter has saved, to go on after a crash."""
+
+
+def role_of(transaction: Transaction, address: bytes) -> Role:
+    """Return a wallet's role."""
+    row = transaction.row("SELECT role FROM web_moderators WHERE address = ?", (address,))
+    role: Role = row[0] if row else "member"
+    return role
+
+
+def all_moderators(transaction: Transaction) -> dict[bytes, Role]:
+    """Return the wallets of moderators and founders."""
+    rows = transaction.rows("SELECT address, role FROM web_moderators WHERE role <> 'member'")
+    return {bytes(address): role for address, role in rows}
+
+
+def set_role(transaction: Transaction, address: bytes, role: Role) -> None:
+    """Change a role. "member" is stored too, so that a backup's older role never wins."""
+    transaction.upsert("web_moderators", ("address", "role"), [(address, role)], key=("address",))
+
+
+def add_request(
+    transaction: Transaction,
+    asked_by: bytes,
+    action: str,
+    subject: str,
+    arguments: Mapping[str, Any],
+    *,
+    request_id: str = "",
+    state: State = "waiting",
+) -> Request:
+    """Store a request and return it. If its id exists, return that request instead.
+
+    The state "done" only records an action that needs no granter.
+    """
+    request_id = request_id or secrets.token_hex(16)
+    transaction.lock(SCHEMA)
+    ((last_ns,),) = transaction.rows("SELECT max(asked_ns) FROM web_moderation_requests")
+    asked_ns = max(time.time_ns(), (last_ns or 0) + 1)  # The clocks of web processes differ.
+    transaction.execute(
+        "INSERT INTO web_moderation_requests VALUES (?, ?, ?, ?, ?, ?, '', ?, '{}') "
+        "ON CONFLICT DO NOTHING",
+        (request_id, asked_ns, asked_by, action, subject, state, _json(arguments)),
+    )
+    return _requests(transaction, "id = ?", (request_id,))[0]
+
+
+def find_request(transaction: Transaction, request_id: str) -> Request | None:
+    """Return the request with an id."""
+    return next(iter(_requests(transaction, "id = ?", (request_id,))), None)
+
+
+def waiting_requests(transaction: Transaction) -> list[Request]:
+    """Return what the granter has to do, the oldest first."""
+    if not transaction.has_table(REQUESTS):  # No web process of this version has run yet.
+        return []
+    return _requests(transaction, "state = 'waiting' ORDER BY asked_ns", ())
+
+
+def last_requests(transaction: Transaction, limit: int, subject: str = "") -> list[Request]:
+    """Return the newest requests, of all subjects or of one."""
+    if subject:
+        return _requests(
+            transaction, "subject = ? ORDER BY asked_ns DESC LIMIT ?", (subject, limit)
+        )
+    return _requests(transaction, "TRUE ORDER BY asked_ns DESC LIMIT ?", (limit,))
+
+
+def update_request(transaction: Transaction, before: Request, after: Request) -> bool:
+    """Store what the granter has done; return False if another granter has changed the row."""
+    new = (after.subject, after.state, after.reason, _json(after.progress))
+    return bool(
+        transaction.execute(
+            "UPDATE web_moderation_requests SET subject = ?, state = ?, reason = ?, progress = ? "
+            "WHERE id = ? AND state = 'waiting' AND progress = ?",
+            (*new, before.id, _json(before.progress)),
+        )
+    )
+
+
+def fail_waiting(transaction: Transaction, reason: str) -> None:
+    """End all requests that wait."""
+    transaction.execute(
+        "UPDATE web_moderation_requests SET state = 'failed', reason = ? WHERE state = 'waiting'",
+        (reason,),
+    )
+
+
+def _json(values: Mapping[str, Any]) -> str:
+    return orjson.dumps(dict(values), option=orjson.OPT_SORT_KEYS).decode()
+
+
+def _requests(transaction: Transaction, condition: str, values: Sequence[object]) -> list[Request]:
+    query = f"SELECT {', '.join(Request._fields)} FROM {REQUESTS} WHERE {condition}"  # noqa: S608 - names from the program
+    return [
+        Request._make((*row[:2], bytes(row[2]), *row[3:7], *map(orjson.loads, row[7:])))
+        for row in transaction.rows(query, values)
+    ]

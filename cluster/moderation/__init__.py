@@ -1,0 +1,1 @@
+"""What the granter does for moderators. It runs only with play money."""

@@ -1,0 +1,1 @@
+"""The operations of moderators. They only store requests, which the granter executes."""

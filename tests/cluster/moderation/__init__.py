@@ -1,0 +1,1 @@
+"""Tests of moderators, their requests and their questions."""
