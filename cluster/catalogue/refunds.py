@@ -1,0 +1,126 @@
+"""What members had won or lost in refunded markets. Rankings leave that out.
+
+A row with `saved_at` 0 has a member's whole result. Others have the part that a season's saved
+totals include. A row counts only while the history has the market's decision, so a restore to an
+earlier time undoes it.
+"""
+
+from collections.abc import Sequence
+from typing import Final
+
+from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.paging import in_lists
+from quorumbook.client.history.records import EntryType
+from quorumbook.client.record_types.records import MarketRecord
+from quorumbook.cluster.catalogue.play_tables import SCHEMA
+from quorumbook.node.domain.terms import RESOLVED, VOIDED
+from quorumbook.node.domain.units import PRICE_SCALE
+
+MEMBER_ACCOUNTS: Final = (
+    "history_accounts a JOIN history_accounts o "
+    "ON o.account = COALESCE(NULLIF(a.owner, 0), a.account) "
+    "JOIN web_play_users u ON u.address = o.address"
+)
+"""SQL for all accounts `a` of members, with their owners `o`. The market maker is no member."""
+_NOBODY: Final = b""
+"""Its row marks the market as refunded, also if nobody has traded."""
+_VALID: Final = (
+    "EXISTS (SELECT 1 FROM history_market_states s "
+    "WHERE s.market = r.market AND s.stamp_ns = r.decided_ns)"
+)
+
+
+def note_refund(transaction: Transaction, market: MarketRecord, request: str) -> dict[int, int]:
+    """Record the refund of a decided market, and return what is due by account.
+
+    A gain is due with a minus. Nothing is due if another request has refunded the market.
+    """
+    transaction.lock(SCHEMA)  # No season may begin meanwhile.
+    ((decided_ns,),) = transaction.rows(
+        "SELECT MIN(stamp_ns) FROM history_market_states WHERE market = ? AND state IN (?, ?)",
+        (market.number, RESOLVED, VOIDED),
+    )
+    key = (market.number, decided_ns)
+    query = "SELECT 1 FROM web_member_refunds WHERE market = ? AND decided_ns = ? LIMIT 1"
+    if not transaction.row(query, key):
+        transaction.execute_many(
+            "INSERT INTO web_member_refunds VALUES (?, ?, ?, ?, ?, ?, ?)",
+            [(*key, *row, request) for row in _results(transaction, market)],
+        )
+    return dict(
+        transaction.rows(
+            "SELECT a.account, -r.profit FROM web_member_refunds r "
+            "JOIN history_accounts a ON a.address = r.address "
+            "WHERE r.market = ? AND r.decided_ns = ? AND r.saved_at = 0 AND r.request = ?",
+            (*key, request),
+        )
+    )
+
+
+def _results(transaction: Transaction, market: MarketRecord) -> list[tuple[bytes, int, int, int]]:
+    """Return address, `saved_at`, profit and volume. Unpaid shares count at the final price."""
+    seasons = transaction.rows("SELECT began_at, ended_at FROM web_play_seasons")
+    ((created_ns,),) = transaction.rows(
+        "SELECT stamp_ns FROM history_markets WHERE market = ?", (market.number,)
+    )
+    cuts = {at for season in seasons for at in season if at * 10**6 > created_ns}
+    rows = [(_NOBODY, 0, 0, 0)]
+    for account, address, profit, volume in transaction.rows(
+        "SELECT a.account, a.address, p.profit + p.yes * ? + p.no * ? - p.yes_cost - p.no_cost, "  # noqa: S608 - names from the program
+        f"p.volume FROM {MEMBER_ACCOUNTS} JOIN history_positions p ON p.account = a.account "
+        "WHERE p.market = ?",
+        (market.price, PRICE_SCALE - market.price, market.number),
+    ):
+        rows.append((bytes(address), 0, profit, volume))
+        rows += [
+            (bytes(address), at, *_result_at(transaction, account, market.number, at))
+            for at in cuts
+        ]
+    return rows
+
+
+def _result_at(transaction: Transaction, account: int, market: int, at: int) -> tuple[int, int]:
+    entries = transaction.rows(
+        "SELECT profit, kind, price * lots FROM history_entries WHERE account = ? AND market = ? "
+        "AND stamp_ns < ? ORDER BY stamp_ns, log_index, ordinal, part",
+        (account, market, at * 10**6),
+    )
+    volume = sum(value for _, kind, value in entries if kind == EntryType.FILL)
+    return entries[-1][0] if entries else 0, volume
+
+
+def note_saved_totals(transaction: Transaction, saved_at: int) -> None:
+    """Note that the totals which a season saves now include all refunded results."""
+    transaction.execute(
+        "INSERT INTO web_member_refunds SELECT market, decided_ns, address, CAST(? AS BIGINT), "
+        "profit, volume, request FROM web_member_refunds WHERE saved_at = 0",
+        (saved_at,),
+    )
+
+
+def refunded_totals(
+    transaction: Transaction, addresses: Sequence[bytes], saved_at: int = 0
+) -> dict[bytes, tuple[int, int]]:
+    """Return the profit and volume to take off today's totals, or off those of a season."""
+    return {
+        bytes(address): (int(profit), int(volume))
+        for places, some in in_lists(addresses)
+        for address, profit, volume in transaction.rows(
+            "SELECT address, SUM(profit), SUM(volume) FROM web_member_refunds r "  # noqa: S608 - only placeholders
+            f"WHERE saved_at = ? AND address IN ({places}) AND {_VALID} GROUP BY address",
+            (saved_at, *some),
+        )
+    }
+
+
+def refunds_of(transaction: Transaction, address: bytes, markets: Sequence[int]) -> dict[int, int]:
+    """Return those of the markets that are refunded, with what was due to an address."""
+    return {
+        market: -int(profit)
+        for places, some in in_lists(markets)
+        for market, profit in transaction.rows(
+            "SELECT market, SUM(profit) FROM web_member_refunds r WHERE saved_at = 0 "  # noqa: S608
+            f"AND address IN (?, ?) AND market IN ({places}) AND {_VALID} GROUP BY market",
+            (_NOBODY, address, *some),
+        )
+    }

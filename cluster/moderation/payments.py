@@ -1,0 +1,123 @@
+"""Pays members play money, or takes it back, exactly once.
+
+A request first saves what is due, with the log's index. What the history has after that index is
+paid. Only one request pays at a time, so none takes another's payment for its own.
+"""
+
+import asyncio
+from collections.abc import Mapping
+from functools import partial
+from typing import Final
+
+from quorumbook.client import Client, RejectedError
+from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.records import EntryType
+from quorumbook.client.history.source import require_readable
+from quorumbook.cluster.catalogue.moderation_tables import waiting_requests
+from quorumbook.cluster.moderation.jobs import Job, NotYetError
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.protocol.messages import EXECUTIONS
+
+_LOOK_SECONDS: Final = 0.05
+_LOOKS: Final = 40
+_OUT_OF_REACH: Final = frozenset(
+    {
+        Code.ACCOUNT_STOPPED,
+        Code.TOO_MANY_WITHDRAWALS,
+        Code.WITHDRAWAL_TOO_SMALL,
+        Code.WITHDRAWAL_RATE_EXCEEDED,
+    }
+)
+"""The member keeps the gain. Waiting would hold up all other payments."""
+
+
+def is_planned(job: Job) -> bool:
+    """Return whether a request has saved what is due."""
+    return "due" in job.request.progress
+
+
+async def await_turn(job: Job) -> None:
+    """Return if no request pays, and the history has all payments. Raises NotYetError."""
+    if any(one.progress.get("due") for one in await job.store.read(waiting_requests)):
+        raise NotYetError("another payment comes first")
+    await _await_history(job)
+
+
+async def plan(job: Job, due: Mapping[int, int]) -> None:
+    """Save amounts by account, after `await_turn`. Those below 0 are taken back."""
+    queries = job.client.queries
+    await job.save(
+        due=[[account, amount] for account, amount in sorted(due.items()) if amount],
+        after_index=(await queries.status(linearizable=True)).log_index,
+        after_withdrawal=(await queries.treasury()).withdrawals,
+    )
+
+
+async def pay(job: Job) -> None:
+    """Pay what is left of the plan. Raises NotYetError."""
+    client, progress = job.client, job.request.progress
+    if not progress["due"]:
+        return
+    # The number is read before the history. So if a deposit from before a crash arrives after
+    # that reading, the engine rejects the next one, and the history is read again.
+    cursor = (await client.queries.treasury()).deposit_cursor
+    await _await_history(job)
+    try:
+        for account, amount in progress["due"]:
+            is_sent = await job.store.read(
+                partial(_is_sent, account=account, amount=amount, after=progress["after_index"])
+            )
+            if amount < 0:
+                if not is_sent:
+                    await _request_cash(client, account, -amount)
+                await _confirm_one(client, account, progress["after_withdrawal"])
+            elif not is_sent:
+                cursor += 1
+                await client.admin.deposit(account, amount, cursor)
+    except RejectedError as error:  # To fail would leave some members paid, and others not.
+        raise NotYetError(error.explanation) from error
+    await job.save(due=[])
+
+
+async def _request_cash(client: Client, account: int, most: int) -> None:
+    record = await client.queries.account(account)
+    if record and record.cash_free:
+        try:
+            await client.accounts.request_withdrawal(min(most, record.cash_free), account=account)
+        except RejectedError as error:
+            if error.code not in _OUT_OF_REACH:
+                raise
+
+
+async def _confirm_one(client: Client, account: int, after: int) -> None:
+    """Complete a withdrawal. If one from before a crash arrived late, there are two."""
+    found = await client.queries.withdrawals(account)
+    numbers = sorted(one.number for one in found if one.number > after)
+    for number in numbers[1:]:
+        await client.admin.reject_withdrawal(number)
+    if numbers:
+        await client.admin.confirm_withdrawal(numbers[0])
+
+
+def _is_sent(transaction: Transaction, account: int, amount: int, after: int) -> bool:
+    kind, most = (EntryType.DEPOSIT, amount) if amount > 0 else (EntryType.WITHDRAWAL, -1)
+    query = (
+        "SELECT 1 FROM history_entries WHERE account = ? AND market = 0 AND log_index > ? "
+        "AND kind = ? AND amount BETWEEN ? AND ? LIMIT 1"
+    )
+    return transaction.row(query, (account, after, int(kind), amount, most)) is not None
+
+
+async def _await_history(job: Job) -> None:
+    log_index = (await job.client.queries.status(linearizable=True)).log_index
+    for _ in range(_LOOKS):
+        if await job.store.read(_complete_index) >= log_index:
+            return
+        await asyncio.sleep(_LOOK_SECONDS)
+    raise NotYetError("the history is behind: `quorumbook status` shows whether its recorder runs")
+
+
+def _complete_index(transaction: Transaction) -> int:
+    require_readable(transaction)
+    indexes = dict(transaction.rows("SELECT feed, complete_index FROM history_streams"))
+    return int(min(indexes.values())) if EXECUTIONS in indexes else 0
