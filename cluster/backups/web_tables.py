@@ -19,6 +19,7 @@ from quorumbook.client.history.database import (
 )
 from quorumbook.cluster.catalogue import (
     key_wallets,
+    member_tables,
     moderation_tables,
     play_tables,
     public_accounts,
@@ -27,7 +28,7 @@ from quorumbook.cluster.catalogue import (
 from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
 
 PICTURES: Final = "web_pictures"
-_NEVER_COPIED: Final = ("web_logins", "web_requests", "web_changes")
+_NEVER_COPIED: Final = (member_tables.LINKS, "web_logins", "web_requests", "web_changes")
 """People log in again, so no login that has ended can return. Requests expire in minutes.
 The log of changes comes last, because deleting the others adds to it."""
 _LEADERBOARD: Final = "web_leaderboard"
@@ -37,6 +38,7 @@ _OTHER_SCHEMAS: Final = (
     reward_tables,
     key_wallets,
     moderation_tables,
+    member_tables,
 )
 """Modules with tables and migrations of their own, which a database may lack."""
 _RESTORED: Final = "a backup was restored: check whether this has happened, and ask again if not"
@@ -142,6 +144,7 @@ def _take_changes(source: Transaction, target: Transaction) -> None:
         "DELETE FROM web_catalogue WHERE kind = ? AND number = ? AND changed_at < ?",
         source.rows("SELECT kind, number, changed_at FROM web_catalogue"),
     )
+    member_tables.drop_older_rows(source, target)
     if source.has_table("web_play_seasons"):  # A season or an invitation ends only once.
         target.execute_many(
             "UPDATE web_play_seasons SET ended_at = ? WHERE number = ? AND ended_at = 0",

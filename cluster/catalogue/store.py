@@ -19,6 +19,7 @@ from quorumbook.cluster.catalogue import (
     heartbeats,
     key_wallets,
     live_prices,
+    member_tables,
     moderation_tables,
     public_accounts,
     reward_tables,
@@ -38,6 +39,7 @@ _OTHER_SCHEMAS: Final = (
     reward_tables,
     key_wallets,
     moderation_tables,
+    member_tables,
 )
 """Modules with tables and migrations of their own, which an older program does not look at."""
 

@@ -4,5 +4,6 @@ from collections.abc import Mapping
 from typing import Final
 
 from quorumbook.cluster.moderation.jobs import Action
+from quorumbook.cluster.moderation.members import MEMBER_ACTIONS
 
-ACTIONS: Final[Mapping[str, Action]] = {}
+ACTIONS: Final[Mapping[str, Action]] = {**MEMBER_ACTIONS}

@@ -131,8 +131,15 @@ def expected_rights(role: str, table: str) -> set[str]:
         "resolver": {**texts, "web_live_prices": {"SELECT", "INSERT", "UPDATE"}},
         "scheduler": {**texts, "web_pictures": {"SELECT", "INSERT"}},
     }
-    others["granter"] = {"web_play_settings": {"SELECT"}, "web_play_users": {"SELECT", "UPDATE"}}
-    others["granter"] |= {**texts, "web_moderation_requests": {"SELECT", "UPDATE"}}
+    others["granter"] = texts | {
+        f"web_{name}": {"SELECT", right}
+        for right, names in (
+            ("SELECT", ("play_settings", "play_seasons", "member_states")),
+            ("UPDATE", ("play_users", "moderation_requests", "webhook")),
+            ("INSERT", ("member_refunds", "reward_excluded")),
+        )
+        for name in names
+    }
     return ALL if role == "web" else others.get(role, {}).get(table, set())
 
 
