@@ -93,8 +93,8 @@ class BatchSigner:
 
     async def _check_signature(self, sequence: int) -> None:
         """Have batches signed again if a lying leader or a restore has dropped a signature."""
-        batch, number = await self._exchange.batch(sequence), await self._exchange.key()
-        if batch is not None and all(one.key != number for one in batch.signatures):
+        batch, judged = await self._exchange.batch(sequence), self._verifier.verified.get(sequence)
+        if batch is not None and judged is not None and not await self._has_signed(batch, judged):
             self.signed = min(self.signed, sequence - 1)
 
     async def _sign_waiting(self, state: VaultRecord) -> None:
@@ -130,14 +130,18 @@ class BatchSigner:
             self.signed = 0
 
     async def _sign(self, state: VaultRecord, batch: WholeBatch, judged: VerifiedBatch) -> None:
-        number = await self._exchange.key()
-        if any(one.key == number and self._is_mine(one, judged) for one in batch.signatures):
+        if await self._has_signed(batch, judged):
             return
         vault = Vault(state.chain_id, state.address)
         signature = await self._key.sign(vault, judged.header, judged.payload or batch.payload)
         assert self._terms is not None
         sequence, version = judged.header.sequence, self._terms.version
         await self._exchange.sign_batch(sequence, judged.digest, signature, version)
+
+    async def _has_signed(self, batch: WholeBatch, judged: VerifiedBatch) -> bool:
+        """Return whether a batch has this replica's signature, by the key that is in force."""
+        number = await self._exchange.key()
+        return any(one.key == number and self._is_mine(one, judged) for one in batch.signatures)
 
     def _is_mine(self, one: SignatureRecord, judged: VerifiedBatch) -> bool:
         try:

@@ -36,6 +36,8 @@ _HURRY_S: Final = 5.0
 This happens while more are waiting than fit into one report.
 """
 _LOOK_S: Final = 0.05
+RESEND_S: Final = 30.0
+"""Time after which a report counts only if this replica's node has it."""
 
 
 class ChainWatcher:
@@ -54,6 +56,7 @@ class ChainWatcher:
         self._foreign = 0  # the first batch that was settled before the venue had sealed it
         self._told: dict[int, bytes] = {}  # entries by index: the hash that was reported
         self._told_progress: tuple[int, int, int] | None = None
+        self._forgot_at = 0.0
         self._final: Progress | None = None
         self._counted_at: dict[int, float] = {}  # when the inbox first had so many entries
         self.entry_seconds = 0.0
@@ -67,6 +70,7 @@ class ChainWatcher:
             return
         if self._contract is None:  # Entries do not name their vault.
             self._contract = await self._check_vault(state)
+        self._forget_reports()
         # Nodes delete the pieces of posted batches. So a majority must have saved them by then.
         saved = max(self._verifier.sequence, state.posted)
         last = min(state.sequence, saved) if self._contract.has_root else state.sequence
@@ -91,6 +95,12 @@ class ChainWatcher:
             raise FrozenAlarm
         if left.get(seen["latest"]) not in {None, Payload()}:
             raise BatchInPartsAlarm(seen["latest"].sequence + 1, "some of them are missing")
+
+    def _forget_reports(self) -> None:
+        """Have reports sent again that a lying leader or a restore has dropped."""
+        now = asyncio.get_running_loop().time()
+        if now - self._forgot_at >= RESEND_S:
+            self._told, self._told_progress, self._forgot_at = {}, None, now
 
     async def _follow_latest(self, state: VaultRecord, last: int) -> None:
         """Go on with one provider: batches are compared and posted, but nothing becomes final."""

@@ -12,7 +12,7 @@ from structlog.testing import capture_logs
 from quorumbook.client.record_types.confirmation_records import ConfirmationRecord
 from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.settlement.procedures import rotation
-from quorumbook.cluster.settlement.settler import batch_signer, root_verifier
+from quorumbook.cluster.settlement.settler import batch_signer, chain_watcher, root_verifier
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key
 from quorumbook.cluster.settlement.signers.signers import Signer
@@ -109,6 +109,29 @@ def test_signature_that_a_leader_has_dropped_is_sent_again(
                 await until(lambda: world.settlers[0].signer.signed == sequence)
             assert world.vault.posted < sequence
             await until(lambda: world.vault.posted == sequence)
+
+    asyncio.run(main())
+
+
+@pytest.mark.parametrize("report", ["report_inbox_entry", "report_progress"])
+def test_report_that_a_leader_has_dropped_is_sent_again(
+    world: RootSettlers, monkeypatch: pytest.MonkeyPatch, report: str
+) -> None:
+    monkeypatch.setattr(chain_watcher, "RESEND_S", 0.5)
+    dropped = []
+
+    async def drop(*values: object) -> None:
+        dropped.append(values)
+
+    async def main() -> None:
+        async with world.running(0, 1):
+            with monkeypatch.context() as patch:
+                patch.setattr(world.exchanges[0], report, drop)
+                world.trade(1)
+                sequence = world.close_batch()
+                world.chain.do(OWNERS[0], world.chain.vault.functions.requestExit())
+                await until(lambda: len(dropped) > len(set(dropped)))
+            await until(lambda: world.vault.inbox_cursor == 3 and world.vault.posted >= sequence)
 
     asyncio.run(main())
 
