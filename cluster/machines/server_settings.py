@@ -10,7 +10,7 @@ from quorumbook.config import Endpoint
 
 _CADDYFILE: Final = """\
 # Written by `quorumbook create`. Caddy passes WebSockets on, and replaces X-Forwarded-For with
-# the client's address.
+# the client's address. Behind a CDN, see docs/exchange/web-process.md.
 {{
 	skip_install_trust
 }}

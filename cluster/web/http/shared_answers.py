@@ -30,11 +30,17 @@ class Content:
         self._tag = b'"%b"' % blake3(plain).hexdigest(length=12).encode()
 
     def for_request(
-        self, headers: Mapping[bytes, bytes], extra: list[tuple[bytes, bytes]]
+        self,
+        headers: Mapping[bytes, bytes],
+        extra: list[tuple[bytes, bytes]],
+        *,
+        by_origin: bool = False,
     ) -> tuple[int, bytes]:
         """Return the status and the body for a request's headers, and fill in `extra`."""
+        # nginx before 1.23 reads only one Vary header.
+        vary = b"Accept-Encoding, Origin" if by_origin else b"Accept-Encoding"
         # The validator is weak, because the compressed form has the same one.
-        extra += [(b"etag", b"W/" + self._tag), (b"vary", b"Accept-Encoding")]
+        extra += [(b"etag", b"W/" + self._tag), (b"vary", vary)]
         known = headers.get(b"if-none-match", b"")
         if self._tag in known or known == b"*":
             return 304, b""

@@ -92,9 +92,9 @@ class SharedEndpoint(Endpoint):
         left = max(0, math.ceil(began + max_age - services.shared_answers.clock()))
         lifetime = b"public, max-age=0, s-maxage=%d" % left if max_age else b"no-cache"
         extra.append((b"cache-control", lifetime))
-        if services.settings.cors_origins:
-            extra.append((b"vary", b"Origin"))  # The middleware adds it only beside an Origin.
-        status, answer = content.for_request(headers, extra)
+        # A request without an Origin does not pass the middleware, which would say this.
+        by_origin = bool(services.settings.cors_origins)
+        status, answer = content.for_request(headers, extra, by_origin=by_origin)
         services.counters.requests[path, status] += 1
         return status, answer
 

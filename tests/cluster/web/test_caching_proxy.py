@@ -3,7 +3,11 @@
 import gzip
 import json
 import re
+import shutil
+import subprocess
 from collections.abc import Iterator
+from contextlib import closing
+from http.client import HTTPConnection
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -17,10 +21,12 @@ from quorumbook.cluster.web.serving.shared_endpoint import SHARED_PATHS, is_shar
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_page import PATIENCE_MS, chromium, offer
 from tests.cluster.web.test_page_events import Match
+from tests.support.free_ports import free_ports
+from tests.support.paths import ROOT
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
 from tests.support.web.caching_proxy import caching_proxy, find_nginx
-from tests.support.web.web_process import at, new_program
+from tests.support.web.web_process import OtherWeb, at, is_ready, new_program
 
 pytestmark = pytest.mark.integration
 
@@ -90,6 +96,56 @@ def test_proxy_keeps_a_public_answer_only_if_the_request_allows_it(
     path = f"/v1/markets/{market}?max_age=60"
     compressed = visitor("GET", path, Accept_Encoding="gzip").content
     assert json.loads(gzip.decompress(compressed)) == visitor("GET", path).json
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(find_nginx() is None, reason="apt install nginx")
+def test_cached_answer_can_be_read_by_each_allowed_site(venue: Venue, tmp_path: Path) -> None:
+    sites, path = (
+        ["https://a.example", "https://b.example"],
+        f"/v1/markets/{venue.market}?max_age=60",
+    )
+    web = OtherWeb(venue.terminal.data, tmp_path, cors_origins=sites)
+    with web.running(), caching_proxy(tmp_path, [web.url.removeprefix("http://")]) as port:
+        for site in (None, *sites, None):
+            for encoding in ("gzip", "identity"):
+                asked = {"Accept-Encoding": encoding, **({"Origin": site} if site else {})}
+                with closing(HTTPConnection("127.0.0.1", port)) as connection:
+                    connection.request("GET", path, headers=asked)
+                    headers = connection.getresponse().headers
+                assert headers["Access-Control-Allow-Origin"] == site
+                assert headers.get("Content-Encoding", "identity") == encoding
+    assert headers["X-Cache"] == "HIT"
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not shutil.which("caddy"), reason="apt install caddy")
+def test_visitors_behind_a_cdn_and_caddy_have_limits_of_their_own(
+    venue: Venue, tmp_path: Path
+) -> None:
+    cdn, (port,) = "127.0.0.2", free_ports(1)
+    limits: dict[str, Any] = {"rates.reads": 0.001, "rates.burst_seconds": 3_000}
+    web = OtherWeb(venue.terminal.data, tmp_path, proxies=["127.0.0.1/32", f"{cdn}/32"], **limits)
+    manual = (ROOT / "docs/exchange/web-process.md").read_text()
+    (recipe,) = re.findall(r"```caddyfile\n(.*?)```", manual, re.DOTALL)
+    recipe = recipe.replace("127.0.0.1:7500", web.url).replace("203.0.113.0/24", f"{cdn}/32")
+    (tmp_path / "Caddyfile").write_text(
+        f"{{\nadmin off\n}}\nhttp://:{port} {{\nbind 127.0.0.1\n{recipe}}}\n"
+    )
+
+    def status(source: str, visitor: int) -> int:
+        with closing(HTTPConnection("127.0.0.1", port, source_address=(source, 0))) as connection:
+            connection.request("GET", "/v1/fees", headers={"X-Forwarded-For": f"192.0.2.{visitor}"})
+            return connection.getresponse().status
+
+    words, home = [str(shutil.which("caddy")), "run"], {"HOME": str(tmp_path)}
+    with web.running(), subprocess.Popen(words, cwd=tmp_path, env=home) as caddy:
+        try:
+            settle(lambda: is_ready(f"http://127.0.0.1:{port}"))
+            assert {status(cdn, one) for one in range(10)} == {200}
+            assert {status("127.0.0.3", one) for one in range(10)} == {200, 429}
+        finally:
+            caddy.kill()
 
 
 def test_proxy_keeps_no_private_answer_and_no_error(

@@ -78,7 +78,12 @@ def proxy(venue: Venue, tmp_path: Path) -> Iterator[Browser]:
     }.items():
         commands, caddyfile = commands.replace(theirs, ours), caddyfile.replace(theirs, ours)
     own = {"PATH": os.environ["PATH"], "HOME": str(tmp_path)}
-    subprocess.run(["bash", "-eo", "pipefail", "-c", commands], check=True, env=own)
+    subprocess.run(["bash", "-c", commands], check=True, env=own)
+    for file in list(tmp_path.glob("page/assets/*")):  # An older version had other names.
+        file.rename(file.with_name(f"old-{file.name}"))
+    subprocess.run(["bash", "-c", commands], check=True, env=own)
+    failing = commands.replace(f"{venue.url}/", f"{venue.url}/missing.js")
+    assert subprocess.run(["bash", "-c", failing], check=False, env=own).returncode
     (tmp_path / "Caddyfile").write_text("{\nadmin off\n}\n" + caddyfile)
     with subprocess.Popen(["caddy", "run"], cwd=tmp_path, env=own) as caddy:
         try:
