@@ -25,6 +25,7 @@ _COMMANDS = {
         "up": "start a cluster on this machine; create it first if there is none",
         "down": "stop every node of the cluster",
         "restart": "restart a running cluster, node by node",
+        "autostart": "start the exchange again after a crash or a reboot",
         "upgrade": "take a running cluster to this version, node by node",
         "node": "start, stop or kill one node; read its log",
         "leader": "let another node lead",

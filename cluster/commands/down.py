@@ -7,6 +7,7 @@ import click
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.deploy.autostart import PAUSED, pause_autostart
 from quorumbook.cluster.local.deployment import open_to_stop
 from quorumbook.cluster.local.placement import machines_of
 from quorumbook.cluster.local.processes import stop_all
@@ -27,6 +28,8 @@ def command(*, data: Path) -> Result:
     with failures_explained():
         deployment = open_to_stop(data)
         warn_unreadable(deployment)
+        if pause_autostart(data):
+            print_lines(PAUSED, err=True)
         stopped = stop_all(deployment)
         deployment.require_a_node_here()
     if others := deployment.members_elsewhere():

@@ -16,6 +16,7 @@ from quorumbook.cluster.commands.options.local_nodes import folder_here
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.deploy.autostart import PAUSED, pause_autostart
 from quorumbook.cluster.local.deployment import Deployment, open_deployment, open_to_stop
 from quorumbook.cluster.local.processes import await_stopped, signal_node, start_node
 from quorumbook.cluster.local.status import poll_status
@@ -126,6 +127,8 @@ def _end(number: int, data: Path, number_of_signal: signal.Signals, *, as_json: 
         warn_unreadable(deployment)
         deployment.require_here(number)
         _confirm(deployment, number, as_json=as_json)
+        if number_of_signal is signal.SIGTERM and pause_autostart(data):
+            print_lines(PAUSED, err=True)
         process = signal_node(deployment, number, number_of_signal)
         if await_stopped(deployment, [number]):
             raise DeploymentError(

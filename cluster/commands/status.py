@@ -9,6 +9,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.deploy.autostart import PAUSED, autostart_state
 from quorumbook.cluster.deploy.claimer import claims_left
 from quorumbook.cluster.deploy.history import has_history, history_process, history_trouble
 from quorumbook.cluster.deploy.kinds import traits_of
@@ -64,7 +65,9 @@ def command(*, data: Path) -> Result:
     nodes = [_as_json(deployment, *one) for one in statuses.items()]
     text += [table] if table.rows else []
     fields = {"leader": leader, "kind": traits and traits.as_dict(), "nodes": nodes, **programs}
-    return Result(fields, *text, failed=not leader)
+    autostart = autostart_state(data)
+    text += {"on": ["autostart is on"], "paused": [PAUSED]}.get(autostart, [])
+    return Result({**fields, "autostart": autostart}, *text, failed=not leader)
 
 
 def _programs(root: Path) -> tuple[dict[str, object], Table]:

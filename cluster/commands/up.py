@@ -14,6 +14,7 @@ from quorumbook.cluster.commands.options.play_options import play_option, url_op
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
+from quorumbook.cluster.deploy.autostart import resume_autostart
 from quorumbook.cluster.deploy.description import ContradictionError, Description
 from quorumbook.cluster.deploy.history import history_process
 from quorumbook.cluster.deploy.kinds import Kind
@@ -194,7 +195,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     has a vault keeps it, whatever --chain says. If a program ends at its start, the exit code is 1.
 
     Without --detach, the command keeps running, prints a message when a node ends, and stops the
-    cluster on Ctrl-C. It does not restart nodes: use `quorumbook node start N`.
+    cluster on Ctrl-C. It restarts nothing: see `quorumbook autostart`.
 
     Example: quorumbook up --nodes 3 --data /tmp/book --detach
     """
@@ -209,6 +210,7 @@ def command(  # noqa: PLR0913 - each option is an argument
             started = start_exchange(data, Description(plan, settlement=settlement, **fields))
         except ContradictionError as error:
             raise click.UsageError(str(error)) from error
+        resume_autostart(data)
     failures = "; ".join(started.failures)
     failure = failures and f"{failures}; the nodes run without it"
     if not (failure and as_json and detach):  # A script gets either a result or an error.

@@ -7,9 +7,11 @@ import click
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.deploy.autostart import autostart_state, use_this_installation
 from quorumbook.cluster.deploy.markets import require_readable_file, require_unedited_file
 from quorumbook.cluster.deploy.upgrade_record import FOLDER
 from quorumbook.cluster.deploy.upgrading import Upgrade
+from quorumbook.cluster.local.changed_code import code_changed_at, require_built
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.programs import Program, running_program
@@ -40,6 +42,7 @@ def command(*, back: bool, every: bool, check: bool, data: Path) -> Result:
 
     Install each version in a virtual environment of its own, and run the command of the new one.
     Settlers, recorder and web processes follow. Clients stay connected or reconnect by themselves.
+    After `git pull` and `make server`, it restarts what runs the older code, without a way back.
 
     After an interruption, run it again. Until `quorumbook config rules` switches to new rules,
     --back returns to the old version.
@@ -55,6 +58,7 @@ def command(*, back: bool, every: bool, check: bool, data: Path) -> Result:
             return _checked(deployment)
         deployment.require_a_node_here()
         if not back:
+            require_built()
             require_unedited_file(deployment.root)
             require_readable_file(deployment.root)
         with locked(data / FOLDER):
@@ -65,12 +69,21 @@ def command(*, back: bool, every: bool, check: bool, data: Path) -> Result:
                 if back:
                     moved = upgrade.back()
                 else:
-                    moved = upgrade.forward(Program.own(), NEWEST_RULES, every=every)
+                    moved = upgrade.forward(
+                        Program.own(), NEWEST_RULES, every=every, changed_at=code_changed_at()
+                    )
+                    use_this_installation(data)
             except (KeyboardInterrupt, SystemExit):
                 print_lines(
                     "the cluster runs two versions; the same command goes on from here", err=True
                 )
                 raise
+    if back and autostart_state(data) != "off":
+        print_lines(
+            "warning: autostart still starts the new version. Run the old one's `quorumbook "
+            "autostart`, or this one's `quorumbook autostart --off`",
+            err=True,
+        )
     place = "the old version" if back else Program.own().place
     done = f"restarted with {place}: {', '.join(moved)}" if moved else f"all run {place} already"
     if upgrade.kept:

@@ -12,6 +12,7 @@ from typing import Final
 from quorumbook.cluster.deploy.programs import CHAIN, MARKETS_FOLDERS, OTHER_FOLDERS
 from quorumbook.cluster.deploy.starter import START_SECONDS_MAX, state_of
 from quorumbook.cluster.deploy.upgrade_record import Earlier, UpgradeRecord
+from quorumbook.cluster.local.changed_code import started_before
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.process_table import UnseenProcessError, tcp_ports
 from quorumbook.cluster.local.processes import POLL_SECONDS
@@ -64,7 +65,12 @@ class SideUpgrade:
         """The processes that could not go back."""
 
     def run(
-        self, choose: Callable[[str], Program | None], *, every: bool = False, back: bool = False
+        self,
+        choose: Callable[[str], Program | None],
+        *,
+        every: bool = False,
+        back: bool = False,
+        changed_at: float = 0,
     ) -> list[str]:
         """Restart all whose program is not the chosen one, or every one; return their names.
 
@@ -78,7 +84,9 @@ class SideUpgrade:
                 name: choose(name) or one.running.program for name, one in processes.items()
             }
             if every or any(
-                name in self._record.moving or not one.running.program.is_same(programs[name])
+                name in self._record.moving
+                or not one.running.program.is_same(programs[name])
+                or started_before(lock_file(self._deployment.root, name), changed_at)
                 for name, one in processes.items()
             ):
                 try:

@@ -1,5 +1,6 @@
 """Starts the exchange of a description on this machine, and creates it if there is none."""
 
+from collections.abc import Collection
 from pathlib import Path
 from typing import NamedTuple
 
@@ -56,8 +57,11 @@ class Started(NamedTuple):
     traits: Traits | None
 
 
-def start_exchange(data: Path, description: Description) -> Started:
-    """Start what does not run yet. Raises DeploymentError, or the error of a markets file."""
+def start_exchange(data: Path, description: Description, without: Collection[int] = ()) -> Started:
+    """Start what does not run yet, `without` some nodes.
+
+    Raises DeploymentError, or the error of a markets file.
+    """
     try:
         beside = Beside.of(description.completed(is_new=not holds_cluster(data)))
         with locked(data):
@@ -65,7 +69,8 @@ def start_exchange(data: Path, description: Description) -> Started:
                 return _create(data, beside)
             deployment = open_deployment(data)
             startable, spare = _startable(deployment)
-            return _start(deployment, startable, beside, spare)
+            numbers = [one for one in startable if one not in without]
+            return _start(deployment, numbers, beside, max(0, spare - len(without)))
     except OSError as error:
         raise DeploymentError(f"{error.strerror}: {error.filename or data}") from error
 

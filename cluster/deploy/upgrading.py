@@ -13,6 +13,7 @@ from msgspec import structs
 
 from quorumbook.cluster.deploy.side_upgrade import SideUpgrade
 from quorumbook.cluster.deploy.upgrade_record import Earlier, UpgradeRecord
+from quorumbook.cluster.local.changed_code import started_before
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.process_table import UnseenProcessError
 from quorumbook.cluster.local.processes import last_error_line, start_node, stop_nodes
@@ -40,17 +41,20 @@ class Upgrade:
         self._record = UpgradeRecord(deployment.root)
         self._beside = SideUpgrade(deployment, self._record, tell, check_markets)
 
-    def forward(self, target: Program, newest_rules: int, *, every: bool = False) -> list[str]:
+    def forward(
+        self, target: Program, newest_rules: int, *, every: bool = False, changed_at: float = 0
+    ) -> list[str]:
         """Take all processes to `target`, which supports the rules up to `newest_rules`.
 
-        With `every`, also restart those that run it already. Return the names of all that were
-        restarted. Raises DeploymentError if a step fails; the cluster still works then.
+        With `every`, also restart those that run it already; without it, those that were started
+        before its code `changed_at`. Return the names of all that were restarted.
+        Raises DeploymentError if a step fails; the cluster still works then.
         """
         self._require_readable()
         self._require_rules({target.place: newest_rules})
         self._record.begin(target)
-        nodes = self._move_nodes(lambda _: target, every=every)
-        return nodes + self._beside.run(lambda _: target, every=every)
+        nodes = self._move_nodes(lambda _: target, every=every, changed_at=changed_at)
+        return nodes + self._beside.run(lambda _: target, every=every, changed_at=changed_at)
 
     def restart(self) -> list[str]:
         """Restart all processes with the programs that they run, and return their names.
@@ -96,7 +100,7 @@ class Upgrade:
         return self._beside.kept
 
     def _move_nodes(
-        self, choose: Callable[[str], Program | None], *, every: bool = False
+        self, choose: Callable[[str], Program | None], *, every: bool = False, changed_at: float = 0
     ) -> list[str]:
         """Restart nodes whose program is not the chosen one, or every one; return their names."""
         moved = list[str]()
@@ -111,7 +115,8 @@ class Upgrade:
                         f"{last_error_line(self._deployment, number)}. Start it, and repeat the "
                         "command"
                     )
-                is_done = running is not None and (_name(number) in moved or not every)
+                is_due = every or started_before(self._deployment.lock_file(number), changed_at)
+                is_done = running is not None and (_name(number) in moved or not is_due)
                 if program and not (is_done and running and running.program.is_same(program)):
                     wanted[number] = running, program
             number = next((one for one, (running, _) in wanted.items() if running is None), 0)

@@ -9,6 +9,7 @@ import fcntl
 import os
 import signal
 import sys
+import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from ipaddress import ip_address
@@ -176,6 +177,22 @@ def _sockets(process: int) -> list[list[str]]:
 
 def _ports(addresses: Iterable[str]) -> frozenset[int]:
     return frozenset(int(address.rpartition(":")[2], 16) for address in addresses)
+
+
+def start_time(process: int) -> float | None:
+    """Return when a process was started, in Unix seconds; None if it has ended."""
+    try:
+        fields = (_PROCESSES / str(process) / "stat").read_bytes().rpartition(b")")[2].split()
+    except OSError:
+        return None
+    booted = time.time() - time.clock_gettime(time.CLOCK_BOOTTIME)
+    return booted + int(fields[19]) / os.sysconf("SC_CLK_TCK")
+
+
+def environment_of(process: int) -> dict[str, str]:
+    """Return the variables with which a process was started. Raises OSError."""
+    said = (_PROCESSES / str(process) / "environ").read_bytes().split(b"\0")
+    return dict(os.fsdecode(one).split("=", 1) for one in said if b"=" in one)
 
 
 def describe(process: int) -> str:

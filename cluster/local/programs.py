@@ -11,7 +11,12 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.local.process_table import UnseenProcessError, lock_holder, lock_owner
+from quorumbook.cluster.local.process_table import (
+    UnseenProcessError,
+    environment_of,
+    lock_holder,
+    lock_owner,
+)
 from quorumbook.node.passing_errors import WAIT_VARIABLE
 
 _PROCESSES: Final = Path("/proc")
@@ -94,13 +99,12 @@ def running_program(lock_file: Path) -> Running | None:
     folder = _PROCESSES / str(process)
     try:
         words = [os.fsdecode(word) for word in (folder / "cmdline").read_bytes().split(b"\0")[:-1]]
-        said = (folder / "environ").read_bytes().split(b"\0")
+        variables = environment_of(process)
         place = str((folder / "cwd").readlink())
     except FileNotFoundError:
         return None  # It has just ended.
     except OSError as error:
         raise UnseenProcessError(_unseen(lock_file)) from error
-    variables = dict(os.fsdecode(one).split("=", 1) for one in said if b"=" in one)
     return Running(
         _program(words, place, variables),
         tuple(words[1:]),

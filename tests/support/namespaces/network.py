@@ -50,6 +50,8 @@ class Machine:
         self.root = root
         self._socket = socket
         self._process = process
+        self.running = ExitStack()
+        """Ends a machine with systemd."""
 
     def run(self, script: str, user: str = "root") -> str:
         """Run a script of bash that must succeed, and return its standard output."""
@@ -65,6 +67,11 @@ class Machine:
             text = output.read().decode()
             assert code == 0, f"exit code {code}\n{text}\n{errors.read().decode()}"
         return text
+
+    def lose_power(self) -> None:
+        """Kill all its processes at once. Only mounted folders keep their files."""
+        self.running.close()
+        self.destroy()
 
     def destroy(self) -> None:
         """Kill all its processes, and delete its files."""
@@ -138,7 +145,7 @@ class Network:
             stdout=subprocess.PIPE,
         )
         machine = Machine(root, f"/proc/self/fd/{self._sockets}/{address}", process)
-        self._ending.callback(machine.destroy)
+        self._ending.callback(machine.lose_power)
         assert process.stdout is not None
         assert process.stdout.readline() == b"ready\n"
         # A new machine at an old address has the same hardware address, which others remember.
@@ -150,9 +157,9 @@ class Network:
         )
         machine.run(f"ip address add {address}/24 dev eth0; ip link set eth0 up; ip link set lo up")
         if has_systemd:
-            self._ending.callback(Path(settings["cgroup"], "cgroup.kill").write_text, "1")
+            machine.running.callback(Path(settings["cgroup"], "cgroup.kill").write_text, "1")
             machine.run(systemd.AWAIT_BOOT)
-            self._ending.callback(machine.run, systemd.SAVE_JOURNAL)
+            machine.running.callback(machine.run, systemd.SAVE_JOURNAL)
         return machine
 
     def _install(self, root: Path, users: Mapping[str, int]) -> list[Mount]:

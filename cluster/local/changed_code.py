@@ -1,0 +1,38 @@
+"""Notices that this installation has changed in place, as after `git pull`."""
+
+from importlib.machinery import EXTENSION_SUFFIXES
+from pathlib import Path
+from typing import Final
+
+from quorumbook.cluster.local.process_table import lock_owner, start_time
+from quorumbook.cluster.output.failure import DeploymentError
+
+_ROOT: Final = Path(__file__).resolve().parents[2]
+_FILES: Final = (
+    *(f"{one}/**/*.py" for one in ("node", "client", "cluster", "config")),
+    *("node/**/*.so", "contracts/*.py", "config/requirements/*", "cluster/web/page/dist/*"),
+)
+
+
+def code_changed_at(root: Path = _ROOT) -> float:
+    """Return when the code or the page last changed, in Unix seconds."""
+    return max(file.stat().st_mtime for pattern in _FILES for file in root.glob(pattern))
+
+
+def started_before(lock_file: Path, moment: float) -> bool:
+    """Return whether the process that has a lock has run since before a moment."""
+    process = lock_owner(lock_file)
+    started = None if process is None else start_time(process)
+    return started is not None and started < moment
+
+
+def require_built(root: Path = _ROOT) -> None:
+    """Raise DeploymentError if a checkout would run new code with an old compiled core."""
+    if not (root / "Makefile").exists():  # pip writes the files of a package in any order.
+        return
+    for module in root.glob(f"node/**/*{EXTENSION_SUFFIXES[0]}"):
+        source = module.with_name(module.name.partition(".")[0] + ".py")
+        if not source.exists() or source.stat().st_mtime > module.stat().st_mtime:
+            raise DeploymentError(
+                f"{source} has changed since it was compiled: run `make server` in {root} first"
+            )

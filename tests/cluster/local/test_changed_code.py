@@ -1,0 +1,56 @@
+"""`upgrade` notices a `git pull`."""
+
+import os
+import time
+from collections.abc import Callable
+from importlib.machinery import EXTENSION_SUFFIXES
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.commands import upgrade
+from quorumbook.cluster.local.changed_code import code_changed_at, require_built
+from quorumbook.cluster.output.failure import DeploymentError
+from tests.support.terminal import Terminal
+
+
+def write(file: Path, moment: int) -> None:
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.touch()
+    os.utime(file, (moment, moment))
+
+
+def test_code_and_page_count_as_changes_but_not_bytecode_or_data(tmp_path: Path) -> None:
+    for name in ("cluster/__pycache__/app.pyc", ".quorumbook/programs.json", "markets.csv"):
+        write(tmp_path / name, 9)
+    for moment, name in enumerate(("cluster/web/app.py", "cluster/web/page/dist/index.html")):
+        write(tmp_path / name, moment)
+        assert code_changed_at(tmp_path) == moment
+
+
+def test_pulled_engine_must_be_compiled_first(tmp_path: Path) -> None:
+    for name in ("Makefile", "node/engine/book.py", f"node/engine/book{EXTENSION_SUFFIXES[0]}"):
+        write(tmp_path / name, 1)
+    require_built(tmp_path)
+    write(tmp_path / "node/engine/book.py", 2)
+
+    with pytest.raises(DeploymentError, match="make server"):
+        require_built(tmp_path)
+
+
+@pytest.mark.integration
+@pytest.mark.slow
+def test_upgrade_restarts_only_what_is_older_than_the_code(
+    make_cluster: Callable[[str], Terminal], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cluster = make_cluster("pulled")
+    cluster("up", "--detach", "--history")
+    assert cluster("upgrade")["restarted"] == []
+
+    pulled = time.time()
+    monkeypatch.setattr(upgrade, "code_changed_at", lambda: pulled)
+    cluster("node", "stop", "2")
+    cluster("node", "start", "2")
+
+    assert sorted(cluster("upgrade")["restarted"]) == ["history", "node-1", "node-3"]
+    assert cluster("upgrade")["restarted"] == []
