@@ -384,6 +384,11 @@ class Queries:
         answer = await self._listed(messages.KEYS, account, 0, linearizable)
         return parse_keys(answer.records)
 
+    async def own_key(self) -> int:
+        """Return the number of this client's key, as the node that answers queries has it."""
+        await self._reader.connected()
+        return self._reader.key_number
+
     async def protection(self, *, linearizable: bool = True) -> key_records.ProtectionRecord:
         """Return how many operators must agree; 0 if the exchange is not protected."""
         answer = await self._reader.ask(messages.PROTECTION, linearizable=linearizable)

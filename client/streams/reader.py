@@ -110,6 +110,7 @@ class Reader:
         self.names = NamedMarkets(self)
         self.account = 0
         self.role = 0
+        self.key_number = 0
         self.reconnections = 0
 
     def open(self) -> None:
@@ -164,6 +165,7 @@ class Reader:
         self.binding.bind()
         self.account = accepted.account
         self.role = accepted.role
+        self.key_number = accepted.key
         self._connection = connection
         self._finder.follow_members(connection)
         for subscription in self._followed:

@@ -102,8 +102,8 @@ class SdkVenueClient:
         await self._questions.close()
 
     async def key(self) -> int:
-        """Return the number of this settler's key."""
-        return (await self._commands()).session.account
+        """Return the number of this settler's key. A lying leader could name another replica's."""
+        return await self._questions.queries.own_key()
 
     async def state(self) -> VaultRecord | None:
         """Return the node's state of the vault; None if there is none."""

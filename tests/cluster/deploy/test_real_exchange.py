@@ -1,5 +1,6 @@
 """One exchange of the kind `real`: orders, money, a leader's crash, and a restore."""
 
+import asyncio
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
@@ -9,9 +10,12 @@ import pytest
 from quorumbook.cluster.deploy.kinds import Kind
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.settlement.account_check import compare_accounts
-from quorumbook.cluster.settlement.bound_vault import await_settled
+from quorumbook.cluster.settlement.bound_vault import await_settled, settler_file
+from quorumbook.cluster.settlement.settler.running import opened
+from quorumbook.config import load_settler
 from tests.support.backups import backup_command
 from tests.support.exchanges import Operators, running_exchange
+from tests.support.terminal import settle
 
 pytestmark = pytest.mark.integration
 USDC = 1_000_000
@@ -58,6 +62,14 @@ def test_winnings_and_a_withdrawal_reach_the_vault(qb: Operators) -> None:
     qb("account", "withdraw", "alice", "20")
 
     assert settled_cash(qb) == before + (6 - 20) * USDC
+
+
+def test_settler_finds_its_own_reports_at_its_node(qb: Operators) -> None:
+    async def has_report() -> bool:
+        async with opened(load_settler(settler_file(qb.data))) as (_, exchange):
+            return await exchange.key() in {one.key for one in await exchange.replicas()}
+
+    settle(lambda: asyncio.run(has_report()))
 
 
 def test_trades_before_and_after_a_leaders_crash_are_settled(qb: Operators) -> None:
