@@ -271,7 +271,8 @@ class Scheduler(Collector):
             kept = [await steps.withdraw(client, found.number) for found in one.markets.values()]
             if any(kept) or not kept:
                 _log.warning("period_not_sold", name=one.plan.name, reason=obstacle)
-            schedule.unsold.add(start_ns)
+            if not any(kept):  # Otherwise the next turn checks that no leader has dropped that.
+                schedule.unsold.add(start_ns)
         return bool(obstacle)
 
     async def _complete(self, client: Client, schedule: Schedule, one: Listing) -> None:

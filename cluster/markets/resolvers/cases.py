@@ -115,6 +115,13 @@ class Case:
         """Return whether the last reading of a window is due and has not succeeded."""
         return self.read_ns < resolution.final_at_ns - self.margin_ns <= now_ns
 
+    def forget_dropped(self, resolution: ResolutionRecord, key: int) -> None:
+        """Forget what this resolver has sent, if a lying leader or a restore has dropped it."""
+        if resolution.round < self.disputed_round:
+            self.disputed_round, self.has_disputed = -1, False
+        if all(one.key != key for one in resolution.attestations):
+            self.attested_round = -1
+
     def note(self, finding: Finding, now_ns: int, *, has_given_up: bool = False) -> None:
         """Keep what the source says now."""
         if self.finding is None or self.finding.price != finding.price:

@@ -327,6 +327,8 @@ class Resolver:
 
     async def _resolution(self, case: Case) -> ResolutionRecord | None:
         found = await self._client.queries.resolution(case.listed.number)
+        if found is not None:
+            case.forget_dropped(found, self._client.session.key_number)
         case.is_proposed = found is not None and found.stage != ResolutionStage.ATTESTING
         if found is not None and case.is_proposed:
             due_ns, last_ns = case.next_reading_ns(found), found.final_at_ns - case.margin_ns

@@ -1,12 +1,14 @@
 """What markets pay when their source stands still, corrects itself, or fails."""
 
+import asyncio
 import json
 from collections.abc import Callable
-from typing import cast
+from typing import Any, cast
 
 import pytest
 from aiohttp import web
 
+from quorumbook.client.commands.resolving import Resolving
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.cluster.markets.directory import Listed
 from quorumbook.cluster.markets.model import Rule
@@ -125,6 +127,35 @@ async def test_correction_in_the_window_is_paid(
     await world.sell(file)
     await world.resolvers(file, 3)
     assert await world.paid(until=300) == price
+
+
+@pytest.mark.parametrize("command", ["attest", "dispute"])
+@with_world
+async def test_command_that_a_leader_has_dropped_is_sent_again(
+    world: World, monkeypatch: pytest.MonkeyPatch, command: str
+) -> None:
+    send, dropped = getattr(Resolving, command), set[Resolving]()
+
+    async def drop_once(sender: Resolving, *values: Any) -> None:
+        found = await world.queries.resolution(1)
+        if found and found.round and found.attestations and sender not in dropped:
+            dropped.add(sender)
+        else:
+            await send(sender, *values)
+
+    async def in_turn(sender: Resolving, *values: Any) -> None:
+        async with turn:
+            await drop_once(sender, *values)
+
+    turn = asyncio.Lock()
+    monkeypatch.setattr(Resolving, command, in_turn)
+    world.answer = lambda _: finished(3 if 40 <= now() < 80 else 1)
+    file = world.file(world.row(MATCH))
+    await world.sell(file)
+    await world.resolvers(file)
+
+    assert await world.paid(until=400) == NO
+    assert dropped
 
 
 @pytest.mark.parametrize("trouble", ["withdrawn", "down", "mute", "down and restarted"])
