@@ -14,7 +14,7 @@ from quorumbook.cluster.commands.options.play_options import play_option, url_op
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.deploy.autostart import resume_autostart
+from quorumbook.cluster.deploy.autostart import pause_autostart, resume_autostart
 from quorumbook.cluster.deploy.description import ContradictionError, Description
 from quorumbook.cluster.deploy.history import history_process
 from quorumbook.cluster.deploy.kinds import Kind
@@ -295,7 +295,9 @@ def _stay(deployment: Deployment) -> None:
     try:
         while watch.check():
             time.sleep(_LOOK_EVERY_SECONDS)
-    except (KeyboardInterrupt, SystemExit):  # SIGTERM from a supervisor is not a failure.
+    except (KeyboardInterrupt, SystemExit) as end:  # SIGTERM from a supervisor is not a failure.
         print_lines("stopping")
+        if isinstance(end, KeyboardInterrupt):
+            pause_autostart(deployment.root)
     finally:
         stop_all(deployment)

@@ -3,23 +3,29 @@
 DATA/autostart/run         the script that systemd runs; it names the installation
 DATA/autostart/variables   the environment of the programs, which may contain secrets
 DATA/autostart/paused      exists while somebody has stopped something on purpose
+DATA/autostart/check.lock  held by the check that runs
 """
 
+import fcntl
 import hashlib
 import os
 import shlex
-from collections.abc import Mapping
+import signal
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Final, Literal
 
-from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.process_table import UnseenProcessError, signal_lock_holder
 from quorumbook.cluster.local.programs import Program
 from quorumbook.cluster.local.secret_files import make_folder, replace, sync_folder
+from quorumbook.node.folder_owner import acting_as, other_owner
 from quorumbook.node.passing_errors import WAIT_VARIABLE
 
 FOLDER: Final = "autostart"
 UNITS: Final = Path("/etc/systemd/system")
 PAUSED: Final = "autostart is paused until the next `quorumbook up --detach`"
+_CHECK_LOCK: Final = "check.lock"
 _KEPT: Final = ("QUORUMBOOK_", "AWS_", "PG", "SSL_CERT_", "HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY")
 
 
@@ -39,10 +45,24 @@ def pause_autostart(root: Path) -> bool:
     """Leave stopped programs stopped, also after a reboot; return whether autostart is set up."""
     if autostart_state(root) == "off":
         return False
-    (root / FOLDER / "paused").touch()  # An empty file also fits on a full disk.
+    # An empty file also fits on a full disk. Root must not follow a link of the folder's owner.
+    with acting_as(other_owner(root / "node.lock")):
+        (root / FOLDER / "paused").touch()
     sync_folder(root / FOLDER)
-    with locked(root / FOLDER):  # A check that has begun may still start programs.
-        return True
+    # A check that has begun would go on starting programs, and may hang.
+    with suppress(UnseenProcessError):
+        signal_lock_holder(root / FOLDER / _CHECK_LOCK, signal.SIGKILL)
+    return True
+
+
+@contextmanager
+def checking(root: Path) -> Iterator[None]:
+    """Let `pause_autostart` end this process."""
+    with (root / FOLDER / _CHECK_LOCK).open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        lock.write(str(os.getpid()))
+        lock.flush()
+        yield
 
 
 def resume_autostart(root: Path) -> None:

@@ -8,8 +8,9 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.cluster.deploy import upgrade_record
-from quorumbook.cluster.deploy.autostart import FOLDER, autostart_state
+from quorumbook.cluster.deploy.autostart import autostart_state, checking
 from quorumbook.cluster.deploy.starter import program_states
+from quorumbook.cluster.local.changed_code import require_built
 from quorumbook.cluster.local.deployment import Deployment, Plan, open_deployment, open_to_stop
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.processes import stop_all
@@ -33,7 +34,7 @@ def has_stopped_itself(deployment: Deployment, number: int) -> bool:
 def start_stopped(root: Path) -> list[str]:
     """Start what should run and does not; return why some still do not."""
     # `upgrade`, `restart` and `up` stop programs for a moment.
-    with locked(root / upgrade_record.FOLDER), locked(root), locked(root / FOLDER):
+    with locked(root / upgrade_record.FOLDER), locked(root), checking(root):
         if autostart_state(root) != "on":
             return []
         deployment = open_deployment(root)
@@ -42,6 +43,7 @@ def start_stopped(root: Path) -> list[str]:
         names = [f"node {one}" for one in nodes if one not in left] + _stopped_programs(root)
         if names:
             print_lines(f"not running, starting: {', '.join(names)}")
+            require_built()
             _start(deployment, left)
         return [
             *(

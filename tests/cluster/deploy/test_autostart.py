@@ -69,7 +69,7 @@ def test_exchange_returns_after_crashes_and_a_power_loss_but_not_after_down(tmp_
         assert server("upgrade")["restarted"] == []
 
         server("node stop 3")
-        server.machine.run(check)
+        server.machine.run(f"{check} || {check}")  # The first may be one that began before.
         assert (server.count("node-3"), server("status")["autostart"]) == (0, "paused")
 
         data = tmp_path / "home" / Path(FOLDER).name
@@ -82,7 +82,7 @@ def test_exchange_returns_after_crashes_and_a_power_loss_but_not_after_down(tmp_
         assert server.count("node-3") == 0
 
         server("down")
-        server.machine.run(f"{check} || {check}")  # The first may be one that began before.
+        server.machine.run(f"{check} || {check}")
         assert server.count() == 0
         server("up --detach")
         assert server("status")["autostart"] == "on"
