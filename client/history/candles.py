@@ -61,15 +61,23 @@ def read_price_changes(
     transaction: Transaction, markets: Sequence[int], since_ns: int
 ) -> dict[int, int]:
     """Return the answer of `History.price_changes`. A market without trades is left out."""
+    moves = read_price_moves(transaction, markets, since_ns)
+    return {market: last - before for market, (before, last) in moves.items()}
+
+
+def read_price_moves(
+    transaction: Transaction, markets: Sequence[int], since_ns: int
+) -> dict[int, tuple[int, int]]:
+    """Return the answer of `History.price_moves`. A market without trades is left out."""
     trades = "SELECT price FROM history_trades WHERE market = ?"
     newest = "ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC LIMIT 1"
     query = (
-        f"SELECT ({trades} {newest}) - COALESCE(({trades} AND stamp_ns < ? {newest}), "
+        f"SELECT ({trades} {newest}), COALESCE(({trades} AND stamp_ns < ? {newest}), "
         f"({trades} ORDER BY stamp_ns, log_index, ordinal LIMIT 1))"
     )
     # One market at a time, because Citus may keep them on different servers.
-    found = {one: transaction.rows(query, (one, one, since_ns, one))[0][0] for one in markets}
-    return {market: change for market, change in found.items() if change is not None}
+    found = {one: transaction.rows(query, (one, one, since_ns, one))[0] for one in markets}
+    return {one: (before, last) for one, (last, before) in found.items() if last is not None}
 
 
 def read_volumes(transaction: Transaction, markets: Sequence[int], since_ns: int) -> dict[int, int]:

@@ -9,7 +9,12 @@ from typing import Any, Final, NamedTuple, Self, TypeVar
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.history.books import levels_at
-from quorumbook.client.history.candles import read_candles, read_price_changes, read_volumes
+from quorumbook.client.history.candles import (
+    read_candles,
+    read_price_changes,
+    read_price_moves,
+    read_volumes,
+)
 from quorumbook.client.history.database import (
     Database,
     DatabaseError,
@@ -313,6 +318,11 @@ class History:
         """Return the last price of some markets less that at a time, or less their first one."""
         with self._reading() as transaction:
             return read_price_changes(transaction, markets, since_ns)
+
+    def price_moves(self, markets: Sequence[int], since_ns: int) -> dict[int, tuple[int, int]]:
+        """Return the two prices that `price_changes` compares, the earlier one first."""
+        with self._reading() as transaction:
+            return read_price_moves(transaction, markets, since_ns)
 
     def closing_times(self) -> dict[int, int]:
         """Return when each market that no longer trades was closed, in nanoseconds."""

@@ -27,6 +27,7 @@ from quorumbook.cluster.load.example_exchange import (
     can_serve_page,
     example_exchange,
     port_in_use,
+    unlist_event,
     void_event,
     watched_page,
 )
@@ -143,6 +144,7 @@ def command(
         held = all(claim.held for claim in story.claims())
         if not once:
             if url and held:
+                unlist_event(data, story.result.stage.event)
                 void_event(data, story.result.stage.event)
             market = 1 if url else story.result.stage.markets[0]
             start_history(deployment)  # Without the page, it would only have slowed the load.

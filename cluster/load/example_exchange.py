@@ -164,8 +164,17 @@ async def _keep_trading(
             await asyncio.sleep(1)
 
 
+def unlist_event(root: Path, event: int) -> None:
+    """Take the event of the load test off the page's lists, so that they show only the examples."""
+    from quorumbook.cluster.web.administration import describe
+    from quorumbook.cluster.web.catalogue import Kind
+    from quorumbook.cluster.web.event_index import UNLISTED
+
+    describe(root, Kind.EVENT, event, {"category": UNLISTED}, None)
+
+
 def void_event(root: Path, event: int) -> None:
-    """End the event of the load test, so that the page shows only the examples."""
+    """End the event of the load test."""
     for market in read(root, lambda client: client.queries.markets(event)):
         if market.state in {MarketState.OPEN, MarketState.HALTED}:
             agree(root, partial(_close_market, market=market.number))

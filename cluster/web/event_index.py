@@ -18,6 +18,8 @@ KEPT_SECONDS: Final = 5.0
 """How old the index of a larger exchange may be. Prices and states in an answer are never old."""
 WHOLE_SECONDS: Final = 600.0
 """How often all rows are made, for changes that no ticker has reported."""
+UNLISTED: Final = "Unlisted"
+"""The category of events that a list has only if it asks for them."""
 _BY_VOLUME: Final = attrgetter("volume", "number")
 _TRADING: Final = frozenset(
     {MarketState.OPEN, MarketState.AUCTION, MarketState.UNCROSSING, MarketState.HALTED}
@@ -168,5 +170,5 @@ class EventIndex:
         for row in self._rows:
             if row.period:
                 self._series.setdefault(row.period.name, []).append(row)
-            if row.category:
+            if row.category not in {"", UNLISTED}:
                 self._categories[row.category] = self._categories.get(row.category, 0) + 1

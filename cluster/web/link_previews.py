@@ -3,33 +3,40 @@
 import asyncio
 from contextlib import suppress
 from html import escape
-from textwrap import shorten
 from typing import Final
 from urllib.parse import quote
 
 from quorumbook.client import ClientError
 from quorumbook.cluster.web.catalogue import Kind
+from quorumbook.cluster.web.routes.public import about_event, show_market
 from quorumbook.cluster.web.routes.series import current_period
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.settings import origin_of
 from quorumbook.cluster.web.site.appearance import Appearance
 from quorumbook.cluster.web.site.settings import DEFAULT_NAME
-from quorumbook.cluster.web.views.about import About
+from quorumbook.cluster.web.views.about import About, with_correction
+from quorumbook.cluster.web.views.odds import odds_text
 
 SITE: Final = DEFAULT_NAME
 WAIT_SECONDS: Final = 2.0
 """The page must load while the cluster or the database is down."""
 _SHOWN_EVERYWHERE: Final = frozenset({"image/png", "image/jpeg", "image/gif"})
 _DESCRIPTION_MAX: Final = 200
+_MARKETS_MAX: Final = 64
+"""A larger event has no odds in its preview: each visit of its page would pay for them."""
+_WORD_MAX: Final = 30
+_QUESTION_MARKS: Final = ("?", "\uff1f", "\u061f")
 
 
 async def preview_tags(services: Services, path: str, site: Appearance | None = None) -> str:
     """Return the title and the tags for a path. Addresses begin with the first of `urls`."""
     site = site or Appearance(services.settings.site)
-    about, picture = About("", site.name), site.preview
+    about, picture, odds = About("", site.name), site.preview, ""
     with suppress(ClientError, TimeoutError):
         async with asyncio.timeout(WAIT_SECONDS):
-            about = await _about(services, path) or about
+            if event := await _event(services, path):
+                about = _about(services, event)
+                odds = await _odds(services, event)
             if about.picture and await _is_shown_everywhere(services, about.picture):
                 picture = about.picture
     origin = origin_of(services.settings.url)
@@ -37,7 +44,7 @@ async def preview_tags(services: Services, path: str, site: Appearance | None = 
     if currency := services.owners.play_currency:
         # Some chats show only the title.
         title, description = f"{title} (play money)", f"Played with {currency}. {description}"
-    description = shorten(description, _DESCRIPTION_MAX)
+    description = _shortened(f"{odds} {description}")
     properties = {
         "og:type": "website",
         "og:site_name": site.name,
@@ -61,28 +68,49 @@ async def preview_tags(services: Services, path: str, site: Appearance | None = 
     return "\n  ".join(tags)
 
 
-async def _about(services: Services, path: str) -> About | None:
-    """Return the title, description and picture of the event that a path shows."""
+def _shortened(text: str) -> str:
+    """Cut after a word, or anywhere in a script without spaces, such as Chinese."""
+    text = " ".join(text.split())
+    if len(text) <= _DESCRIPTION_MAX:
+        return text
+    space = text.rfind(" ", _DESCRIPTION_MAX - _WORD_MAX, _DESCRIPTION_MAX)
+    return text[: space if space > 0 else _DESCRIPTION_MAX - 1] + "…"
+
+
+async def _event(services: Services, path: str) -> int:
+    """Return the number of the event that a path shows, or 0."""
     page, _, name = path.rstrip("/").partition("/")
     if page not in {"events", "series"} or not name:
-        return None
+        return 0
     find = current_period(services, name) if page == "series" else services.find(Kind.EVENT, name)
-    number = await find
-    if not number:
-        return None
+    return await find
+
+
+def _about(services: Services, number: int) -> About:
+    """Return the title, description and picture of an event."""
     known, catalogue = services.markets, services.catalogue
-    event = catalogue.about(Kind.EVENT, number, known.events[number].name)
+    event = about_event(services, known.events[number])
     markets = [known.markets[one] for one in known.of_event[number]]
     only = event
     if len(markets) == 1:
-        only = catalogue.about(Kind.MARKET, markets[0].number, markets[0].name)
+        only = with_correction(
+            catalogue.about(Kind.MARKET, markets[0].number, markets[0].name), event
+        )
     # As on the page: the title is whichever name is a question.
     return About(
         event.slug,
-        event.title if event.title.endswith("?") else only.title,
+        event.title if event.title.endswith(_QUESTION_MARKS) else only.title,
         description=only.description or event.description,
         picture=event.picture or only.picture,
     )
+
+
+async def _odds(services: Services, event: int) -> str:
+    numbers = services.markets.of_event[event]
+    if len(numbers) > _MARKETS_MAX:
+        return ""
+    await services.past.changes(numbers)  # All at once.
+    return odds_text(await asyncio.gather(*(show_market(services, one) for one in numbers)))
 
 
 async def _is_shown_everywhere(services: Services, address: str) -> bool:

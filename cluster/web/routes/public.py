@@ -14,11 +14,12 @@ from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.client.search_words import words_of
 from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.event_index import Row
+from quorumbook.cluster.web.event_index import UNLISTED, Row
 from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page, PageQuery
 from quorumbook.cluster.web.http.problems import not_found
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Call, Operations
+from quorumbook.cluster.web.views.about import About, with_correction
 from quorumbook.cluster.web.views.amounts import money_text
 from quorumbook.cluster.web.views.cards import Card, card_of
 from quorumbook.cluster.web.views.market_views import (
@@ -165,6 +166,8 @@ def _matching(services: Services, rows: Iterable[Row], query: EventsQuery) -> li
         rows = [row for row in rows if row.stage == query.state]
     if category := query.category.casefold():
         rows = [row for row in rows if row.category.casefold() == category]
+    else:
+        rows = [row for row in rows if row.category != UNLISTED]
     if query.series:
         rows = [row for row in rows if row.period and row.period.name == query.series]
     for word in words_of(query.search):
@@ -362,10 +365,20 @@ async def get_limits(call: Call) -> Limits:
     return Limits(allowed, call.services.rates.allowed())
 
 
+def about_event(services: Services, event: EventRecord) -> About:
+    """Return an event's texts. Its title follows a correction of that of its only market."""
+    catalogue, numbers = services.catalogue, services.markets.of_event.get(event.number, [])
+    about = catalogue.about(Kind.EVENT, event.number, event.name)
+    if len(numbers) != 1:
+        return about
+    name = services.markets.markets[numbers[0]].name
+    return with_correction(about, catalogue.about(Kind.MARKET, numbers[0], name))
+
+
 async def show_event(services: Services, event: EventRecord) -> EventView:
     """Return an event with all its markets."""
     numbers = services.markets.of_event.get(event.number, [])
-    about = services.catalogue.about(Kind.EVENT, event.number, event.name)
+    about = about_event(services, event)
     await services.past.changes(numbers)  # All at once.
     markets = await asyncio.gather(*(show_market(services, one) for one in numbers))
     return event_view(event, about, markets, services.index.volume(event.number))
@@ -375,12 +388,14 @@ async def show_market(services: Services, number: int) -> MarketView:
     """Return a market that exists."""
     markets = services.markets
     record, details = markets.markets[number], await markets.details(number)
-    change = (await services.past.changes([number]))[number]
+    await services.past.changes([number])
     schedule = markets.schedules.get(details.rules.schedule) if details.rules else None
     about = services.catalogue.about(Kind.MARKET, number, record.name)
     ticker = markets.tickers.get(number)
     event = markets.events.get(record.event)
-    parent = services.catalogue.about(Kind.EVENT, record.event, event.name if event else "")
+    parent = about_event(services, event) if event else About("", "")
+    about = with_correction(about, parent)
+    change = services.past.change_to(number, (ticker or record).last_price)
     return market_view(Known(record, event, ticker, details, schedule, about, change, parent))
 
 

@@ -4,6 +4,7 @@ Requests come from ASGI, from the fast path and from WebSockets. Each check is h
 """
 
 import re
+import time
 from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
 from typing import Any, ClassVar, Final
@@ -15,7 +16,7 @@ from starlette.types import Receive, Scope, Send
 from quorumbook.client import ClientError, trace_context
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.web.http.headers import combine
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, problem_of, refused
+from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, invalid, problem_of, refused
 from quorumbook.cluster.web.http.shared_answers import Content
 from quorumbook.cluster.web.login.logins import cookie_of
 from quorumbook.cluster.web.services import Services
@@ -207,6 +208,16 @@ class Endpoint:
                     "csrf_token_invalid",
                     "send the csrf_token of GET /v1/session as X-CSRF-Token",
                 )
+            if b"x-not-after" in headers:
+                _check_deadline(headers[b"x-not-after"])
+
+
+def _check_deadline(written: bytes) -> None:
+    """Refuse a browser's write that a sleeping phone or a network has held back."""
+    if not re.fullmatch(rb"[0-9]{1,15}", written):
+        raise invalid("X-Not-After", "X-Not-After is a time in milliseconds since 1970")
+    if time.time_ns() // 10**6 > int(written):
+        raise Problem(422, "request_too_late", "the request came after its X-Not-After")
 
 
 async def respond(

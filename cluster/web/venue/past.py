@@ -60,7 +60,7 @@ class Past:
         self._connect = connect
         self._clock = clock
         self._history: History | None = None
-        self._changes: dict[int, tuple[float, int | None]] = {}
+        self._changes: dict[int, tuple[float, tuple[int, int] | None]] = {}
         self._threads = threads
         self._checking: asyncio.Task[None] | None = None
         self._checked_for = -1
@@ -142,11 +142,19 @@ class Past:
         ]
         if wanted:
             since_ns = time.time_ns() - DAY_NS
-            found = await self.try_ask(lambda history: history.price_changes(wanted, since_ns))
+            found = await self.try_ask(lambda history: history.price_moves(wanted, since_ns))
             # Without an answer, ask again soon.
             at = now if found is not None else now - CHANGES_SECONDS + _CHECK_AGAIN_SECONDS
             self._changes |= {one: (at, (found or {}).get(one)) for one in wanted}
-        return {one: self._changes[one][1] for one in markets}
+        return {one: self.change_to(one, 0) for one in markets}
+
+    def change_to(self, market: int, last_price: int) -> int | None:
+        """Return the day's change up to a newer price than the one that `changes` has read."""
+        read_at, move = self._changes.get(market, (0.0, None))
+        if move is None and last_price:  # Its first trade is newer than the reading.
+            soon = self._clock() - CHANGES_SECONDS + _CHECK_AGAIN_SECONDS
+            self._changes[market] = min(read_at, soon), None
+        return None if move is None else (last_price or move[1]) - move[0]
 
     def forget_changes(self, markets: Iterable[int]) -> None:
         """Drop the price changes of markets that the process no longer holds."""

@@ -56,3 +56,12 @@ class About(msgspec.Struct, frozen=True):
     sides: tuple[str, ...] = ()
     """The teams that YES and NO stand for."""
     postponed: bool = False
+
+
+def with_correction(about: About, other: About) -> About:
+    """Return the texts of an event or its market, with a correction of the title that both had."""
+    if any(one.field == "title" for one in about.changes):
+        return about
+    if any(one.field == "title" and one.before == about.title for one in other.changes):
+        return msgspec.structs.replace(about, title=other.title)
+    return about

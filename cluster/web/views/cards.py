@@ -1,13 +1,13 @@
 """The short form of an event, for lists that many people look at."""
 
-from decimal import Decimal
 from typing import Final
 
 import msgspec
 
 from quorumbook.cluster.web.views.about import SeriesPeriod
 from quorumbook.cluster.web.views.choices import StateName
-from quorumbook.cluster.web.views.market_views import CLOSED_NAMES, EventView, MarketView
+from quorumbook.cluster.web.views.market_views import EventView, Proposal
+from quorumbook.cluster.web.views.odds import likeliest_first
 
 MARKETS_SHOWN: Final = 2
 
@@ -31,6 +31,7 @@ class CardMarket(msgspec.Struct, frozen=True):
     up_or_down: bool = False
     sides: tuple[str, ...] = ()
     postponed: bool = False
+    proposal: Proposal | None = None
 
 
 class Card(msgspec.Struct, frozen=True):
@@ -50,7 +51,7 @@ class Card(msgspec.Struct, frozen=True):
 
 def card_of(event: EventView) -> Card:
     """Return an event's card. Without a picture of its own, it has that of a market."""
-    likeliest = sorted(event.markets, key=_rank, reverse=True)[:MARKETS_SHOWN]
+    likeliest = likeliest_first(event.markets)[:MARKETS_SHOWN]
     return Card(
         id=event.id,
         name=event.name,
@@ -63,15 +64,3 @@ def card_of(event: EventView) -> Card:
         market_count=len(event.markets),
         markets=msgspec.convert(likeliest, list[CardMarket], from_attributes=True),
     )
-
-
-def _rank(market: MarketView) -> tuple[bool, Decimal]:
-    """Rank as `likeliestFirst` of the page does: those that trade first, each by its chance."""
-    bid, ask = Decimal(market.bid or 0), Decimal(market.ask or 0)
-    if market.result is not None:
-        chance = Decimal(market.result)
-    elif market.last_price is None:
-        chance = (bid + ask) / 2 if bid and ask else Decimal(0)
-    else:
-        chance = max(bid, min(Decimal(market.last_price), ask or Decimal(1)))
-    return market.state not in CLOSED_NAMES, chance

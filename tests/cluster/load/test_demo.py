@@ -24,6 +24,7 @@ from quorumbook.cluster.markets.source import Simulated, parse_source
 from tests.cluster.web.test_page import chromium  # noqa: F401 - a fixture
 from tests.support.demo import Demo, running_demo
 from tests.support.terminal import Terminal, settle
+from tests.support.web.browser import Browser as Visitor
 
 pytestmark = pytest.mark.integration
 
@@ -84,6 +85,16 @@ def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Demo]:
 
 
 def buy_the_winner(page: Page) -> None:
+    """Buy until it works: prices change each second, and a slow machine can miss the period."""
+    front = page.url
+    for _ in range(10):
+        if has_bought_the_winner(page):
+            return
+        page.goto(front)
+    pytest.fail("no order has filled")
+
+
+def has_bought_the_winner(page: Page) -> bool:
     """Buy with two clicks, early in a period. The simulated price tells who will win."""
     settle(lambda: 2 <= time.time() % 60 <= 30, 120)
     series = read_markets_file(EXAMPLE).series[0]
@@ -94,17 +105,12 @@ def buy_the_winner(page: Page) -> None:
     outcome = "Up" if last >= first else "Down"
     card = page.locator(".card", has_text="Bitcoin")
     card.get_by_role("link", name=re.compile(rf"^(Buy )?{outcome}\b")).click()
-    bought = page.get_by_role("heading", name=re.compile(r"✓ Bought|Partly filled"))
-    missed = page.get_by_role("heading", name="✕ Not filled")
-    for _ in range(10):  # The market maker's price changes each second.
-        page.get_by_role("button", name=f"Buy {outcome} with play money").click()
-        expect(bought.or_(missed)).to_be_visible()
-        if bought.is_visible():
-            break
-        page.get_by_role("button", name="Change the order").click()
-    expect(bought).to_be_visible()
+    page.get_by_role("button", name=re.compile(rf"Buy {outcome} (with play money|for)")).click()
+    result = page.get_by_text(re.compile(r"✓ Bought|Partly filled|✕ Not")).inner_text()
+    is_same_period = time.time_ns() < start_ns + series.period_ns
     if (close := page.get_by_role("button", name="Close")).is_visible():  # On a phone.
         close.click()
+    return is_same_period and "Not" not in result
 
 
 def wallet_balance(page: Page) -> Decimal:
@@ -134,6 +140,14 @@ class TestRunningDemo:
 
         for words in (*trading, agent, kill, ["node", "start", kill[-1]]):
             Terminal(Path(folder))(*words)
+
+    def test_load_test_is_in_no_list_of_the_page(self, demo: Demo) -> None:
+        def listed(query: str) -> set[int]:
+            answer = Visitor(demo.url)("GET", f"/v1/cards?state=all&{query}")
+            return {one["id"] for one in answer.json["data"]}
+
+        settle(lambda: len(listed("category=Unlisted")) == 1)
+        assert listed("category=Unlisted").isdisjoint(listed("periods=current"))
 
     def test_second_demo_names_the_page_and_leaves_the_first_running(self, demo: Demo) -> None:
         refusal = Terminal(demo.data)("demo", code=1)

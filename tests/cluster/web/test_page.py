@@ -152,7 +152,7 @@ def test_login_does_not_look_like_a_broken_connection(visitor: Visitor) -> None:
     assert "Waiting for live prices" not in page.evaluate("texts")
 
 
-def test_page_retries_an_order_whose_response_is_lost_and_it_runs_once(visitor: Visitor) -> None:
+def test_page_looks_up_an_order_whose_response_is_lost_and_it_runs_once(visitor: Visitor) -> None:
     venue, page = visitor.venue, visitor.page
     market = venue.open_market("Hail on Monday")
     offer(venue.trader(), market, "no", "0.5")
@@ -166,10 +166,11 @@ def test_page_retries_an_order_whose_response_is_lost_and_it_runs_once(visitor: 
     def refuse(route: Route) -> None:
         route.fulfill(status=429, json={"status": "refused", "code": "rate_limited"})
 
-    page.route("**/v1/orders", refuse, times=1)  # The route that is added last comes first.
+    page.route("**/v1/placed-order?*", refuse)
     page.route("**/v1/orders", lose, times=1)
     page.get_by_role("button", name="Buy YES for $100.00").click()
     expect(page.get_by_role("heading", name="We don")).to_be_visible()
+    page.unroute("**/v1/placed-order?*")
     expect(page.get_by_role("heading", name="✓ Bought 200 YES")).to_be_visible()
     expect(page.get_by_text("You hold 200 YES")).to_be_visible()
 

@@ -1,5 +1,8 @@
 // Requests to the server, and the three ways in which one can fail.
+import { elapsed, isClockSet, now, sleep } from './clock';
+import type { Schemas } from './contract';
 import { REJECTIONS } from './rejections';
+import { visible } from './visible-text';
 
 /**
  * `rejected`: nothing happened, and the same request will not do better.
@@ -18,8 +21,17 @@ export class Failure extends Error {
 }
 
 const PATIENCE_MS = 10_000;
-const OVERLOADED_TRIES = 6;
+/** How long after its tap a write may reach the server. */
+export const WRITE_LASTS_MS = 20_000;
+const MOST_TRIES = 6;
+const LONGEST_PAUSE_MS = { read: 30_000, write: 5_000 };
+const BUSY = ['overloaded', 'too_many_requests', 'http_429'];
+const OLD_LOGIN = ['login_required', 'csrf_token_invalid'];
 let token = '';
+let checkLogin = async (): Promise<boolean> => false;
+
+/** Sets what is called when the server doubts the login. It returns whether the same wallet is still logged in. */
+export const checkLoginWith = (check: () => Promise<boolean>): void => void (checkLogin = check);
 
 /** Sets what writes prove their origin with; the session has it. */
 export const proveOriginWith = (csrfToken: string): void => void (token = csrfToken);
@@ -28,28 +40,43 @@ export const proveOriginWith = (csrfToken: string): void => void (token = csrfTo
 export const newKey = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 
-// Names and descriptions may contain characters that hide or reverse what follows. Emoji and some scripts need joiners.
-const HIDDEN = /(?![\n\t\u200c\u200d])[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Zl}\p{Zp}]/gu;
-const escape = (character: string): string => `\\u${character.codePointAt(0)!.toString(16).padStart(4, '0')}`;
-export const visible = (_key: string, value: unknown): unknown =>
-  typeof value === 'string' ? value.replace(HIDDEN, escape) : value;
-
-/** Asks an overloaded server again: later each time, and not at the same moment as other browsers. */
-async function request<T>(method: string, path: string, body?: object, key = newKey()): Promise<T> {
+/** Asks a busy server again: later each time, and not at the same moment as other browsers. */
+async function request<T>(
+  method: string,
+  path: string,
+  body?: object,
+  key = newKey(),
+  tappedAt = elapsed(),
+): Promise<T> {
   for (let tries = 1; ; tries++) {
+    const usedToken = token;
     try {
-      return await requestOnce<T>(method, path, body, key);
+      return await requestOnce<T>(method, path, body, key, tappedAt + WRITE_LASTS_MS - elapsed());
     } catch (error) {
-      if (!(error instanceof Failure) || error.code !== 'overloaded' || tries === OVERLOADED_TRIES) throw error;
-      await new Promise((resolve) => setTimeout(resolve, error.retryAfterMs * (1 + tries * Math.random())));
+      if (!(error instanceof Failure) || tries === MOST_TRIES) throw error;
+      // Another tab may have logged in again.
+      if (OLD_LOGIN.includes(error.code) && path !== '/v1/session' && (await checkLogin()) && token !== usedToken)
+        continue;
+      const longest = LONGEST_PAUSE_MS[method === 'GET' ? 'read' : 'write'];
+      if (!BUSY.includes(error.code) || error.retryAfterMs > longest) throw error;
+      await sleep(Math.min(longest, (error.retryAfterMs || 1_000) * (1 + tries * Math.random())));
     }
   }
 }
 
-async function requestOnce<T>(method: string, path: string, body: object | undefined, key: string): Promise<T> {
+async function requestOnce<T>(
+  method: string,
+  path: string,
+  body: object | undefined,
+  key: string,
+  leftMs: number,
+): Promise<T> {
   const writes = method !== 'GET';
   const headers = new Headers({ Accept: 'application/json' });
   if (writes) {
+    // A sleeping phone, or a network, can hold a request for hours.
+    if (leftMs <= 0) throw new Failure('refused', 'request_too_late', REJECTIONS.request_too_late!);
+    if (isClockSet()) headers.set('X-Not-After', String(Math.round(now() + leftMs)));
     headers.set('X-CSRF-Token', token);
     headers.set('Idempotency-Key', key);
   }
@@ -71,13 +98,20 @@ async function requestOnce<T>(method: string, path: string, body: object | undef
     .then((text) => JSON.parse(text, writes ? undefined : visible))
     .catch(() => null);
   if (response.ok && answer) return answer;
-  // A proxy in between may answer in its own words.
-  throw new Failure(
-    answer?.status ?? lost,
-    answer?.code ?? `http_${response.status}`,
-    REJECTIONS[answer?.code] ?? answer?.message ?? 'The exchange did not answer.',
-    answer?.retry_after_ms,
-  );
+  throw failureOf(response, answer, lost);
+}
+
+/** A proxy in between may answer in its own words. */
+function failureOf(
+  { status, headers }: Response,
+  answer: Schemas['ProblemAnswer'] | null,
+  lost: Failure['status'],
+): Failure {
+  const waitMs = answer?.retry_after_ms ?? (Number(headers.get('Retry-After')) * 1_000 || 0);
+  const kind = (['rejected', 'refused', 'unknown'] as const).find((one) => one === answer?.status);
+  if (answer && kind) return new Failure(kind, answer.code, REJECTIONS[answer.code] ?? answer.message, waitMs);
+  if (status === 429) return new Failure('refused', 'http_429', REJECTIONS.too_many_requests!, waitMs);
+  return new Failure(lost, `http_${status}`, 'The exchange did not answer.', waitMs);
 }
 
 export const get = <T>(path: string): Promise<T> => request<T>('GET', path);
@@ -96,7 +130,8 @@ export function getShared<T>(path: string, seconds: number): Promise<T> {
 /** Numbers as an address has them. Equal sets give equal addresses. */
 export const ascending = (numbers: number[]): number[] => numbers.toSorted((a, b) => a - b);
 
-export const post = <T>(path: string, body: object, key?: string): Promise<T> => request<T>('POST', path, body, key);
+export const post = <T>(path: string, body: object, key?: string, tappedAt?: number): Promise<T> =>
+  request<T>('POST', path, body, key, tappedAt);
 export const put = <T>(path: string, body: object): Promise<T> => request<T>('PUT', path, body);
 export const remove = <T>(path: string): Promise<T> => request<T>('DELETE', path);
 

@@ -1,11 +1,13 @@
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { getShared } from './api';
+import { elapsed, now as serverTime } from './clock';
 import type { Candle, Market } from './contract';
 import { exchange } from './exchange';
 import { answerOf, chanceOf, changeView, isOver, sideName } from './market-words';
 import { chance } from './numbers';
 import './price-chart';
+import { resumptions } from './resuming';
 import { choice } from './tabs';
 import type { Point } from './tickers';
 import { View } from './view';
@@ -43,7 +45,7 @@ export class EventChart extends View {
 
   protected override willUpdate(_changes: PropertyValues): void {
     const ids = this.#shown.map(({ id }) => id).sort((a, b) => a - b);
-    const wanted = `${ids} ${this.range}`;
+    const wanted = `${ids} ${this.range} ${resumptions()}`;
     if (wanted === this.#wanted) return;
     this.#wanted = wanted;
     const end = endOf(this.chosen);
@@ -90,8 +92,7 @@ export class EventChart extends View {
 
 /** Where a market's line ends: at its close, or where data ends. */
 function endOf(market: Market): number {
-  const { stream } = exchange;
-  const heard = stream.now() - (Date.now() - stream.heard);
+  const heard = serverTime() - (elapsed() - exchange.stream.heard);
   return Math.min((isOver(market) && market.closes_at) || Infinity, Math.ceil(heard / GROWS_EVERY_MS) * GROWS_EVERY_MS);
 }
 

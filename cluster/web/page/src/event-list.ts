@@ -121,7 +121,9 @@ export class EventList extends View {
 
   protected override render(): TemplateResult {
     entitle();
-    const named = [...(this.#categories.value ?? []).map(({ name }) => name), parameter('category')].filter(Boolean);
+    const named = [...(this.#categories.current() ?? []).map(({ name }) => name), parameter('category')].filter(
+      Boolean,
+    );
     const categories = { '': 'All', ...Object.fromEntries(named.map((name) => [name, name])) };
     const search = ({ target }: InputEvent): void => {
       clearTimeout(this.#typing);

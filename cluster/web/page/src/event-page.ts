@@ -4,15 +4,14 @@ import { getShared } from './api';
 import './catalogue-editor';
 import type { Described, Event, Market, Outcome, Series } from './contract';
 import './event-chart';
+import { leaderOf, resultView, sourceView, withImpliedProposals } from './event-result';
 import { evidenceView } from './evidence';
 import { exchange, RELOAD_MS } from './exchange';
 import { holdingsView } from './holdings';
 import { Loading } from './loading';
 import {
-  answerOf,
   priceText,
   chanceView,
-  fullNameOf,
   isOutdated,
   isOver,
   likeliestFirst,
@@ -29,8 +28,9 @@ import './open-orders';
 import './order-book';
 import './order-ticket';
 import type { OrderTicket } from './order-ticket';
-import { entitle, parameter, seriesPath } from './routes';
+import { entitle, eventPath, parameter, seriesPath } from './routes';
 import { loadSeries, periodView, resultLinks, seriesOf } from './series';
+import './share';
 import { changesView, rulesOf } from './text-changes';
 import { choice } from './tabs';
 import { View } from './view';
@@ -103,9 +103,9 @@ export class EventPage extends View {
 
   async #load(): Promise<Event> {
     const event = await this.#fetch();
-    const first =
-      event.markets.find(({ id }) => id === Number(parameter('market'))) ?? likeliestFirst(event.markets)[0];
-    if (first) this.#choose(first.id);
+    const wanted = this.#event.value ? this.#chosen : Number(parameter('market'));
+    const first = event.markets.find(({ id }) => id === wanted) ?? likeliestFirst(event.markets)[0];
+    if (first && this.isConnected) this.#choose(first.id);
     return event;
   }
 
@@ -133,7 +133,7 @@ export class EventPage extends View {
 
   #view(event: Event): TemplateResult {
     entitle(titleOf(event));
-    const markets = event.markets.map((market) => exchange.fresh(market));
+    const markets = withImpliedProposals(event.markets.map((market) => exchange.fresh(market)));
     const market = markets.find(({ id }) => id === this.#chosen);
     if (!market)
       return html`<h1>${event.name}</h1>
@@ -164,10 +164,16 @@ export class EventPage extends View {
               </div>
             </header>
             <p>
-              ${rule || (event.kind === 'independent' ? `${yes} pays ${dollars(1)} if ${market.up_or_down ? 'the price goes up' : 'it happens'}. Otherwise ${no} pays ${dollars(1)}.` : `Exactly one answer wins. Its YES pays ${dollars(1)}, and so does NO of every other answer.`)}
+              <span
+                >${rule || (event.kind === 'independent' ? `${yes} pays ${dollars(1)} if ${market.up_or_down ? 'the price goes up' : 'it happens'}. Otherwise ${no} pays ${dollars(1)}.` : `Exactly one answer wins. Its YES pays ${dollars(1)}, and so does NO of every other answer.`)}</span
+              >
               <a href="#rules">Full rules</a>
             </p>
             ${several && market.description && market.description !== rule ? html`<p class="text"><b>${market.name}:</b> ${market.description}</p>` : ''}
+            <share-button
+              .name=${titleOf(event)}
+              .path=${this.follows ? seriesPath(this.slug) : eventPath(event.slug)}
+            ></share-button>
             ${changesView(event, market)} ${moderatorActions(event, market, this.#reload)}
           </section>
           ${
@@ -189,7 +195,7 @@ export class EventPage extends View {
           ${holdingsView(market, (outcome) => this.#trade(market.id, outcome, 'sell'))}
           <open-orders .markets=${markets}></open-orders>
           ${this.follows && series ? [earlierHoldings(series), resultLinks(series.past, market)] : ''}
-          ${evidenceView(market)}
+          ${evidenceView(market.evidence ? market : (leaderOf(markets) ?? market))}
           <div class="pair">
             <section ?hidden=${isDone}>
               <div class="bar">
@@ -211,7 +217,7 @@ export class EventPage extends View {
           isOperator
             ? html`<catalogue-editor .about=${event} .market=${market} @saved=${this.#reload}></catalogue-editor>`
             : isDone
-              ? this.#over(market)
+              ? resultView(market, markets)
               : html` <order-ticket
                   .market=${market}
                   .outcome=${this.#outcome}
@@ -262,45 +268,6 @@ export class EventPage extends View {
       }
     </li>`;
   }
-
-  /** A market that is over has an answer in place of the ticket. */
-  #over(market: Market): TemplateResult {
-    const { proposal } = market;
-    const paid = exchange.position(market.id);
-    const text =
-      market.state === 'resolved'
-        ? 'Shares of the right answer were paid out into the cash of their owners.'
-        : market.state === 'voided'
-          ? 'There is no right answer. Both sides were paid out.'
-          : !proposal
-            ? 'Trading is over. The answer has not been proposed yet.'
-            : proposal.disputed
-              ? 'The proposed answer is disputed. Somebody else decides.'
-              : `Proposed${proposal.final_at ? `, final at ${closing(proposal.final_at)}` : ''} unless it is disputed.`;
-    const title =
-      market.state === 'closed' && proposal ? answerOf({ ...market, result: proposal.price }) : answerOf(market);
-    return html`<section class="panel answer outcome" aria-label="Answer">
-      <small>${fullNameOf(market)}</small>
-      <h2>${title}</h2>
-      <p>${text}</p>
-      ${
-        paid && (Number(paid.yes) || Number(paid.no))
-          ? html`<p>
-              You hold
-              ${[
-                [sideName(market, 'yes'), paid.yes],
-                [sideName(market, 'no'), paid.no],
-              ]
-                .filter(([, held]) => Number(held))
-                .map(([name, held]) => `${shares(held!)} ${name}`)
-                .join(' and ')}.
-            </p>`
-          : ''
-      }
-      ${market.source ? html`<small>Source: ${sourceView(market)}</small>` : ''}
-      <a class="button" href="/portfolio">Your portfolio</a>
-    </section>`;
-  }
 }
 
 /** Shares of past periods that wait for their answer. */
@@ -318,9 +285,6 @@ function earlierHoldings({ past }: Series): TemplateResult[] {
     </p>`;
   });
 }
-
-const sourceView = ({ source, source_url: url }: Described): TemplateResult | string =>
-  /^https?:/i.test(url) ? html`<a href=${url} rel="noreferrer nofollow" target="_blank">${source || url}</a>` : source;
 
 function rulesView(texts: Described, market: Market): TemplateResult {
   const withoutTime = isOver(market) ? 'The market is closed.' : 'when the operator closes the market.';

@@ -1,8 +1,8 @@
 // Why a market has its answer: the text whose hash is in the exchange's log.
 import { html, type TemplateResult } from 'lit';
-import { visible } from './api';
 import type { Market } from './contract';
 import { dollars, figure } from './numbers';
+import { visible } from './visible-text';
 
 /** What resolvers write, in the order in which people read it. */
 const NAMES: Record<string, string> = {

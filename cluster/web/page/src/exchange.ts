@@ -1,5 +1,6 @@
 // What the page knows of the exchange. The stream keeps it current, and every change renders the page again.
-import { ascending, get, getShared, post, proveOriginWith } from './api';
+import { ascending, checkLoginWith, get, getShared, post, proveOriginWith } from './api';
+import { elapsed, sleep } from './clock';
 import type {
   AccountEvent,
   Balances,
@@ -18,6 +19,7 @@ import type {
 } from './contract';
 import { isOutdated, isOver } from './market-words';
 import { usePlayCurrency } from './numbers';
+import { onWake } from './resuming';
 import { Stream } from './stream';
 import { Tickers } from './tickers';
 import { redraw, redrawNow } from './view';
@@ -60,6 +62,8 @@ export const RELOAD_MS = 3_000;
 class Exchange {
   status?: Status;
   session?: Session;
+  /** Whether the login has ended without the user's asking. */
+  hasLostLogin = false;
   balances?: Balances;
   positions: Position[] = [];
   orders: OpenOrder[] = [];
@@ -67,26 +71,51 @@ class Exchange {
   readonly books = new Map<number, Book>();
   readonly trades = new Map<number, Trade[]>();
   readonly #askAgainAt = new Map<number, number>();
-  readonly stream = new Stream(redraw);
+  readonly stream = new Stream(redraw, () => void this.checkLogin());
   readonly tickers = new Tickers(this.stream);
   /** Called with each event of the own account. */
   readonly listeners = new Set<(event: AccountEvent) => void>();
   #leaveAccount?: () => void;
+  #checking?: Promise<void>;
   #costsTimer?: ReturnType<typeof setTimeout>;
 
+  /** Tries until it works. A reload without a signal would end on the browser's error page. */
   async start(): Promise<void> {
-    await Promise.all([
-      this.loadSession(),
-      getShared<Status>('/v1/status', 5).then((status) => {
-        this.status = status;
-        usePlayCurrency(status.play?.currency);
-      }),
-    ]);
-    redraw();
+    checkLoginWith(async () => {
+      const address = this.session?.address;
+      await this.checkLogin();
+      return Boolean(address) && address === this.session?.address;
+    });
+    onWake(() => void this.checkLogin());
+    for (;;) {
+      await Promise.allSettled([this.session ?? this.loadSession(), this.status ?? this.#loadStatus()]);
+      redraw();
+      if (this.session && this.status) return;
+      await sleep(RELOAD_MS * (0.5 + Math.random()));
+    }
+  }
+
+  async #loadStatus(): Promise<void> {
+    this.status = await getShared<Status>('/v1/status', 5);
+    usePlayCurrency(this.status.play?.currency);
+  }
+
+  /** Learns that the login has ended, or that another tab has changed it. It never fails. */
+  checkLogin(): Promise<void> {
+    const known = this.session;
+    return (this.#checking ??= get<Session>('/v1/session')
+      .then((session) => {
+        if (this.session !== known) return; // the answer is from before a login or logout
+        this.hasLostLogin ||= Boolean(known?.address) && !session.address;
+        this.enter(session);
+      })
+      .catch(() => undefined)
+      .finally(() => (this.#checking = undefined)));
   }
 
   async loadSession(): Promise<Session> {
     const session = await get<Session>('/v1/session');
+    this.hasLostLogin = false; // the caller has changed it, and the stream may have noticed first
     this.enter(session);
     return session;
   }
@@ -96,6 +125,7 @@ class Exchange {
     const known = this.session;
     const other = session.account !== (known?.account ?? null);
     this.session = session;
+    if (session.address) this.hasLostLogin = false;
     proveOriginWith(session.csrf_token ?? '');
     if (other) {
       this.#leaveAccount?.();
@@ -153,11 +183,11 @@ class Exchange {
   async learn(numbers: Iterable<number>): Promise<void> {
     const wanted = [...new Set(numbers)].filter((id) => {
       const known = this.markets.get(id);
-      const isDue = performance.now() >= (this.#askAgainAt.get(id) ?? 0);
+      const isDue = elapsed() >= (this.#askAgainAt.get(id) ?? 0);
       return isDue && (!known || isOutdated(known, this.fresh(known)));
     });
     if (!wanted.length) return;
-    for (const id of wanted) this.#askAgainAt.set(id, performance.now() + RELOAD_MS);
+    for (const id of wanted) this.#askAgainAt.set(id, elapsed() + RELOAD_MS);
     setTimeout(redraw, RELOAD_MS + 1); // pages ask again when they render
     while (wanted.length) {
       const ids = ascending(wanted.splice(0, MARKETS_AT_ONCE)).join();

@@ -2,17 +2,19 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import './access';
 import './agents-page';
+import { elapsed } from './clock';
 import './connect-dialog';
 import type { ConnectDialog } from './connect-dialog';
 import './event-list';
 import './event-page';
 import { exchange } from './exchange';
+import './last-visit';
 import './leaderboard-page';
 import { memberNotice, memberPages, visitorButtons } from './member-parts';
 import { moderatorLink, moderatorPages } from './moderator-parts';
+import './notices';
 import { bare, playCurrency, shortAddress } from './numbers';
-import './operator-page';
-import './payout-notices';
+import { lazyView } from './on-demand';
 import { joining, playNotice } from './play';
 import './portfolio-page';
 import { linkReferrer } from './rewards';
@@ -40,11 +42,15 @@ export class Page extends View {
     super.connectedCallback();
     this.addEventListener('click', follow);
     this.addEventListener('connect', () => {
-      if (playCurrency) void joining().then(({ openDialog }) => openDialog());
+      if (playCurrency)
+        void joining().then(
+          ({ openDialog }) => openDialog(),
+          () => undefined,
+        );
       else this.querySelector<ConnectDialog>('connect-dialog')?.open();
     });
     addEventListener('popstate', redrawNow);
-    exchange.start().catch(() => setTimeout(() => location.reload(), 3_000));
+    void exchange.start();
   }
 
   protected override render(): TemplateResult {
@@ -67,18 +73,18 @@ export class Page extends View {
         <button class="theme" aria-label="Change theme" @click=${changeTheme}></button>
       </header>
       <main id="main" tabindex="-1">
-        ${playNotice()}${memberNotice()}<access-notice></access-notice>${this.#page(page)}
+        ${playNotice()}${memberNotice()}<access-notice></access-notice><last-visit></last-visit>${this.#page(page)}
       </main>
       ${footerView()}
       <connect-dialog></connect-dialog>
-      <payout-notices></payout-notices>`;
+      <page-notices></page-notices>`;
   }
 
   #connection(): TemplateResult {
     const { state, heard } = exchange.stream;
     if (state === 'live') delete root.dataset.connection;
     else root.dataset.connection = state;
-    const age = Math.round((Date.now() - heard) / 1000);
+    const age = Math.round((elapsed() - heard) / 1000);
     const text = { live: 'Live', reconnecting: 'Reconnecting', stale: `Prices ${age} s old` }[state];
     return html`<span class="connection" role="status">${text}</span>`;
   }
@@ -110,7 +116,12 @@ export class Page extends View {
     if (page === 'leaderboard') return html`<leaderboard-page></leaderboard-page>`;
     if (page === 'portfolio') return html`<portfolio-page></portfolio-page>`;
     if (page === 'agents') return html`<agents-page></agents-page>`;
-    if (page === 'operator') return html`<operator-page></operator-page>`;
+    if (page === 'operator')
+      return lazyView(
+        'operator',
+        () => import('./operator-page'),
+        () => html`<operator-page></operator-page>`,
+      );
     if (page === 'events') return html`<event-list></event-list>`;
     const others = { ...memberPages, ...moderatorPages };
     if (Object.hasOwn(others, page)) return others[page]!();

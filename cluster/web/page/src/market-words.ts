@@ -2,7 +2,8 @@
 import { html, type TemplateResult } from 'lit';
 import { now } from './clock';
 import type { Card, CardMarket, Event, Market, Outcome, Side, Ticker } from './contract';
-import { cents, chance, complement, decimal, shortTime, volume } from './numbers';
+import { cents, chance, complement, decimal, dollars, shortTime, volume } from './numbers';
+import { initialOf } from './visible-text';
 
 /** YES and NO, Up and Down, or the teams of a match. */
 export const sideName = (market: Pick<Market, 'up_or_down' | 'sides'> | undefined, outcome: Outcome): string =>
@@ -11,7 +12,7 @@ export const sideName = (market: Pick<Market, 'up_or_down' | 'sides'> | undefine
 
 /** Of an event with one market, the title is whichever name is a question. */
 export const titleOf = ({ name, markets }: Card): string =>
-  markets.length === 1 && !name.trim().endsWith('?') ? markets[0]!.name : name;
+  markets.length === 1 && !/[?？؟]\p{Cf}*$/u.test(name.trim()) ? markets[0]!.name : name;
 
 /** The event's name, unless the market has the same. "Draw" means nothing without its match. */
 export const eventNameOf = ({ name, event_name: event }: Pick<Market, 'name' | 'event_name'>): string =>
@@ -45,12 +46,13 @@ export function pictureView(event: Card): TemplateResult {
   const picture = event.picture ?? event.markets.find((market) => market.picture)?.picture;
   return picture
     ? html`<img class="picture" src=${picture} alt="" loading="lazy" />`
-    : html`<span class="picture" aria-hidden="true">${[...(event.category || titleOf(event))][0]}</span>`;
+    : html`<span class="picture" aria-hidden="true">${initialOf(event.category || titleOf(event))}</span>`;
 }
 
 /** Markets that trade by their chance, then the others by their result. */
 export function likeliestFirst<T extends CardMarket>(markets: T[]): T[] {
-  const rank = (market: T): number => (isOver(market) ? 0 : 2) + Number(market.result ?? chanceOf(market));
+  const rank = (market: T): number =>
+    (isOver(market) ? 0 : 2) + Number(market.result ?? market.proposal?.price ?? chanceOf(market));
   return markets.toSorted((a, b) => rank(b) - rank(a));
 }
 
@@ -95,14 +97,19 @@ export const isOutdated = (loaded: Market, fresh: Market): boolean =>
 export const winnerOf = (result: string | null): Outcome | undefined =>
   result === null ? undefined : Number(result) === 1 ? 'yes' : Number(result) === 0 ? 'no' : undefined;
 
-/** What a market has come to: YES, NO, or a price between them. */
+/** What a market has come to, or is proposed to: YES, NO, or a price between them. */
 export const answerOf = (market: CardMarket): string => {
-  const { state, result } = market;
-  if (state === 'voided') return 'No answer';
-  if (result === null) return 'Answer to come';
-  const winner = winnerOf(result);
-  return winner ? sideName(market, winner) : `${cents(result)} for ${sideName(market, 'yes')}`;
+  const { state, result, proposal } = market;
+  if (state === 'voided') return 'Cancelled';
+  const price = result ?? proposal?.price;
+  if (!price) return 'Answer to come';
+  const winner = winnerOf(price);
+  const answer = winner ? sideName(market, winner) : `${cents(price)} for ${sideName(market, 'yes')}`;
+  return result === null ? `${proposal!.disputed ? 'Disputed' : 'Proposed'}: ${answer}` : answer;
 };
+
+export const payoutWords = (amount: string): string =>
+  Number(amount) ? `${dollars(amount)} was paid into your cash` : 'Your shares did not win';
 
 export function chanceView(market: Market): TemplateResult {
   if (isOver(market)) return html`<p class="chance"><b>${answerOf(market)}</b></p>`;
@@ -110,9 +117,11 @@ export function chanceView(market: Market): TemplateResult {
   return html`<p class="chance"><b class="live">${price ? chance(price) : '–'}</b>${changeView(market)}</p>`;
 }
 
-export function changeView({ change_24h: change }: CardMarket): TemplateResult | string {
-  if (change === null) return '';
-  const points = Math.round(Number(change) * 100);
+/** How far the chance beside it has moved. That is not the last price if offers have moved since. */
+export function changeView(market: CardMarket): TemplateResult | string {
+  if (market.change_24h === null || market.last_price === null) return '';
+  const before = Number(market.last_price) - Number(market.change_24h);
+  const points = Math.round((Number(chanceOf(market)) - before) * 100);
   if (!points) return '';
   return html`<span class=${points > 0 ? 'up' : 'down'}>${points > 0 ? '+' : '−'}${Math.abs(points)} today</span>`;
 }

@@ -1,7 +1,8 @@
 // What a person has written into the ticket, and the order that it makes.
 import type { Market, NewOrder, Outcome, Side } from './contract';
+import { exchange } from './exchange';
 import { ask, bid } from './market-words';
-import { cents, decimal, fixed, read, readPrice, shares } from './numbers';
+import { cents, decimal, fixed, playCurrency, read, readPrice, shares } from './numbers';
 
 export type Kind = 'market' | 'limit';
 export type Unit = 'money' | 'shares';
@@ -17,7 +18,9 @@ export interface Draft {
 }
 
 export const LOT = 0.01;
-const ROOM = 0.02; // how much worse than the best price a market order may fill
+const ROOM = 0.02; // for prices that move while a market order is on its way
+/** How far beyond the best price the page goes by itself to fill a whole order. */
+const REACH = { real: 0.1, play: 0.3 };
 const ABOUT_ZERO = 1e-9;
 
 const onGrid = (value: number, step: number): boolean => Math.abs(value / step - Math.round(value / step)) < 1e-6;
@@ -27,15 +30,31 @@ export function feeEach({ fee }: Market, price: number, bps = Math.max(fee.taker
   return (bps / 10_000) * price * (fee.shape === 'price_times_complement' ? 1 - price : 1);
 }
 
+/** How far from the best price the last offer is that the amount needs, among those within reach. */
+function depthNeeded({ market, outcome, side, unit, amount }: Draft, best: number): number {
+  const levels = exchange.books.get(market.id)?.levels(outcome)[side === 'buy' ? 'asks' : 'bids'] ?? [];
+  let [left, depth] = [read(amount) ?? 0, 0];
+  for (const [price, count] of levels) {
+    const distance = side === 'buy' ? price - best : best - price;
+    if (left < ABOUT_ZERO || distance > REACH[playCurrency ? 'play' : 'real'] + ABOUT_ZERO) break;
+    left -= unit === 'money' ? count * price : count;
+    depth = distance;
+  }
+  return depth;
+}
+
 /** The price that a new ticket starts with; empty if nobody offers one. */
-export function firstPrice({ market, outcome, side, kind }: Draft): string {
+export function firstPrice(draft: Draft): string {
+  const { market, outcome, side, kind } = draft;
   const buys = side === 'buy';
   const takes = (buys ? ask : bid)(market, outcome);
   const joins = (buys ? bid : ask)(market, outcome);
   const tick = Number(market.tick);
   if (kind === 'limit') return joins ? cents(joins) : takes ? cents(takes) : '';
   if (!takes) return '';
-  const worst = Number(takes) + (buys ? ROOM : -ROOM);
+  const depth = depthNeeded(draft, Number(takes));
+  const room = Math.floor((depth > ROOM - ABOUT_ZERO ? depth + ROOM : ROOM) / tick + 1e-6) * tick;
+  const worst = Number(takes) + (buys ? room : -room);
   return cents(Math.min(1 - tick, Math.max(tick, worst)));
 }
 

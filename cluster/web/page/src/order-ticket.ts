@@ -1,39 +1,32 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { askTerms, isBlocked, NEEDS_TERMS } from './access';
-import { Failure, newKey, post, reason } from './api';
+import { type Failure, post, reason } from './api';
 import { askApproval, obtainApproval } from './approval-dialog';
 import { loadApprovals, pageApproval } from './approvals';
+import { elapsed } from './clock';
 import { connect } from './connect-dialog';
-import type { Market, NewOrder, Outcome, PlacedOrder, Preview, Side } from './contract';
+import type { Market, NewOrder, Outcome, Preview, Side } from './contract';
 import { exchange } from './exchange';
 import { eventNameOf, isOver, priceText, sideName } from './market-words';
 import { afterBet } from './member-parts';
-import { dollars, playCurrency, shares, typed } from './numbers';
+import { cents, dollars, playCurrency, shares, shortTime, typed } from './numbers';
 import { type Draft, firstPrice, type Kind, orderOf, stepPrice, type Unit } from './order-draft';
 import { joining, mayJoin } from './play';
 import { REJECTIONS } from './rejections';
 import { go } from './routes';
-import { accepted, delayOf, previewRows, sentence, totals } from './order-words';
+import { delayOf, isShort, previewRows, sentence, totals } from './order-words';
+import { forgetOrder, type Report, sendAgain, sendOrder, type SentOrder } from './sent-orders';
 import { periodView } from './series';
 import { choice } from './tabs';
-import { linkReferrer } from './rewards';
-import { View } from './view';
+import { redrawNow, View } from './view';
 import { testWalletOnOffer, walletTrouble } from './wallet';
-
-interface Answer {
-  title: string;
-  text: string;
-  next: string;
-  act: () => void;
-}
 
 const PREVIEW_EVERY_MS = 1_000; // while only the market changes
 const UNUSED_PREVIEW_MS = 30_000; // most visitors only watch, and no cache can answer a preview
-const ASK_AGAIN_MS = 2_000;
+const JOINING_MS = 60_000; // after a longer wait, the order needs a new tap
 const UNAPPROVED = ['approval_missing', 'approval_ended'];
 const ABOVE_LIMIT = ['agent_spend_exceeded', 'agent_order_too_large', 'agent_market_not_allowed'];
-const SENT = 'sent-order'; // survives that the page is loaded again before the answer came
 
 const needsApproval = (preview?: Preview): boolean =>
   [...UNAPPROVED, ...ABOVE_LIMIT, NEEDS_TERMS].includes(preview?.code ?? '');
@@ -53,12 +46,14 @@ export class OrderTicket extends View {
   @state() private unit: Unit = 'money';
   @state() private amount = '100';
   @state() private price = '';
-  @state() private sending = '';
-  @state() private answer?: Answer;
+  @state() private isJoining = false;
+  @state() private sent?: SentOrder;
+  @state() private failure?: Report; // of a step before the order
   @state() private isSheet = false; // then its headings are the only ones that can be reached
   #isPriceFixed = false; // otherwise it follows the market
   #preview?: { order: string; approval?: number; price: string; value: Preview };
   #isUsed = false;
+  #path = '';
   #trouble = '';
   #asked = { order: '', state: '', time: 0, waits: false };
   #timer?: ReturnType<typeof setTimeout>;
@@ -75,14 +70,35 @@ export class OrderTicket extends View {
   override connectedCallback(): void {
     super.connectedCallback();
     for (const name of ['focusin', 'pointerdown']) this.addEventListener(name, this.#use);
-    const sent = JSON.parse(sessionStorage.getItem(SENT) ?? 'null') as { order: NewOrder; key: string } | null;
-    if (sent && sent.order.market === this.market.id) void this.#send(sent.order, sent.key);
+    this.#path = location.pathname;
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     clearTimeout(this.#timer);
     this.#keepFocus(false);
+    this.#release(location.pathname !== this.#path); // otherwise the market has closed under the ticket
+  }
+
+  /** Stops showing the last order. A notice takes over, unless the user has seen its result and moved on. */
+  #release(isByUser = true): void {
+    const { sent } = this;
+    this.sent = this.failure = undefined;
+    if (!sent) return;
+    sent.isInTicket = false;
+    if (isByUser && sent.state === 'done') forgetOrder(sent);
+    else redrawNow();
+  }
+
+  private get answer(): Report | undefined {
+    return this.sent?.report ?? this.failure;
+  }
+
+  private get sending(): string {
+    if (this.isJoining) return 'Getting play money…';
+    if (this.sent?.state !== 'sending') return '';
+    const takes = this.sent.order.time_in_force !== 'gtc' || Number(this.#preview?.value.filled);
+    return takes && this.market.taker_delay_ms ? `Waiting ${delayOf(this.market)}…` : 'Sending…';
   }
 
   readonly #use = (): void => {
@@ -123,7 +139,7 @@ export class OrderTicket extends View {
   }
 
   #startAgain(): void {
-    this.answer = undefined;
+    this.#release();
     this.#isPriceFixed = false;
     this.requestUpdate();
   }
@@ -131,7 +147,8 @@ export class OrderTicket extends View {
   protected override willUpdate(changes: PropertyValues<this>): void {
     const before = changes.get('market');
     if ((before && before.id !== this.market.id) || changes.has('outcome')) {
-      if (!this.sending) this.answer = undefined;
+      const isNextPeriod = before?.series && before.event !== this.market.event;
+      if (!isNextPeriod) this.#release();
       this.#isPriceFixed = false;
       if (this.side === 'sell') this.amount = this.#allHeld;
     }
@@ -152,13 +169,13 @@ export class OrderTicket extends View {
     if (text === this.#asked.order && now === this.#asked.state) return;
     const isOnlyWatched = !this.#isUsed && !exchange.session?.address && this.#previewOf(order);
     const everyMs = isOnlyWatched ? UNUSED_PREVIEW_MS : text === this.#asked.order ? PREVIEW_EVERY_MS : 0;
-    const pause = everyMs && this.#asked.time + everyMs - Date.now();
+    const pause = everyMs && this.#asked.time + everyMs - elapsed();
     if (pause > 0) {
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => this.requestUpdate(), pause);
       return;
     }
-    this.#asked = { order: text, state: now, time: Date.now(), waits: true };
+    this.#asked = { order: text, state: now, time: elapsed(), waits: true };
     post<Preview>('/v1/orders/preview', order)
       .then((value) => {
         this.#preview = { ...about, value };
@@ -183,7 +200,9 @@ export class OrderTicket extends View {
   #previewOf(order: NewOrder): Preview | undefined {
     const known = this.#preview;
     if (!known || (needsApproval(known.value) && known.approval !== approvalKey())) return undefined;
-    const price = this.kind === 'market' && !this.#isPriceFixed ? known.price : order.price;
+    // At another price, an order that filled in part would cost more than the button says.
+    const stays = this.kind === 'market' && !this.#isPriceFixed && !(order.spend && isShort(order, known.value));
+    const price = stays ? known.price : order.price;
     return known.order === previewKey({ ...order, price }) ? known.value : undefined;
   }
 
@@ -201,11 +220,12 @@ export class OrderTicket extends View {
     const stop = this.#obstacle(order, preview);
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
-      if (testWalletOnOffer() || mayJoin()) void this.#sendWithPlayMoney();
+      if (typeof order === 'string' || this.sending || this.answer) return; // Enter in a field submits, too
+      if (testWalletOnOffer() || mayJoin()) void this.#sendWithPlayMoney(order);
       else if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
       else if (!exchange.session.account) go('/portfolio');
       else if (needsApproval(preview)) void this.#approve(preview!);
-      else if (typeof order !== 'string') void this.#send(this.#asShown(order));
+      else this.#show(sendOrder(this.#asShown(order), market));
     };
     return html`<form
       class="ticket ${outcome}"
@@ -258,17 +278,19 @@ export class OrderTicket extends View {
             ${this.sending || stop || this.#offer(preview, `${side === 'buy' ? 'Buy' : 'Sell'} ${name} for ${dollars(sum?.total ?? 0)}`)}
           </button>
         </div>
-        <div class="answer" role="alert">
-          ${
-            this.answer &&
-            html`<h3 aria-level=${this.isSheet ? 2 : nothing}>${this.answer.title}</h3>
-              <p>${this.answer.text}</p>
-              ${this.answer.title.startsWith('✓') ? afterBet() : ''}
-              <button type="button" class="main" @click=${this.answer.act}>${this.answer.next}</button>`
-          }
-        </div>
+        <div class="answer" role="alert">${this.answer && this.#answerView(this.answer)}</div>
       </div>
     </form>`;
+  }
+
+  #answerView({ title, text, next = 'New order' }: Report): TemplateResult {
+    const { sent } = this;
+    const period = sent?.market.id !== this.market.id && sent?.market.series;
+    const act = (): void => (sent?.state === 'unknown' ? sendAgain(sent) : this.#startAgain());
+    return html`<h3 aria-level=${this.isSheet ? 2 : nothing}>${title}</h3>
+      <p>${text} ${period ? `This order was for the period until ${shortTime(period.ends_at)}.` : ''}</p>
+      ${/^[✓◐]/.test(title) ? afterBet() : ''}
+      <button type="button" class="main" @click=${act}>${next}</button>`;
   }
 
   #amountView(name: string): TemplateResult {
@@ -363,7 +385,9 @@ export class OrderTicket extends View {
       return order === 'Set a price' && this.kind === 'market'
         ? `Nobody ${this.side === 'buy' ? 'sells' : 'buys'} now`
         : order;
-    if (!exchange.session?.account) return this.side === 'sell' ? 'You hold no shares' : '';
+    // The worst price depends on the book.
+    if (!exchange.session || !exchange.status || !exchange.books.has(this.market.id)) return 'One moment…';
+    if (!exchange.session.account) return this.side === 'sell' ? 'You hold no shares' : '';
     if (this.side === 'sell' && Number(order.shares) > this.#held)
       return `You hold ${shares(this.#held)} ${sideName(this.market, this.outcome)}`;
     if (!preview) return this.#trouble ? 'Waiting for the exchange' : 'One moment…';
@@ -396,18 +420,17 @@ export class OrderTicket extends View {
       return `You get a test wallet with ${dollars(1000)} of play money, and this order is placed.`;
     if (this.market.state === 'auction') return 'Orders are collected now, and fill together when trading begins.';
     const [filled, rests] = [Number(preview.filled), Number(preview.rests)];
-    const short = order.spend ? Number(preview.total) < Number(order.spend) - 0.01 : filled < Number(order.shares);
+    const short = isShort(order, preview);
     if (filled && this.market.taker_delay_ms) {
       const rest = rests ? ' The rest waits in the book.' : short ? ' The rest is dropped.' : '';
       return `Fills after ${delayOf(this.market)} if still on offer. You cannot cancel meanwhile.${rest}`;
     }
     if (rests)
       return `${filled ? `${shares(filled)} fill now. The rest waits` : 'Waits'} in the book until it fills. You can cancel it at any time.`;
-    return filled && short
-      ? `Only this much fills at ${this.price} or better. The rest is dropped.`
-      : filled
-        ? 'Fills now, from the best price on.'
-        : '';
+    if (short) return `Only this much fills at ${this.price} or better. The rest is dropped.`;
+    const [best, last] = [preview.fills[0]?.price, preview.fills.at(-1)?.price];
+    if (best && last && best !== last) return `Fills now, at prices from ${cents(best)} to ${cents(last)}.`;
+    return filled ? 'Fills now, from the best price on.' : '';
   }
 
   #joinNote(): TemplateResult {
@@ -424,12 +447,7 @@ export class OrderTicket extends View {
       else if (!UNAPPROVED.includes(code)) await askApproval();
       else if (!pageApproval()) await obtainApproval();
     } catch (error) {
-      this.answer = {
-        title: '✕ Not approved',
-        text: sentence(reason(error)),
-        next: 'Try again',
-        act: () => this.#startAgain(),
-      };
+      this.failure = { title: '✕ Not approved', text: sentence(reason(error)), next: 'Try again' };
     }
     if (needsApproval(this.#preview?.value)) this.#preview = undefined;
     this.#asked.order = ''; // asks for the preview again, at once
@@ -444,66 +462,35 @@ export class OrderTicket extends View {
     return isReady;
   }
 
-  /** Joins or makes a test wallet, and places the order at the prices of then, unless the next period has begun. */
-  async #sendWithPlayMoney(): Promise<void> {
-    const market = this.market.id;
-    this.sending = 'Getting play money…';
+  /** Joins or makes a test wallet, and then places the order that was tapped, or says why not. */
+  async #sendWithPlayMoney(order: NewOrder): Promise<void> {
+    const [market, tappedAt, isTest] = [this.market, elapsed(), !mayJoin()];
+    this.isJoining = true;
     try {
-      const isReady = mayJoin() ? await this.#join() : await connect(testWalletOnOffer()!).then(() => true);
-      const order = isReady ? orderOf(this.#draft) : '';
-      if (typeof order !== 'string' && order.market === market && this.isConnected) await this.#send(order);
+      if (isTest) await connect(testWalletOnOffer()!);
+      else if (!(await this.#join())) return;
+      const hasMoved = this.market.event !== market.event && 'The period ended while you joined.';
+      const isOld = elapsed() - tappedAt > JOINING_MS && 'You have joined, but prices may have moved meanwhile.';
+      // A test wallet's deposit takes some blocks, and the demo's prices move each second.
+      const shown = isTest && orderOf(this.#draft);
+      const isSame = typeof shown === 'object' && previewKey({ ...shown, price: order.price }) === previewKey(order);
+      this.#show(sendOrder(isSame ? shown : order, market, hasMoved || isOld || ''));
     } catch (error) {
-      this.answer = {
-        title: '✕ Not placed',
-        text: walletTrouble(error),
-        next: 'Try again',
-        act: () => this.#startAgain(),
-      };
+      this.failure = { title: '✕ Not placed', text: walletTrouble(error), next: 'Try again' };
+    } finally {
+      this.isJoining = false;
     }
-    this.sending = '';
   }
 
-  /** Sends a new order, or asks again for the one that was sent with `earlierKey`. */
-  async #send(order: NewOrder, earlierKey?: string): Promise<void> {
-    const key = earlierKey ?? newKey();
-    const takes = order.time_in_force !== 'gtc' || Number(this.#preview?.value.filled);
-    this.sending = takes && this.market.taker_delay_ms ? `Waiting ${delayOf(this.market)}…` : 'Sending…';
-    sessionStorage.setItem(SENT, JSON.stringify({ order, key }));
-    const done = { next: 'New order', act: () => this.#startAgain() };
-    try {
-      await linkReferrer(); // after the first trade, it is too late
-      const placed = await post<PlacedOrder>('/v1/orders', order, key);
-      this.answer = { ...done, ...accepted(order, placed, this.market) };
-      sessionStorage.removeItem(SENT);
-    } catch (error) {
-      const failure = error as Failure;
-      // That a repetition is refused says nothing about the first request.
-      if (failure.status === 'unknown' || (earlierKey && failure.status === 'refused')) {
-        clearTimeout(this.#timer);
-        this.#timer = setTimeout(() => this.#send(order, key), ASK_AGAIN_MS);
-        this.answer = {
-          title: '? We don’t know yet',
-          text: 'The connection broke before the answer came. Your order may have gone through, so don’t send it again. We keep asking until we know.',
-          next: 'Ask now',
-          act: () => void this.#send(order, key),
-        };
-      } else {
-        sessionStorage.removeItem(SENT);
-        const text = `${sentence(reason(error))} Nothing was traded and no money moved.`;
-        this.answer = {
-          ...done,
-          title: '✕ Not placed',
-          text,
-          next: failure.status === 'refused' ? 'Try again' : 'Change the order',
-        };
-      }
-    }
-    this.sending = '';
+  #show(sent: SentOrder): void {
+    this.sent = sent;
+    if (!this.querySelector('form')?.getClientRects().length) this.#release(false);
   }
 
   /** While the sheet is open, the rest of the page cannot be reached. */
   #keepFocus(open: boolean): void {
     this.isSheet = open;
+    if (!open && this.sent && this.sent.state !== 'done') this.#release();
     document.querySelectorAll('.top, .split > div, .buy').forEach((part) => part.toggleAttribute('inert', open));
   }
 }

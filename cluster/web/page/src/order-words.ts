@@ -29,6 +29,11 @@ export function totals(market: Market, order: NewOrder, preview: Preview): Total
   };
 }
 
+/** Whether only a part of an order would fill now. */
+export const isShort = (order: NewOrder, { filled, total }: Preview): boolean =>
+  Number(filled) > 0 &&
+  (order.spend ? Number(total) < Number(order.spend) - ROUNDING : Number(filled) < Number(order.shares));
+
 export function previewRows(
   side: Side,
   name: string,

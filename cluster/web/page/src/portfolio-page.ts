@@ -113,7 +113,7 @@ export class PortfolioPage extends View {
         <section>
           <div class="bar">
             <h1>Portfolio</h1>
-            ${session?.address ? html`<small>Wallet ${shortAddress(session.address)} · <a href="/agents">Your agents</a> · <button class="plain link" @click=${() => exchange.leave()}>Log out</button></small>` : ''}
+            ${session?.address ? html`<small>Wallet ${shortAddress(session.address)} · <a href="/account">Your account</a> · <a href="/agents">Your agents</a> · <button class="plain link" @click=${() => exchange.leave()}>Log out</button></small>` : ''}
           </div>
           <dl class="totals">
             ${total('All together', bare((cash || 0) + (locked || 0) + (leaving || 0) + worth + withAgents), 'live')}
@@ -252,6 +252,7 @@ function activityWords({
 }: Activity): TemplateResult | string {
   const market = id ? exchange.markets.get(id) : undefined;
   if (kind === 'withdrawal') {
+    if (playCurrency) return 'Taken back after a cancelled question';
     if (Number(sum) > 0) return 'Withdrawal came back';
     return exchange.session?.address ? `Withdrawal to ${shortAddress(exchange.session.address)}` : 'Withdrawal';
   }

@@ -1,6 +1,7 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get } from './api';
+import { now as serverTime } from './clock';
 import type { Profit } from './contract';
 import { exchange, RECORDED_MS } from './exchange';
 import { Loading } from './loading';
@@ -20,7 +21,7 @@ export class ProfitChart extends View {
   @state() private range: keyof typeof RANGES = 'All';
   #timers: ReturnType<typeof setTimeout>[] = [];
   readonly #profit = new Loading(async () => {
-    const now = exchange.stream.now();
+    const now = serverTime();
     return { now, ...(await get<Profit>(`/v1/profit?from=${Math.max(0, now - RANGES[this.range])}`)) };
   });
 

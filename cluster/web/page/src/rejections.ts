@@ -3,7 +3,7 @@ const PAUSED = 'Trading is paused for the moment. Your shares and cash are safe.
 const ONLY_CANCELS = 'New orders are paused for the moment. You can still cancel yours.';
 const TOO_FAST = 'That was too many requests in a short time. Wait a moment, then try again.';
 const NO_ANSWER = 'The exchange does not answer at the moment. Try again shortly.';
-const LOG_IN = 'Your login has ended. Connect your wallet again.';
+const LOG_IN = 'Your login has ended. Log in again.';
 const ABOVE_LIMIT = 'This is above the trading limit that you have set. Raise it in your portfolio.';
 const SIGN_AGAIN = 'This signature is too old or was used before. Please sign again.';
 
@@ -84,5 +84,6 @@ export const REJECTIONS: Record<string, string> = {
   exchange_unavailable: NO_ANSWER,
   unavailable: NO_ANSWER,
   history_unavailable: 'Past trades cannot be shown at the moment.',
+  request_too_late: 'The connection was too slow, so this was not done.',
   login_required: LOG_IN,
 };

@@ -1,6 +1,7 @@
 // Series: their present period, its countdown, and the results of the periods before.
 import { html, type TemplateResult } from 'lit';
 import { getShared } from './api';
+import { elapsed, now as serverTime } from './clock';
 import type { Card, CardMarket, LivePrice, PastPeriod, Series } from './contract';
 import { exchange } from './exchange';
 import { livePriceOf } from './live-prices';
@@ -16,7 +17,7 @@ const known = new Map<string, { series?: Series; askedAt: number; waits: boolean
 
 export async function loadSeries(name: string, seconds = 1): Promise<Series> {
   const entry = known.get(name) ?? { askedAt: 0, waits: false };
-  known.set(name, Object.assign(entry, { askedAt: exchange.stream.now(), waits: true }));
+  known.set(name, Object.assign(entry, { askedAt: elapsed(), waits: true }));
   try {
     return (entry.series = await getShared<Series>(`/v1/series/${encodeURIComponent(name)}`, seconds));
   } finally {
@@ -27,11 +28,11 @@ export async function loadSeries(name: string, seconds = 1): Promise<Series> {
 
 /** A series as it is now, once it has come. It stays current for as long as something that is rendered asks for it. */
 export function seriesOf(name: string): Series | undefined {
-  const { series, askedAt = 0, waits = false } = known.get(name) ?? {};
-  const now = exchange.stream.now();
+  const { series, askedAt = -Infinity, waits = false } = known.get(name) ?? {};
+  const now = serverTime();
   // News is looked for often when it has just become due, and then less and less.
   const pause = series ? Math.min(MINUTE_MS, Math.max(SECOND_MS, (now - dueSince(series, now)) / 10)) : 3 * SECOND_MS;
-  if (!waits && now - askedAt >= pause) loadSeries(name).catch(() => undefined);
+  if (!waits && elapsed() - askedAt >= pause) loadSeries(name).catch(() => undefined);
   redrawSoon(SECOND_MS - (now % SECOND_MS));
   return series;
 }
@@ -47,7 +48,7 @@ function dueSince({ current, past }: Series, now: number): number {
 
 /** The price to beat, the current price, and the time that is left. */
 export function periodView({ series }: Pick<Card, 'series'>, market: CardMarket): TemplateResult {
-  const [now, { starts_at: start, ends_at: end }] = [exchange.stream.now(), series!];
+  const [now, { starts_at: start, ends_at: end }] = [serverTime(), series!];
   const [term, left] = now < start ? ['Starts in', start - now] : ['Ends in', end - now];
   const isOn = left > 0 && !isOver(market);
   return html`<dl class="period">
@@ -66,7 +67,7 @@ export function periodView({ series }: Pick<Card, 'series'>, market: CardMarket)
 /** The current price, and how far it is from the price to beat. One that is not current says so. */
 function priceView(price: LivePrice | undefined, toBeat: string | null, start: number): TemplateResult | string {
   if (!price) return '';
-  const age = exchange.stream.now() - price.time;
+  const age = serverTime() - price.time;
   const places = Math.max(...[price.value, toBeat ?? ''].map((text) => text.split('.')[1]?.length ?? 0));
   const lead = toBeat && price.time >= start ? Number(price.value) - Number(toBeat) : undefined;
   const [sign, tone] = !lead ? ['=', ''] : lead > 0 ? ['▲', 'yes'] : ['▼', 'no'];

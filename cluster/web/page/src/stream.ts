@@ -1,7 +1,8 @@
 // One WebSocket for everything that changes. It connects again by itself and continues where it was.
 import { ascending } from './api';
-import { now, setClock } from './clock';
+import { elapsed, now, setClock } from './clock';
 import type { Channels } from './contract';
+import { onWake, resume } from './resuming';
 
 /** What this file reads of any message. */
 interface Message {
@@ -10,6 +11,7 @@ interface Message {
   type: 'snapshot' | 'update' | 'error';
   sequence: number;
   previous?: number;
+  code?: string;
 }
 
 interface Topic {
@@ -20,34 +22,37 @@ interface Topic {
 }
 
 const SILENCE_MS = 5_000; // a heartbeat comes every second
+const WAKE_SILENCE_MS = 2_000;
+const OPENING_MS = 10_000;
+const ABSENCE_MS = 30_000; // after so long, more than prices may have changed
 const LONGEST_WAIT_MS = 5_000;
 const COLLECT_MS = 50; // the changes of one rendering go into one message
 const REFUSED_MS = 3_000;
 
 export class Stream {
   /** When the last message came from a server that knew the exchange's present state. */
-  heard = Date.now();
+  heard = elapsed();
   connected = false;
   #socket?: WebSocket;
+  /** When the socket was made, or last had a message. */
+  #activeAt = 0;
   #wait = 250;
   #retry?: ReturnType<typeof setTimeout>;
   #listing?: ReturnType<typeof setTimeout>;
   readonly #topics = new Map<string, Topic>();
 
-  constructor(readonly changed: () => void) {
+  constructor(
+    readonly changed: () => void,
+    private readonly doubtLogin: () => void,
+  ) {
     this.#connect();
     setInterval(() => this.#watch(), 1_000);
-    addEventListener('online', () => this.#watch());
+    onWake(() => elapsed() - this.#activeAt > WAKE_SILENCE_MS && this.restart());
   }
 
   get state(): 'live' | 'reconnecting' | 'stale' {
-    if (Date.now() - this.heard > SILENCE_MS) return 'stale';
+    if (elapsed() - this.heard > SILENCE_MS) return 'stale';
     return this.connected ? 'live' : 'reconnecting';
-  }
-
-  /** The server's time: a countdown must be right where this device's clock is not. */
-  now(): number {
-    return now();
   }
 
   /** Calls `receive` with the present state, then with each change. Returns what ends it. */
@@ -68,7 +73,7 @@ export class Stream {
     };
   }
 
-  /** Replaces the connection, because a login belongs to it. The stream stays live unless the new one fails. */
+  /** Replaces the connection, as a new login requires. The stream stays live unless the new one fails. */
   restart(): void {
     const old = this.#socket;
     this.#connect();
@@ -79,11 +84,13 @@ export class Stream {
     clearTimeout(this.#retry);
     const socket = new WebSocket(`${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/v1/stream`);
     this.#socket = socket;
+    this.#activeAt = elapsed();
     socket.onopen = () => {
       this.#wait = 250;
       this.#topics.forEach((topic) => this.#ask(topic));
     };
     socket.onmessage = ({ data }) => {
+      this.#activeAt = elapsed();
       const message = JSON.parse(data);
       for (const one of message.type === 'batch' ? message.messages : [message]) this.#receive(one);
     };
@@ -96,11 +103,20 @@ export class Stream {
     };
   }
 
+  /** Replaces a silent connection. Closing it is not enough: on a dead network, that takes a minute or more. */
   #watch(): void {
-    if (this.state === 'stale') {
-      this.changed(); // the age of the prices is shown
-      if (this.connected) this.#socket?.close();
-    }
+    if (this.state !== 'stale') return;
+    this.changed(); // the age of the prices is shown
+    const isOpening = this.#socket?.readyState === WebSocket.CONNECTING;
+    if ((this.connected && !isOpening) || elapsed() - this.#activeAt > OPENING_MS) this.restart();
+    this.connected = false;
+  }
+
+  #recover(topic: Topic | undefined, { code, channel }: Message): void {
+    if (code === 'login_required') this.doubtLogin();
+    if (!channel) this.#listSoon(REFUSED_MS);
+    else if (topic && !topic.market)
+      setTimeout(() => [...this.#topics.values()].includes(topic) && this.#ask(topic), REFUSED_MS);
   }
 
   #send(message: object): void {
@@ -125,16 +141,17 @@ export class Stream {
   }
 
   #receive(message: Message & { live?: boolean; time?: number }): void {
+    const [was, heardBefore, timeBefore] = [this.state, this.heard, now()];
     if (message.live !== undefined && message.time) setClock(message.time);
-    const was = this.state;
     if (message.live !== false) {
-      this.heard = Date.now();
+      this.heard = elapsed();
       this.connected = true;
     }
     if (was !== this.state) this.changed();
-    if (message.type === 'error' && !message.channel) this.#listSoon(REFUSED_MS);
+    if (Math.max(this.heard - heardBefore, Math.abs(now() - timeBefore)) > ABSENCE_MS) resume();
     const topic = this.#topics.get(`${message.channel} ${message.market || ''}`);
-    if (!topic || message.type === 'error') return;
+    if (message.type === 'error') return this.#recover(topic, message);
+    if (!topic) return;
     if (message.type === 'update' && message.previous !== topic.sequence) {
       this.#ask(topic); // something is missing
       return;

@@ -1,4 +1,5 @@
 // The newest prices of the markets on the screen. All tickers of a large exchange would be megabytes.
+import { now } from './clock';
 import type { Channels, Ticker } from './contract';
 import { chanceOf } from './market-words';
 import type { Stream } from './stream';
@@ -52,7 +53,8 @@ export class Tickers {
       watched.ticker = ticker;
       const [chance, { trail }] = [chanceOf(ticker), watched];
       if (chance && ticker.state === 'open' && Number(chance) !== trail.at(-1)?.[1]) {
-        trail.push([this.stream.now(), Number(chance)]);
+        while (trail.length && trail.at(-1)![0] > now()) trail.pop(); // the clock was corrected
+        trail.push([now(), Number(chance)]);
         if (trail.length > TRAIL_POINTS) watched.trail = trail.filter((_, index) => index % 2 === 0);
       }
       redraw();

@@ -1,0 +1,37 @@
+import { html, type TemplateResult } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import { View } from './view';
+
+const COPIED_MS = 4_000;
+
+/** Passes a link on with the device's own sheet, or else copies it, or else shows it. Plain http allows only that. */
+@customElement('share-button')
+export class ShareButton extends View {
+  @property({ attribute: false }) path = '';
+  @property({ attribute: false }) name = '';
+  @state() private outcome: '' | 'copied' | 'shown' = '';
+
+  readonly #share = async (): Promise<void> => {
+    const url = location.origin + this.path;
+    try {
+      return await navigator.share({ title: this.name, url });
+    } catch (error) {
+      if (error instanceof DOMException && error.name === 'AbortError') return; // the user has closed the sheet
+    }
+    try {
+      await navigator.clipboard.writeText(url);
+      this.outcome = 'copied';
+      setTimeout(() => (this.outcome = ''), COPIED_MS);
+    } catch {
+      this.outcome = 'shown';
+      await this.updateComplete;
+      this.querySelector('input')?.select();
+    }
+  };
+
+  protected override render(): TemplateResult {
+    return html`<button type="button" @click=${this.#share}>Share</button>
+      <small aria-live="polite">${this.outcome === 'copied' ? 'Link copied' : ''}</small>
+      ${this.outcome === 'shown' ? html`<input type="text" readonly aria-label="Link to copy" .value=${location.origin + this.path} />` : ''}`;
+  }
+}
