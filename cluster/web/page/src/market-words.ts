@@ -98,7 +98,7 @@ export const winnerOf = (result: string | null): Outcome | undefined =>
   result === null ? undefined : Number(result) === 1 ? 'yes' : Number(result) === 0 ? 'no' : undefined;
 
 /** What a market has come to, or is proposed to: YES, NO, or a price between them. */
-export const answerOf = (market: CardMarket): string => {
+export const answerOf = (market: Omit<CardMarket, 'proposal'> & Partial<CardMarket>): string => {
   const { state, result, proposal } = market;
   if (state === 'voided') return 'Cancelled';
   const price = result ?? proposal?.price;

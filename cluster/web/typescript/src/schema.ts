@@ -2021,6 +2021,8 @@ export interface components {
       sides: string[];
       /** @default false */
       postponed: boolean;
+      /** @default null */
+      proposal: components['schemas']['Proposal'] | null;
     };
     /**
      * Categories
