@@ -1,12 +1,12 @@
 """The granter: opens an account for each wallet that has joined, and credits its play money once.
 
-It also executes the requests of moderators.
+It also executes the requests of moderators, quotes their questions, and posts to the webhook.
 It has an operator's key, so that the web process needs none. The database only says who waits.
 Whether somebody has had a grant is read from the exchange, so no crash or restore repeats one.
 """
 
 import asyncio
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, suppress
 from dataclasses import dataclass
 from functools import partial
@@ -28,7 +28,9 @@ from quorumbook.cluster.catalogue.play_tables import (
 )
 from quorumbook.cluster.catalogue.store import LIMITS, Store, now_ms
 from quorumbook.cluster.moderation.actions import ACTIONS
+from quorumbook.cluster.moderation.announcer import Announcer
 from quorumbook.cluster.moderation.jobs import run_requests
+from quorumbook.cluster.moderation.quotes import QuestionMaker
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.service.source import Source
@@ -75,10 +77,12 @@ class GranterStatus:
     waits_since: int = 0
     """Of the wallet that has waited longest, in ms; 0 if none waits."""
     grants: int = 0
+    parts: Sequence[Callable[[], str]] = ()
+    """Each returns the trouble of other work than grants and requests."""
 
     def trouble(self) -> str:
         """Return why the process is not healthy; "" if it is."""
-        return self.failure
+        return self.failure or "; ".join(filter(None, (one() for one in self.parts)))
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
@@ -160,13 +164,31 @@ def _work(transaction: Transaction) -> tuple[int, list[Waiting]]:
     return read_settings(transaction).grant, waiting_users(transaction, _AT_ONCE)
 
 
+async def _run_all(exchange: Source, client: Client, store: Store, status: GranterStatus) -> None:
+    """Run the granter and its other work, until one of them raises an error."""
+    tasks = [asyncio.create_task(Granter(client, store, status).run())]
+    try:
+        while status.failure and not tasks[0].done():  # Until it knows that the money is not real.
+            await asyncio.wait(tasks, timeout=LOOK_SECONDS)
+        if not status.failure:
+            parts = (QuestionMaker(exchange, client, store), Announcer(client, store))
+            status.parts = [one.trouble for one in parts]
+            tasks += [asyncio.create_task(one.run()) for one in parts]
+        done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+        done.pop().result()
+    finally:
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+
+
 async def run_granter(exchange: Source, database: str, metrics: Address | None) -> None:
     """Grant until SIGTERM or SIGINT. Raises DeploymentError, DatabaseError."""
     client = Client(exchange.nodes, exchange.key, tls=exchange.authorities, two_nodes=True)
     status = GranterStatus()
     try:
         with closing(Store(open_database(database, create=False, limits=LIMITS))) as store:
-            await until_stopped(Granter(client, store, status).run, status, metrics)
+            await until_stopped(partial(_run_all, exchange, client, store, status), status, metrics)
     finally:
         with suppress(ClientError):
             await client.close()

@@ -33,6 +33,11 @@ def _create(transaction: Transaction) -> None:
         f"INDEX web_moderation_by_time ON {REQUESTS} (asked_ns)",
         f"INDEX web_moderation_by_subject ON {REQUESTS} (subject, asked_ns)",
         f"INDEX web_moderation_waiting ON {REQUESTS} (asked_ns) WHERE state = 'waiting'",
+        f"INDEX web_moderation_by_action ON {REQUESTS} (action, asked_ns)",
+        (
+            "TABLE web_webhook (id BIGINT PRIMARY KEY, url TEXT NOT NULL, site TEXT NOT NULL, "
+            "posted TEXT NOT NULL, trouble TEXT NOT NULL)"
+        ),
     ):
         transaction.execute(f"CREATE {statement}")
 
@@ -120,6 +125,20 @@ def last_requests(transaction: Transaction, limit: int, subject: str = "") -> li
             transaction, "subject = ? ORDER BY asked_ns DESC LIMIT ?", (subject, limit)
         )
     return _requests(transaction, "TRUE ORDER BY asked_ns DESC LIMIT ?", (limit,))
+
+
+def requests_about(transaction: Transaction, subject: str, action: str) -> list[Request]:
+    """Return all requests for an action on a subject."""
+    found = _requests(transaction, "subject = ? ORDER BY asked_ns", (subject,))
+    return [one for one in found if one.action == action]
+
+
+def requests_after(
+    transaction: Transaction, action: str, after_ns: int, limit: int
+) -> list[Request]:
+    """Return the first requests for an action after a time."""
+    condition = "action = ? AND asked_ns > ? ORDER BY asked_ns LIMIT ?"
+    return _requests(transaction, condition, (action, after_ns, limit))
 
 
 def update_request(transaction: Transaction, before: Request, after: Request) -> bool:

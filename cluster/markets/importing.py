@@ -8,6 +8,7 @@ from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord, StatusRecord
+from quorumbook.cluster.catalogue.questions import is_question
 from quorumbook.cluster.catalogue.tables import Entry, Key, Kind, Subjects
 from quorumbook.cluster.markets import listing as steps
 from quorumbook.cluster.markets.corrected_titles import refuse_typo, unserved_rows
@@ -132,7 +133,11 @@ async def check_terms(client: Client, markets: list[MarketPlan], status: StatusR
 
 async def _find_by_title(client: Client, planned: Import, catalogue: CatalogueAccess) -> None:
     """Find the events that were created by hand, or whose title was corrected."""
-    events = {one.number: one for one in await client.queries.events() if not is_period(one.name)}
+    events = {
+        one.number: one
+        for one in await client.queries.events()
+        if not is_period(one.name) and not is_question(one.name)
+    }
     entries = await asyncio.to_thread(catalogue.entries, Subjects(planned.cluster_id, events, {}))
     taken = {one.event.number for one in planned.listings if one.event}
     named: dict[str, EventRecord] = {}

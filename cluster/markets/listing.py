@@ -89,8 +89,8 @@ async def _is_unfinished(client: Client, market: MarketRecord) -> bool:
     return terms is not None and terms.key != 0
 
 
-async def create(client: Client, listing: Listing) -> None:
-    """Create what is missing. The markets stay closed to trading."""
+async def create_event(client: Client, listing: Listing) -> EventRecord:
+    """Create the event unless it exists, and return it."""
     plan = listing.plan
     if listing.event is None:
         key = event_key(plan)
@@ -98,13 +98,19 @@ async def create(client: Client, listing: Listing) -> None:
         # Not by the number in the reply, which the leader alone has chosen.
         listing.event = await client.queries.event_by_key(key)
     assert listing.event is not None
+    return listing.event
+
+
+async def create(client: Client, listing: Listing) -> None:
+    """Create what is missing. The markets stay closed to trading."""
+    plan, event = listing.plan, await create_event(client, listing)
     for market in listing.missing:
         key = market_key(plan, market)
         if market.rule is not None:
-            key = key_with_rule(listing.event.name, market.name, market.rule)
+            key = key_with_rule(event.name, market.name, market.rule)
             listing.safeguarded.add(market.name)
         reply = await client.admin.create_market(
-            listing.event.number,
+            event.number,
             market.name,
             tick=market.terms.tick,
             taker_fee_bps=market.terms.taker_fee_bps,

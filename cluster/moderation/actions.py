@@ -3,7 +3,16 @@
 from collections.abc import Mapping
 from typing import Final
 
+from quorumbook.cluster.moderation import asking, deciding
 from quorumbook.cluster.moderation.jobs import Action
 from quorumbook.cluster.moderation.members import MEMBER_ACTIONS
 
-ACTIONS: Final[Mapping[str, Action]] = {**MEMBER_ACTIONS}
+ACTIONS: Final[Mapping[str, Action]] = {
+    "ask": asking.ask,
+    "edit": asking.edit,
+    "close": deciding.close,
+    "resolve": deciding.resolve,
+    "correct": deciding.resolve,
+    "cancel": deciding.cancel,
+    **MEMBER_ACTIONS,
+}

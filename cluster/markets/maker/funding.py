@@ -29,6 +29,14 @@ def cash_needed(file: MarketsFile) -> int:
     return _needed(file, [(event, market) for event in file.events for market in event.markets])
 
 
+def cash_for_rows(rows: Rows) -> int:
+    """Return the collateral for some markets."""
+    return sum(
+        market.terms.liquidity * (EXCLUSIVE_FACTOR if event.exclusive else SINGLE_FACTOR)
+        for event, market in rows
+    )
+
+
 def shortage(file: MarketsFile, new: Rows, cash: Cash | None) -> list[str]:
     """Return a note if the maker cannot pay for the `new` rows and the series.
 
@@ -54,14 +62,7 @@ def _needed(file: MarketsFile, rows: Rows) -> int:
         * (3 * EXCLUSIVE_FACTOR if one.has_draw_market else SINGLE_FACTOR)
         for one in file.matches
     )
-    return (
-        matches
-        + sum(map(_for_series, file.series))
-        + sum(
-            market.terms.liquidity * (EXCLUSIVE_FACTOR if event.exclusive else SINGLE_FACTOR)
-            for event, market in rows
-        )
-    )
+    return matches + sum(map(_for_series, file.series)) + cash_for_rows(rows)
 
 
 def _for_series(series: Series) -> int:

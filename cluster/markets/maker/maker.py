@@ -83,11 +83,17 @@ class Maker:
     """Keeps orders in each open market of a file that has liquidity."""
 
     def __init__(
-        self, client: Client, file: MarketsFile, status: MakerStatus, ledger: Path | None = None
+        self,
+        client: Client,
+        file: MarketsFile,
+        status: MakerStatus,
+        ledger: Path | None = None,
+        directory: Directory | None = None,
     ) -> None:
         """Trade with `client`, whose key is the only one that trades for its account.
 
         `follow` and `daily_loss` need the file `ledger`. Raises DeploymentError if it is damaged.
+        A `directory` finds other markets than those of the file.
         """
         self._client = client
         self._status = status
@@ -103,7 +109,7 @@ class Maker:
             assert ledger is not None
             self._books = Bookkeeper(client, ledger, settings.daily_loss)
             self._follower = Follower(client, self._quoter, self._books, self._sources, settings)
-        self._directory = Directory(file)
+        self._directory = directory or Directory(file)
         self._known: dict[int, Listed] = {}
         self._entries: dict[int, _Entry] = {}
         """By the number of each of their markets."""

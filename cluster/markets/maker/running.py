@@ -12,6 +12,7 @@ from quorumbook.client import Client, ClientError
 from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.wallet import KeyRegistry, Wallet
+from quorumbook.cluster.markets.directory import Directory
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT, cash_needed
 from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
@@ -42,6 +43,7 @@ async def make_markets(
     file: MarketsFile,
     status: MakerStatus,
     ledger: Path | None = None,
+    directory: Directory | None = None,
 ) -> None:
     """Quote until cancelled. Raises DeploymentError if the process cannot go on."""
     if maker_settings(file.maker).follow:
@@ -49,7 +51,7 @@ async def make_markets(
     nodes = KnownNodes.of(exchange.nodes)
     keys = MakerKeys(KeyRegistry(nodes, tls=exchange.authorities), wallet, exchange.vault)
     client = Client(nodes, keys.key, tls=exchange.authorities, two_nodes=True)
-    maker = Maker(client, file, status, ledger)
+    maker = Maker(client, file, status, ledger, directory)
     for note in file.notes:
         _log.info("markets_file_note", note=note)
     try:

@@ -13,7 +13,7 @@ from msgspec import Meta
 from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.cluster.catalogue import moderation_tables as tables
 from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request, Role, State
-from quorumbook.cluster.web.http.problems import Problem, not_found
+from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, not_found
 from quorumbook.cluster.web.routes.play import require_play_money
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 
@@ -39,6 +39,7 @@ class ModerationRequest(msgspec.Struct, frozen=True):
     subject: str
     state: State
     reason: str
+    summary: str
 
 
 class ModerationRequests(msgspec.Struct, frozen=True):
@@ -104,19 +105,34 @@ async def submit(
 
     Raises Problem if the caller is no moderator, or if the request fails in that time.
     """
-    who, key = await require_moderator(call), call.idempotency_key
-    request_id = key and blake3(f"{who.hex()} {key}".encode()).hexdigest(length=16)
+    who = await require_moderator(call)
+    request_id = request_id_of(call, who)
 
-    def add(transaction: Transaction) -> ModerationRequest:
+    def add(transaction: Transaction) -> str:
         one = tables.add_request(
             transaction, who, action, subject, arguments, request_id=request_id
         )
         same = (action, subject or one.subject, msgspec.json.decode(msgspec.json.encode(arguments)))
         if (one.action, one.subject, one.arguments) != same:
             raise Problem(422, "idempotency_key_reused", "this key was used for another request")
-        return _view(call, transaction, one)
+        return one.id
 
-    found = await call.services.store.write(add)
+    return await outcome_of(call, await call.services.store.write(add))
+
+
+def request_id_of(call: Call, who: bytes) -> str:
+    """Return the same id for each retry of a call; "" if it has no idempotency key."""
+    key = call.idempotency_key
+    return key and blake3(f"{who.hex()} {key}".encode()).hexdigest(length=16)
+
+
+async def outcome_of(call: Call, request_id: str) -> ModerationRequest:
+    """Wait a little for the end of a stored request. Raises Problem if it has failed."""
+    try:
+        found = await _read(call, request_id)
+    except DatabaseError as error:
+        message = "the database does not answer: repeat the request with the same idempotency key"
+        raise Problem(504, "outcome_unknown", message, status=UNKNOWN) from error
     with suppress(TimeoutError, DatabaseError):  # It is stored, so it will run.
         async with asyncio.timeout(ANSWER_SECONDS):
             while found.state == "waiting" and not found.reason:
@@ -145,4 +161,7 @@ def _view(call: Call, transaction: Transaction, one: Request) -> ModerationReque
         if row := transaction.row(query, (one.asked_by,)):
             who = f"{row[0]} ({who})"
     asked_at = one.asked_ns // 10**6
-    return ModerationRequest(one.id, asked_at, who, one.action, one.subject, one.state, one.reason)
+    summary = (one.arguments | one.progress).get("summary", "")
+    return ModerationRequest(
+        one.id, asked_at, who, one.action, one.subject, one.state, one.reason, summary
+    )

@@ -22,6 +22,8 @@ _HEADER: Final = (480, 96)
 """Three times the room in the header, for the screens of phones."""
 _TAB: Final = (64, 64)
 _PREVIEW: Final = (1200, 630)
+_OF_EVENT: Final = (400, 400)
+_UPLOAD_PIXELS: Final = 16_000_000
 _LARGEST: Final = 1200
 _SAFE_DIAMETER: Final = 0.8
 """Phones may cut off what is outside a circle of this part of an icon."""
@@ -54,6 +56,22 @@ def icon_of(logo: Image.Image, size: int) -> Image.Image:
     scale = _SAFE_DIAMETER * size / (logo.width**2 + logo.height**2) ** 0.5
     room = round(logo.width * scale), round(logo.height * scale)
     return _centred(logo, (size, size), room, _background(logo))
+
+
+def small_picture(content: bytes) -> bytes:
+    """Return an uploaded picture in the size in which events show it. Raises ValueError."""
+    try:
+        with Image.open(BytesIO(content), formats=_FORMATS) as opened:  # No SVG: it can name files.
+            if opened.width * opened.height > _UPLOAD_PIXELS:
+                raise Image.DecompressionBombError  # noqa: TRY301 - as Pillow does for larger ones
+            picture = ImageOps.exif_transpose(opened).convert("RGBA")
+    except (Image.DecompressionBombError, Image.DecompressionBombWarning) as error:
+        raise ValueError("the picture has too many pixels: choose a smaller one") from error
+    except (OSError, ValueError, SyntaxError) as error:
+        raise ValueError("this is not a PNG, JPEG, GIF or WebP picture") from error
+    picture.thumbnail(_OF_EVENT)
+    picture.info.clear()
+    return _encoded(picture, "WEBP")
 
 
 def _read(path: str, setting: str) -> Image.Image:

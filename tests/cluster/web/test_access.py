@@ -33,6 +33,7 @@ ALWAYS_ALLOWED: Final = {
     *("/v1/api-keys", "/polymarket/auth/api-key", "/v1/terms", "/v1/leaderboard/me"),
     *("/v1/order-groups/{group:int}", "/v1/order-groups/{group:int}/reset"),
     *("/v1/privacy", "/v1/rewards/referrer", "/polymarket/orders-scoring"),
+    *("/v1/break", "/v1/play/links"),
 }
 """Writes of a trader that open no position, besides cancels."""
 

@@ -1246,6 +1246,60 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/rewards': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get the pools of liquidity rewards, and the terms of referrals */
+    get: operations['get_reward_terms'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/rewards/me': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get what the wallet has earned and was paid, and its referral link */
+    get: operations['get_own_rewards'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/rewards/referrer': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    /**
+     * Name who has referred the account, before its first trade. Needs a wallet's login
+     * @description It cannot be changed.
+     */
+    put: operations['name_referrer'];
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/moderation': {
     parameters: {
       query?: never;
@@ -1297,41 +1351,7 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
-  '/v1/rewards': {
-    parameters: {
-      query?: never;
-      header?: never;
-      path?: never;
-      cookie?: never;
-    };
-    /** Get the pools of liquidity rewards, and the terms of referrals */
-    get: operations['get_reward_terms'];
-    put?: never;
-    post?: never;
-    delete?: never;
-    options?: never;
-    head?: never;
-    patch?: never;
-    trace?: never;
-  };
-  '/v1/rewards/me': {
-    parameters: {
-      query?: never;
-      header?: never;
-      path?: never;
-      cookie?: never;
-    };
-    /** Get what the wallet has earned and was paid, and its referral link */
-    get: operations['get_own_rewards'];
-    put?: never;
-    post?: never;
-    delete?: never;
-    options?: never;
-    head?: never;
-    patch?: never;
-    trace?: never;
-  };
-  '/v1/rewards/referrer': {
+  '/v1/moderation/questions': {
     parameters: {
       query?: never;
       header?: never;
@@ -1339,11 +1359,128 @@ export interface paths {
       cookie?: never;
     };
     get?: never;
-    /**
-     * Name who has referred the account, before its first trade. Needs a wallet's login
-     * @description It cannot be changed.
-     */
-    put: operations['name_referrer'];
+    put?: never;
+    /** Ask a question. Once it is done, its `subject` names the new event */
+    post: operations['ask_question'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/questions/{event}/edit': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /** Change a question's texts, picture or closing time. Members see the first texts, too */
+    post: operations['edit_question'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/questions/{event}/close': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /** End betting for good */
+    post: operations['close_question'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/questions/{event}/resolve': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /** End betting, and propose the result. It is paid after the challenge window */
+    post: operations['resolve_question'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/questions/{event}/correct': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /** Replace a result that is not paid yet. The challenge window starts again */
+    post: operations['correct_question'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/questions/{event}/cancel': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /** Cancel a question, also a paid one. The request waits until all bets are refunded */
+    post: operations['cancel_question'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/pictures': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /** Store a small copy of a picture, without its metadata */
+    post: operations['store_picture'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/webhook': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get the state of the webhook. Only for a founder */
+    get: operations['get_webhook'];
+    /** Post new questions and results to a channel. Only for a founder */
+    put: operations['change_webhook'];
     post?: never;
     delete?: never;
     options?: never;
@@ -2826,35 +2963,6 @@ export interface components {
       status: string;
     };
     /**
-     * OwnRole
-     * @description A `founder` may also appoint moderators. An API key is always a `member`.
-     */
-    OwnRole: {
-      /** @enum {unknown} */
-      role: 'founder' | 'member' | 'moderator';
-    };
-    /**
-     * ModerationRequests
-     * @description The newest actions, the newest first.
-     */
-    ModerationRequests: {
-      data: components['schemas']['ModerationRequest'][];
-    };
-    /**
-     * ModerationRequest
-     * @description An action of a moderator. `reason` says why it has failed, or what it waits for.
-     */
-    ModerationRequest: {
-      id: string;
-      asked_at: number;
-      asked_by: string;
-      action: string;
-      subject: string;
-      /** @enum {unknown} */
-      state: 'done' | 'failed' | 'waiting';
-      reason: string;
-    };
-    /**
      * RewardTerms
      * @description What earns rewards. `referrals` is null while they are off.
      *
@@ -2933,6 +3041,131 @@ export interface components {
     Referred: {
       /** @default accepted */
       status: string;
+    };
+    /**
+     * OwnRole
+     * @description A `founder` may also appoint moderators. An API key is always a `member`.
+     */
+    OwnRole: {
+      /** @enum {unknown} */
+      role: 'founder' | 'member' | 'moderator';
+    };
+    /**
+     * ModerationRequests
+     * @description The newest actions, the newest first.
+     */
+    ModerationRequests: {
+      data: components['schemas']['ModerationRequest'][];
+    };
+    /**
+     * ModerationRequest
+     * @description An action of a moderator. `reason` says why it has failed, or what it waits for.
+     */
+    ModerationRequest: {
+      id: string;
+      asked_at: number;
+      asked_by: string;
+      action: string;
+      subject: string;
+      /** @enum {unknown} */
+      state: 'done' | 'failed' | 'waiting';
+      reason: string;
+      summary: string;
+    };
+    /**
+     * NewQuestion
+     * @description A question for yes or no, or with `answers` of which exactly one wins.
+     *
+     *     `chance` is where YES starts, in percent; answers start equal. The market maker may lose
+     *     `liquidity` for each answer. With `closes_at` 0, betting ends when a moderator says so.
+     */
+    NewQuestion: {
+      title: string;
+      /** @description Default: `[]` */
+      answers?: string[];
+      description?: string;
+      category?: string;
+      picture?: string;
+      /** @description Default: `0` */
+      closes_at?: number;
+      /** @description Default: `50` */
+      chance?: number;
+      /** @description Default: `2000` */
+      liquidity?: number;
+      /** @description Default: `300` */
+      challenge_seconds?: number;
+    };
+    /**
+     * QuestionEdit
+     * @description Fields that are null stay. An empty `picture` removes it, and `closes_at` 0 the time.
+     */
+    QuestionEdit: {
+      title?: string | null;
+      /** @description Default: `[]` */
+      answers?: components['schemas']['AnswerTitle'][];
+      description?: string | null;
+      category?: string | null;
+      picture?: string | null;
+      closes_at?: number | null;
+    };
+    /**
+     * AnswerTitle
+     * @description The new title of one market of an event.
+     */
+    AnswerTitle: {
+      market: number;
+      title: string;
+    };
+    /**
+     * QuestionPart
+     * @description `market` is needed if an event has several markets and is not exclusive.
+     */
+    QuestionPart: {
+      /** @description Default: `0` */
+      market?: number;
+    };
+    /**
+     * QuestionResult
+     * @description The market whose YES wins, or 0 for NO. Members see the `evidence`.
+     *
+     *     `market` is needed if an event has several markets and is not exclusive.
+     */
+    QuestionResult: {
+      winner: number;
+      evidence?: string;
+      /** @description Default: `0` */
+      market?: number;
+    };
+    /**
+     * NewPicture
+     * @description A PNG, JPEG, GIF or WebP file of up to 190 KiB, in base64.
+     */
+    NewPicture: {
+      content: string;
+    };
+    /**
+     * StoredPicture
+     * @description The name with which a question takes the picture.
+     */
+    StoredPicture: {
+      picture: string;
+    };
+    /**
+     * WebhookView
+     * @description Where messages go, and why the last one has failed. Both may be empty.
+     */
+    WebhookView: {
+      /** @default  */
+      host: string;
+      /** @default  */
+      trouble: string;
+    };
+    /**
+     * WebhookRequest
+     * @description The address of a webhook of Discord or Slack; empty to post nothing.
+     */
+    WebhookRequest: {
+      url: string;
     };
     /**
      * Standing
@@ -6405,6 +6638,100 @@ export interface operations {
       };
     };
   };
+  get_reward_terms: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['RewardTerms'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_own_rewards: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['OwnRewards'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  name_referrer: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['Referrer'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Referred'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
   get_own_role: {
     parameters: {
       query?: never;
@@ -6496,65 +6823,7 @@ export interface operations {
       };
     };
   };
-  get_reward_terms: {
-    parameters: {
-      query?: never;
-      header?: never;
-      path?: never;
-      cookie?: never;
-    };
-    requestBody?: never;
-    responses: {
-      /** @description Done */
-      200: {
-        headers: {
-          [name: string]: unknown;
-        };
-        content: {
-          'application/json': components['schemas']['RewardTerms'];
-        };
-      };
-      /** @description Not done */
-      default: {
-        headers: {
-          [name: string]: unknown;
-        };
-        content: {
-          'application/json': components['schemas']['ProblemAnswer'];
-        };
-      };
-    };
-  };
-  get_own_rewards: {
-    parameters: {
-      query?: never;
-      header?: never;
-      path?: never;
-      cookie?: never;
-    };
-    requestBody?: never;
-    responses: {
-      /** @description Done */
-      200: {
-        headers: {
-          [name: string]: unknown;
-        };
-        content: {
-          'application/json': components['schemas']['OwnRewards'];
-        };
-      };
-      /** @description Not done */
-      default: {
-        headers: {
-          [name: string]: unknown;
-        };
-        content: {
-          'application/json': components['schemas']['ProblemAnswer'];
-        };
-      };
-    };
-  };
-  name_referrer: {
+  ask_question: {
     parameters: {
       query?: never;
       header?: {
@@ -6566,7 +6835,7 @@ export interface operations {
     };
     requestBody: {
       content: {
-        'application/json': components['schemas']['Referrer'];
+        'application/json': components['schemas']['NewQuestion'];
       };
     };
     responses: {
@@ -6576,7 +6845,298 @@ export interface operations {
           [name: string]: unknown;
         };
         content: {
-          'application/json': components['schemas']['Referred'];
+          'application/json': components['schemas']['ModerationRequest'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  edit_question: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path: {
+        event: number;
+      };
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['QuestionEdit'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ModerationRequest'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  close_question: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path: {
+        event: number;
+      };
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['QuestionPart'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ModerationRequest'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  resolve_question: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path: {
+        event: number;
+      };
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['QuestionResult'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ModerationRequest'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  correct_question: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path: {
+        event: number;
+      };
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['QuestionResult'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ModerationRequest'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  cancel_question: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path: {
+        event: number;
+      };
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['QuestionPart'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ModerationRequest'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  store_picture: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['NewPicture'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['StoredPicture'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_webhook: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['WebhookView'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  change_webhook: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['WebhookRequest'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['WebhookView'];
         };
       };
       /** @description Not done */

@@ -1,0 +1,48 @@
+"""`quorumbook play webhook`: where new questions and results are posted."""
+
+import re
+from contextlib import closing
+from pathlib import Path
+
+import click
+
+from quorumbook.client import ClientError
+from quorumbook.client.history.database import open_database
+from quorumbook.cluster.catalogue import moderation_tables
+from quorumbook.cluster.catalogue.webhook import read_webhook, set_webhook
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.deploy.play import currency_of
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.web.installation import find_installation, find_settings
+from quorumbook.cluster.web.settings import origin_of
+
+
+@click.command("webhook", short_help="post questions and results to Discord or Slack")
+@click.argument("url", default="")
+@click.option("--off", is_flag=True, help="Post nothing any more.")
+@data_option
+@prints_result
+def command(url: str, *, off: bool, data: Path) -> Result:
+    """Post new questions and results to the webhook at URL. Without URL, show its state.
+
+    Messages have Slack's format if the path begins with /services/ or /hooks/, else Discord's.
+
+    Example: quorumbook play webhook --off
+    """
+    if url and (off or not re.fullmatch(r"https?://[^\s/]+/\S*", url)):
+        raise click.UsageError("give either an address that begins with https://, or --off")
+    with failures_explained(ClientError, ValueError):
+        settings = find_settings(data)
+        if settings is None or not currency_of(data):
+            raise DeploymentError("a webhook needs play money, and the settings of a web process")
+        with closing(open_database(find_installation(data).database, create=False)) as database:
+            database.migrate(moderation_tables.SCHEMA, moderation_tables.MIGRATIONS)
+            with database.transaction() as transaction:
+                if url or off:
+                    set_webhook(transaction, url, origin_of(settings.url))
+                found = read_webhook(transaction)
+                host, trouble = (found.host, found.trouble) if found else ("", "")
+    state = f"the granter posts to {host}" if host else "there is no webhook"
+    return Result({"host": host or None, "trouble": trouble or None}, trouble or state)

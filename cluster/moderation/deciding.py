@@ -1,0 +1,148 @@
+"""Closes, resolves, corrects and cancels questions. Each step may be repeated."""
+
+from collections.abc import Mapping
+from typing import Final
+
+import msgspec
+
+from quorumbook.client import RejectedError
+from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.catalogue.questions import QuestionResult
+from quorumbook.cluster.catalogue.tables import write_evidence
+from quorumbook.cluster.markets.model import evidence_hash
+from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
+from quorumbook.cluster.moderation.members import refund
+from quorumbook.cluster.moderation.question import Question, question_of
+from quorumbook.cluster.output.console import shares
+from quorumbook.cluster.venue.results import Step, proposed_price, steps_for, take
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
+from quorumbook.node.domain.units import PRICE_SCALE
+
+_CANCELLED: Final = "A moderator has cancelled this question. Bets are refunded after the payout."
+_FINAL: Final = "the result is paid and final: if it is wrong, cancel and refund the question"
+_PASSING: Final = frozenset(
+    {
+        *(Code.MARKET_SWEEPING, Code.MARKET_STATE_INVALID),
+        *(Code.RESOLUTION_PENDING, Code.RESOLUTION_NOT_PROPOSED),
+    }
+)
+"""Orders are still being cancelled, or a result has become final since it was read."""
+
+
+async def close(job: Job) -> None:
+    """End betting for good."""
+    question = await question_of(job)
+    await _close(job, question)
+    await job.save(summary=f'closed "{question.title}"')
+
+
+async def resolve(job: Job) -> None:
+    """Close a question and propose its result. Only the action "correct" replaces another one."""
+    question, is_correction = await question_of(job), job.request.action == "correct"
+    asked = msgspec.convert(job.request.arguments["body"], QuestionResult)
+    prices = {one.number: PRICE_SCALE * (one.number == asked.winner) for one in question.markets}
+    if asked.winner not in prices and (asked.winner or question.event.exclusive):
+        raise RequestError("choose one of this question's answers")
+    unsettled = {one.number: prices[one.number] for one in question.unsettled}
+    if any(
+        one.price != prices[one.number] for one in question.markets if one.number not in unsettled
+    ):
+        raise RequestError(_FINAL)
+    before = await _proposed(job, question)
+    if is_correction and unsettled and not before:
+        raise RequestError("this question has no result to correct")
+    if not is_correction and any(prices[market] != price for market, price in before.items()):
+        raise RequestError("another result is proposed already: correct it if it is wrong")
+    await _close(job, question)
+    stake = await _own_stake(job, question)
+    steps = await steps_for(job.client, unsettled, exclusive=bool(question.event.exclusive))
+    await _take(job, question, steps, asked.evidence.strip())
+    verb = "corrected" if is_correction else "resolved"
+    await job.save(summary=f'{verb} "{question.title}": {question.answer(prices)}{stake}')
+
+
+async def cancel(job: Job) -> None:
+    """Pay a question out at its last prices unless it is paid, and then refund it."""
+    if "markets" not in job.request.progress:
+        await _close(job, await question_of(job))
+        question = await question_of(job)  # Now its last prices stay.
+        stake, before = await _own_stake(job, question), await _proposed(job, question)
+        last = {one.number: one.last_price for one in question.unsettled}
+        if question.event.exclusive:
+            prices = divide(PRICE_SCALE - question.event.price_sum, last)
+        else:
+            prices = {market: price or PRICE_SCALE // 2 for market, price in last.items()}
+        steps = await steps_for(job.client, prices, exclusive=False)
+        # A proposed winner comes first: it must not become final beside the new prices.
+        steps.sort(key=lambda one: -before.get(one.market, 0))
+        await _take(job, question, steps, _CANCELLED)
+        await job.save(
+            markets=[one.number for one in question.markets],
+            title=question.title,
+            summary=f'cancelled "{question.title}"{stake}',
+        )
+    await refund(job, job.request.progress["markets"])
+
+
+def divide(total: int, last_prices: Mapping[int, int]) -> dict[int, int]:
+    """Return prices near the last ones that add up to `total`. A last price of 0 is none."""
+    untraded = sum(not one for one in last_prices.values())
+    usual = max(1, (total - sum(last_prices.values())) // max(1, untraded))
+    weights = {market: price or usual for market, price in last_prices.items()}
+    prices = {market: total * one // sum(weights.values()) for market, one in weights.items()}
+    if prices:
+        prices[min(prices, key=prices.__getitem__)] += total - sum(prices.values())
+    return prices
+
+
+async def _close(job: Job, question: Question) -> None:
+    for market in question.trading:
+        try:
+            await job.client.admin.close_market(market.number)
+        except RejectedError as error:
+            if error.code is not Code.MARKET_STATE_INVALID:  # Otherwise its timer was first.
+                raise
+
+
+async def _proposed(job: Job, question: Question) -> dict[int, int]:
+    return {
+        one.number: price
+        for one in question.unsettled
+        if (price := proposed_price(await job.client.queries.resolution(one.number))) is not None
+    }
+
+
+async def _take(job: Job, question: Question, steps: list[Step], evidence: str) -> None:
+    digest = evidence_hash(evidence) if evidence else bytes(EVIDENCE_SIZE)
+
+    def keep_evidence(transaction: Transaction) -> None:
+        for one in steps:
+            write_evidence(transaction, one.market, question.subjects, digest, evidence, one.price)
+
+    if evidence:
+        await job.store.write(keep_evidence)
+    try:
+        for step in steps:
+            await take(job.client, step, digest)
+    except RejectedError as error:
+        if error.code in _PASSING:
+            raise NotYetError(error.explanation) from error
+        raise
+
+
+async def _own_stake(job: Job, question: Question) -> str:
+    """Return the shares of the moderator who decides, for the record."""
+    who, queries = job.request.asked_by, job.client.queries
+    account = await queries.account_at(who) if who else None
+    of = {one.number: f" of {question.title_of(one)}" for one in question.markets}
+    held = [
+        f"{shares(lots)} {side}{of[one.market] if len(of) > 1 else ''}"
+        for one in (await queries.positions(account.number) if account else ())
+        for side, lots in (
+            ("YES", one.yes_free + one.yes_locked),
+            ("NO", one.no_free + one.no_locked),
+        )
+        if lots and one.market in of
+    ]
+    return f", while holding {' and '.join(held)}" if held else ""

@@ -1,0 +1,132 @@
+"""The moderators' screens, on a phone in Chromium."""
+
+import re
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+from PIL import Image
+from playwright.sync_api import Browser as Chromium
+from playwright.sync_api import Route, expect
+
+from tests.cluster.play.test_page import Phone
+from tests.cluster.web.test_page import chromium
+from tests.support.web.browser import Browser
+from tests.support.web.moderators import QUESTIONS, Moderator
+from tests.support.web.passkeys import on_localhost
+from tests.support.web.play_exchange import PlayExchange, play_exchange
+
+__all__ = ["chromium"]
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
+
+
+@pytest.fixture(scope="module")
+def exchange(tmp_path_factory: pytest.TempPathFactory) -> Iterator[PlayExchange]:
+    with play_exchange(tmp_path_factory.mktemp("moderated")) as started:
+        yield started
+
+
+def phone_of(user: Browser, exchange: PlayExchange, chromium: Chromium) -> closing[Phone]:
+    phone = Phone(chromium, exchange.url, timezone_id="Asia/Tokyo", reduced_motion="reduce")
+    name, _, value = user.cookie.partition("=")
+    phone.context.add_cookies([{"name": name, "value": value, "url": on_localhost(exchange.url)}])
+    return closing(phone)
+
+
+def check(phone: Phone, folder: Path, step: str) -> None:
+    for scheme in ("dark", "light"):
+        phone.page.emulate_media(color_scheme=scheme)
+        phone.page.screenshot(path=folder / f"{step}-{scheme}.png", animations="disabled")
+        phone.check(step)
+
+
+def test_question_takes_three_taps_and_is_edited_and_asked_again(exchange: PlayExchange, chromium: Chromium, tmp_path: Path) -> None:
+    Image.radial_gradient("L").resize((3_000, 2_000)).save(tmp_path / "photo.jpg")
+    with phone_of(Moderator(exchange, "founder").browser, exchange, chromium) as phone:
+        page, field = phone.page, phone.page.get_by_label("Question", exact=True)
+        page.goto("/")
+        expect(page.get_by_role("link", name="New question")).to_be_visible()
+        check(phone, tmp_path, "front")
+        phone.tap(page.get_by_role("link", name="New question"))
+        phone.tap(field)
+        field.fill("Do we win on Firday?")
+        check(phone, tmp_path, "new")
+        phone.tap("Ask")
+        expect(page.get_by_role("heading", name="Do we win on Firday?")).to_be_visible()
+        assert phone.taps == 3
+
+        phone.tap("Edit")
+        field.fill("Do we win on Friday?")
+        phone.tap("1 hour")
+        page.get_by_label("Picture").set_input_files(tmp_path / "photo.jpg")
+        expect(page.get_by_alt_text("Chosen")).to_be_visible()
+        check(phone, tmp_path, "edit")
+        phone.tap("Save")
+        expect(page.get_by_role("heading", name="Do we win on Friday?")).to_be_visible()
+        expect(page.locator(".heading img")).to_be_visible()
+        check(phone, tmp_path, "event")
+
+        def lose_answer(route: Route) -> None:
+            route.fetch()
+            route.abort()
+
+        number = int(page.url.rpartition("/")[2])
+        phone.tap("Ask again")
+        expect(field).to_have_value("Do we win on Friday?")
+        page.route(f"**{QUESTIONS}", lose_answer)
+        phone.tap("Ask")
+        expect(page.get_by_text("No answer came")).to_be_visible()
+        page.unroute(f"**{QUESTIONS}")
+        phone.tap("Ask")
+        expect(page).to_have_url(re.compile(f"/events/{number + 1}$"))
+        page.goto("/moderate")
+        expect(page.get_by_role("link", name='Asked "Do we win on Friday?"')).to_have_count(1)
+        expect(page.get_by_label("Address of the webhook")).to_be_visible()
+        check(phone, tmp_path, "overview")
+
+
+def test_question_with_answers_is_closed_resolved_corrected_and_cancelled(exchange: PlayExchange, chromium: Chromium, tmp_path: Path) -> None:
+    with phone_of(Moderator(exchange).browser, exchange, chromium) as phone:
+        page, dialog = phone.page, phone.page.locator("question-tools dialog")
+        page.goto("/moderate/new")
+        page.get_by_label("Question", exact=True).fill("Who wins the cup?")
+        phone.tap(page.get_by_text("Several answers"))
+        page.get_by_label("Answers, one").fill("Sales\n\n<b>Support</b>\n")
+        phone.tap(page.get_by_text("More options"))
+        page.get_by_label("Time to correct").select_option("1 day")
+        check(phone, tmp_path, "options")
+        phone.tap("Ask")
+        for button, answer, record in (
+            ("Close betting", "", 'Closed "Who wins the cup?"'),
+            ("Resolve", "Sales", 'Resolved "Who wins the cup?": Sales'),
+            ("Correct", "<b>Support</b>", 'Corrected "Who wins the cup?": <b>Support</b>'),
+            ("Cancel and refund", "", 'Cancelled "Who wins the cup?"'),
+        ):
+            phone.tap(button)
+            expect(dialog).to_be_visible()
+            if answer:
+                phone.tap(dialog.get_by_text(answer))
+            check(phone, tmp_path, button.split()[0].lower())
+            phone.tap("Confirm")
+            expect(dialog).to_have_count(0)
+            expect(page.get_by_role("link", name=record)).to_be_visible()
+        expect(page.locator("question-tools button")).to_have_text(["Ask again"])
+        check(phone, tmp_path, "cancelled")
+
+
+def test_member_sees_no_tools_and_downloads_none(exchange: PlayExchange, chromium: Chromium) -> None:
+    Moderator(exchange).ask("For members?")
+    with phone_of(exchange.user(), exchange, chromium) as phone:
+        page = phone.page
+        page.goto("/moderate/new")
+        expect(page.get_by_role("heading", name="Only for moderators")).to_be_visible()
+        phone.tap(page.get_by_role("link", name="all events"))
+        phone.tap(page.get_by_role("link", name="For members?", exact=True))
+        expect(page.get_by_role("heading", name="For members?", level=1)).to_be_visible()
+
+        loaded = page.evaluate("performance.getEntriesByType('resource').map(one => one.name)")
+        scripts = [page.request.get(one).text() for one in loaded if one.endswith(".js")]
+        assert scripts
+        assert not any(QUESTIONS in one or "Close betting" in one for one in scripts)
+        expect(page.locator("question-tools")).to_have_count(0)
