@@ -27,7 +27,7 @@ from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.local.deployment import ensure_key, open_deployment
 from quorumbook.cluster.local.own_key import require_operator
 from quorumbook.cluster.local.status import find_other_processes
-from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit_lock, owner_address
@@ -138,7 +138,7 @@ def create(name: str, mode: str, amount: int, wallet: Path | None, *, data: Path
 def _created(number: int, name: str, public: bytes, amount: int) -> Result:
     return Result(
         {"account": number, "name": name, "public_key": public.hex(), "deposited": amount},
-        f"account {number} of {name}, with {usdc(amount)} USDC",
+        f"account {number} of {name}, with {money(amount)}",
     )
 
 
@@ -175,7 +175,7 @@ def deposit(account: str, amount: int, *, key: Path | None, rpc: str | None, dat
         else "deposited in the vault; the account is credited once the settlers have seen it"
     )
     return Result(
-        {"account": number, "deposited": amount}, f"account {number}: {usdc(amount)} USDC {how}"
+        {"account": number, "deposited": amount}, f"account {number}: {money(amount)} {how}"
     )
 
 
@@ -237,7 +237,7 @@ def transfer(account: str, to: str, amount: int, chosen: int | None, *, data: Pa
     number = trade(data, work, owner.key)
     return Result(
         {"to": taker, "amount": amount, "number": number},
-        f"transfer {number}: {usdc(amount)} USDC to account {to}",
+        f"transfer {number}: {money(amount)} to account {to}",
     )
 
 
@@ -347,7 +347,7 @@ def _first_deposit(access: Access, typed: str, amount: int) -> Result:
     _deposit_from_wallet(access, owner, amount)
     return Result(
         {"account": None, "address": typed, "deposited": amount},
-        f"{usdc(amount)} USDC deposited in the vault; {typed} gets an account once the settlers "
+        f"{money(amount)} deposited in the vault; {typed} gets an account once the settlers "
         "have seen it",
     )
 

@@ -14,6 +14,7 @@ from quorumbook.cluster.commands.reporting.result import Result, Table, prints_r
 from quorumbook.cluster.commands.settlement.vault_options import rpc_option
 from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.output.console import shares, usdc
+from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.settlement.bound_vault import bound_vault
@@ -101,7 +102,7 @@ def _funds_text(funds: "Funds", sums: dict[str, int]) -> _Text:
 
 def _line(one: "Transfer") -> str:
     """Return text and not a row, as a table would shorten the transaction's hash."""
-    line = f"{one.what} of {usdc(one.amount)} USDC: {one.stage}"
+    line = f"{one.what} of {money(one.amount)}: {one.stage}"
     if one.payable_at and one.stage != "cancelled":
         line += (
             f" {'until' if one.stage == 'queued' else 'since'} {at_text(one.payable_at * 10**9)}"
@@ -136,7 +137,7 @@ def _holdings(data: Path, account: str) -> tuple[AccountRecord, dict[str, Any], 
     text: list[str | Table] = [
         Table(COLUMNS, [account_row(found)]),
         Table(("market", "YES free", "YES locked", "NO free", "NO locked"), shares_of),
-        *(f"withdrawal {one.number} is pending: {usdc(one.amount)} USDC" for one in withdrawals),
+        *(f"withdrawal {one.number} is pending: {money(one.amount)}" for one in withdrawals),
     ]
     if family:
         numbers = ", ".join(str(one.account) for one in family)

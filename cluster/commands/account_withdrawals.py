@@ -13,6 +13,7 @@ from quorumbook.cluster.commands.options.values import USDC, Owner, WholeNumber,
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 from quorumbook.node.domain.withdrawal_terms import (
@@ -47,9 +48,9 @@ def withdraw(account: str, amount: int, *, data: Path) -> Result:
         return reply.result, terms.fee
 
     number, fee = trade(data, work, owner.key)
-    text = f"withdrawal {number}: {usdc(amount)} USDC locked"
+    text = f"withdrawal {number}: {money(amount)} locked"
     if fee:
-        text += f"; {usdc(amount - fee)} USDC will be paid, after a fee of {usdc(fee)} USDC"
+        text += f"; {money(amount - fee)} will be paid, after a fee of {money(fee)}"
     return Result({"withdrawal": number, "amount": amount, "fee": fee}, text)
 
 
@@ -94,8 +95,8 @@ def withdrawal_terms(*, data: Path, **options: int | None) -> Result:
     else:
         terms = read(data, lambda client: client.queries.withdrawal_terms())
     rows = [
-        ("minimum", f"{usdc(terms.minimum)} USDC, or all cash" if terms.minimum else "none"),
-        ("fee", f"{usdc(terms.fee)} USDC" if terms.fee else "none"),
+        ("minimum", f"{money(terms.minimum)}, or all cash" if terms.minimum else "none"),
+        ("fee", f"{money(terms.fee)}" if terms.fee else "none"),
         ("requests of an owner a day", str(terms.per_day or "no limit")),
     ]
     return Result(terms._asdict(), Table(("withdrawals", "value"), rows))

@@ -11,7 +11,9 @@ from quorumbook.cluster.commands.reporting.result import Result, Table, prints_r
 from quorumbook.cluster.deploy.play import prepare_play
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.roles import Roles, read_roles, write_roles
+from quorumbook.cluster.output.currency import CURRENCY_FILE
 from quorumbook.cluster.venue.clients import read
 from quorumbook.cluster.venue.roles import grant_role, record_replica_keys
 from quorumbook.node.domain.terms import Role
@@ -35,7 +37,7 @@ def grant_all(reports: tuple[Path, ...], *, data: Path) -> Result:
             grant_role(data, Role[grant.role.upper()], bytes.fromhex(grant.public_key))
         record_replica_keys(data)
         if roles.play:
-            prepare_play(data, roles.play)
+            replace(data / CURRENCY_FILE, prepare_play(data, roles.play).encode())
         known = {one.public_key: one for one in read(data, lambda client: client.queries.keys())}
     keys = {name: known[bytes.fromhex(grant.public_key)] for name, grant in roles.keys.items()}
     rows = [

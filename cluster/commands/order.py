@@ -30,6 +30,7 @@ from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import price, shares, usdc
+from quorumbook.cluster.output.currency import currency, money
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, Side
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -121,9 +122,9 @@ def preview(
     return Result(
         record,
         f"fills at once: {of_all(seen.filled, order['lots'])} shares for {usdc(seen.value)} "
-        f"USDC{each}, fee {usdc(seen.fee)} USDC",
+        f"{currency()}{each}, fee {money(seen.fee)}",
         f"rests in the book: {shares(seen.rested)} shares",
-        f"free balance afterwards: {usdc(seen.cash_free)} USDC (at log index {seen.log_index})",
+        f"free balance afterwards: {money(seen.cash_free)} (at log index {seen.log_index})",
         *([Table(("kind", "price", "shares"), rows, "fills")] if rows else []),
     )
 

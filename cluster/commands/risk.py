@@ -17,7 +17,8 @@ from quorumbook.cluster.commands.options.values import NUMBER, SHARES, USDC
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.risk_agents import COMMANDS
 from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.console import shares, usdc
+from quorumbook.cluster.output.console import shares
+from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope, StopReason
 
@@ -228,7 +229,7 @@ def _bounds_text(limits: TradingLimits) -> str:
         (limits.open_orders, f"{limits.open_orders} open orders"),
         (limits.positions, f"positions in {limits.positions} markets"),
         (limits.order_lots, f"{shares(limits.order_lots)} shares an order"),
-        (limits.order_value, f"{usdc(limits.order_value)} USDC an order"),
+        (limits.order_value, f"{money(limits.order_value)} an order"),
         (limits.position_lots, f"a position of {shares(limits.position_lots)} shares"),
     ]
     return ", ".join(text for is_set, text in parts if is_set) or "no limits"

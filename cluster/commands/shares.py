@@ -12,7 +12,7 @@ from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
 from quorumbook.cluster.commands.options.values import NUMBER, SHARES, owner_of
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.venue_access import trade
-from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.output.failure import DeploymentError
 
 
@@ -34,11 +34,11 @@ def command() -> None:
 def _do(
     data: Path, account: str, done: str, work: Callable[[Client, int | None], Awaitable[Reply]]
 ) -> Result:
-    """Run `work` for ACCOUNT. `{}` in `done` is replaced with the resulting USDC."""
+    """Run `work` for ACCOUNT. `{}` in `done` is replaced with the resulting amount."""
     owner = owner_of(account)
     reply = trade(data, lambda client: work(client, owner.account), owner.key)
     return Result(
-        {"result": reply.result, "log_index": reply.log_index}, done.format(usdc(reply.result))
+        {"result": reply.result, "log_index": reply.log_index}, done.format(money(reply.result))
     )
 
 
@@ -95,7 +95,7 @@ def redeem(account: str, market: int, *, data: Path) -> Result:
     return _do(
         data,
         account,
-        "redeemed for {} USDC",
+        "redeemed for {}",
         lambda client, owner: client.orders.redeem(market, account=owner),
     )
 
@@ -125,7 +125,7 @@ def convert(
         ordinals = [places.index(market) for market in markets]
         return await client.orders.convert(event, shares, ordinals, account=owner)
 
-    return _do(data, account, "converted; {} USDC credited", work)
+    return _do(data, account, "converted; {} credited", work)
 
 
 @command.command("merge-outcomes", short_help="merge YES of all outcomes into cash")

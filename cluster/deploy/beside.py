@@ -18,8 +18,10 @@ from quorumbook.cluster.deploy.starter import NotStartedError, await_programs
 from quorumbook.cluster.deploy.wanted import FILE, read_wanted
 from quorumbook.cluster.deploy.web import choose_site, choose_url
 from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.output.currency import CURRENCY_FILE
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.roles import protect_cluster
 
@@ -66,6 +68,7 @@ class Beside:
                 self.play = prepare_play(root, None) or None
         if self.play:  # Also after a restore, which brings back only the log.
             self.asked.add(GRANTER)
+            replace(root / CURRENCY_FILE, self.play.encode())
         if self.description.url:
             choose_url(deployment, self.description.url)
         if self.description.backups:

@@ -20,7 +20,8 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
 from quorumbook.cluster.history import views
 from quorumbook.cluster.output.console import price as price_text
-from quorumbook.cluster.output.console import print_json, print_lines, print_table, shares, usdc
+from quorumbook.cluster.output.console import print_json, print_lines, print_table, shares
+from quorumbook.cluster.output.currency import money
 
 if TYPE_CHECKING:
     from quorumbook.client.history.paging import Page
@@ -241,7 +242,7 @@ def positions(account: str, *, market: int, data: Path, as_json: bool, **when: i
     if as_json:
         print_json({"cash": balance.cash, "positions": [_position(one) for one in found]})
         return
-    print_lines(f"cash, free and locked: {usdc(balance.cash)} USDC")
+    print_lines(f"cash, free and locked: {money(balance.cash)}")
     views.print_records(found, views.POSITIONS)
 
 
@@ -294,7 +295,7 @@ def profit(
             print_json([{**views.as_json(one), "gain": one.gain} for one in sold])
             return
         views.print_records(sold, views.DISPOSALS)
-        print_lines(f"in all: {usdc(sum(one.gain for one in sold))} USDC")
+        print_lines(f"in all: {money(sum(one.gain for one in sold))}")
         return
     found = _ask(
         data,
@@ -304,7 +305,7 @@ def profit(
         print_json([_position(one) for one in found])
         return
     views.print_records(found, views.PROFIT)
-    print_lines(f"realized in all: {usdc(sum(one.profit for one in found))} USDC")
+    print_lines(f"realized in all: {money(sum(one.profit for one in found))}")
 
 
 @click.command("book")

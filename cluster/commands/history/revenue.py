@@ -19,6 +19,7 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.output.console import print_lines, shares, usdc
+from quorumbook.cluster.output.currency import money
 
 _COLUMNS = ("fees", "rebates", "net", "maker", "shares", "users")
 _REWARD_COLUMNS = ("day", "net", "liquidity rewards", "referrals", "net after rewards")
@@ -102,7 +103,7 @@ def revenue(since_ns: int, until_ns: int, markets: int, maker: str | None, *, da
         Table(("day", *_COLUMNS), by_day),
         *(of_rewards if costs is not None else []),
         *([Table(("market", "name", *_COLUMNS), by_market)] if by_market else []),
-        f"the fee account has received {usdc(found.credited)} USDC in these days",
+        f"the fee account has received {money(found.credited)} in these days",
     )
 
 

@@ -11,7 +11,8 @@ from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.commands.options.titles import Titles, read_titles
 from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.output.console import price, print_lines, shares, usdc
+from quorumbook.cluster.output.console import price, print_lines, shares
+from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.market_table import RESOLVED
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -42,7 +43,7 @@ class Stake(NamedTuple):
     def heading(self) -> str:
         """Return a line with the event's title and its money."""
         title = self.titles.of(self.event)
-        return f"event {self.event.number}: {title}; {usdc(self.money)} USDC at stake"
+        return f"event {self.event.number}: {title}; {money(self.money)} at stake"
 
     def line(self, market: MarketRecord, outcome: int | None = None) -> str:
         """Return a line about a market, with the result that it is to get."""

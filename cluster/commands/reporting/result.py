@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 import click
 
 from quorumbook.cluster.output.console import FAILED, print_json, print_lines, print_table
+from quorumbook.cluster.output.currency import currency
 
 
 class Table(NamedTuple):
@@ -42,7 +43,8 @@ class Result:
         else:
             for part in self._text:
                 if isinstance(part, Table):
-                    print_table(part.title, part.columns, part.rows)
+                    columns = [one.replace("USDC", currency()) for one in part.columns]
+                    print_table(part.title, columns, part.rows)
                 else:
                     print_lines(part)
         if self._failed:

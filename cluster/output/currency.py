@@ -1,0 +1,28 @@
+"""The name that commands print beside amounts.
+
+DATA/currency   the name of play money, so that a command need not ask the nodes for it
+"""
+
+from contextlib import suppress
+from pathlib import Path
+from typing import Final
+
+import click
+
+from quorumbook.cluster.output.console import usdc
+
+CURRENCY_FILE: Final = "currency"
+
+
+def currency() -> str:
+    """Return the name of the money of the exchange that the running command works on."""
+    context = click.get_current_context(silent=True)
+    if context and (data := context.params.get("data")):
+        with suppress(OSError, ValueError):
+            return Path(data, CURRENCY_FILE).read_text(encoding="utf-8").strip()
+    return "USDC"
+
+
+def money(micro: int) -> str:
+    """Return an amount with that name."""
+    return f"{usdc(micro)} {currency()}"
