@@ -8,6 +8,9 @@ exclude_docs: |
 not_in_nav: |
   /adr/0*.md
   /repository/
+  # Reached from sdk.md and rest-api.md.
+  /reference/sdk-*.md
+  /reference/rest-api-*.md
   # Short pages at the paths that released alerts and messages name.
   /deployment.md
   /history.md

@@ -1,12 +1,18 @@
-"""MkDocs hook that replaces `<!-- generated: NAME -->` with a reference made from the code."""
+"""Makes the references from the code. Each follows the line `<!-- generated: NAME -->` of its page.
+
+As a program, this writes tables into `docs/reference`, for readers of the repository. As a hook of
+MkDocs, it replaces them with the full references.
+"""
 
 import ast
 import inspect
 import re
 import tomllib
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from enum import Enum
 from importlib.resources import files
 from itertools import pairwise
+from pathlib import Path
 from typing import Any, Final
 
 import click
@@ -28,35 +34,80 @@ from quorumbook.cluster.output.version import installed_version
 from quorumbook.cluster.web.app import OPERATIONS
 from quorumbook.cluster.web.openapi import make_document
 from quorumbook.cluster.web.reference import make_page
+from quorumbook.cluster.web.serving.operations import Operation
 from quorumbook.cluster.web.settings import WebSettings
 from quorumbook.config import NodeConfig, SettlerConfig
 
-_CLIENT_PARTS: Final = {
-    "orders": OrderEntry,
-    "order_groups": OrderGroups,
-    "accounts": Accounts,
-    "queries": Queries,
-    "market_data": MarketData,
-    "admin": Administration,
-    "resolving": Resolving,
-    "vault": Vault,
+_ROOT: Final = Path(__file__).resolve().parents[2]
+_GENERATED: Final = re.compile(r"^(<!-- generated: (\S+) -->)$.*", re.MULTILINE | re.DOTALL)
+_SDK_PAGES: Final[dict[str, dict[str, type]]] = {
+    "sdk": {
+        "Client": quorumbook.Client,
+        "SyncClient": quorumbook.SyncClient,
+        "client.orders": OrderEntry,
+        "client.order_groups": OrderGroups,
+        "client.accounts": Accounts,
+        "client.market_data": MarketData,
+    },
+    "sdk-queries": {"client.queries": Queries, "History": History},
+    "sdk-administration": {
+        "client.admin": Administration,
+        "client.resolving": Resolving,
+        "client.vault": Vault,
+    },
 }
+_MEMBERS_MAX: Final = 20
+"""A longer enumeration is not listed in a table's cell."""
 
 
 def on_page_markdown(markdown: str, **_: object) -> str:
-    """Return the page with its reference filled in."""
-    references: dict[str, Callable[[], Iterator[str]]] = {
-        "command-line": lambda: _command(app, ["quorumbook"], None),
-        "sdk": _sdk,
-        "settings": _settings,
-        "rest-api": _rest_api,
-    }
-    return re.sub(
-        r"^<!-- generated: (\S+) -->$",
-        lambda marker: "\n\n".join(references[marker[1]]()),
-        markdown,
-        flags=re.MULTILINE,
+    """Return the page with its full reference."""
+    return _GENERATED.sub(lambda marker: "\n\n".join(_full(marker[2])), markdown)
+
+
+def write_pages() -> None:
+    """Bring the tables in the repository up to date."""
+    for page in (_ROOT / "docs" / "reference").glob("*.md"):
+        text = _GENERATED.sub(
+            lambda marker: "\n\n".join([marker[1], *_short(marker[2])]) + "\n",
+            page.read_text("utf-8"),
+        )
+        page.write_text(text, "utf-8")
+
+
+def _full(name: str) -> Iterator[str]:
+    if name in _SDK_PAGES:
+        for title, part in _SDK_PAGES[name].items():
+            yield from (f"## `{title}`", _directive(part))
+    elif name == "sdk-types":
+        for title, members in _public_names().items():
+            yield from (f"## {title}", *map(_directive, members))
+    elif name == "command-line":
+        yield from _command(app, ["quorumbook"], None)
+    elif name == "rest-api":
+        yield from _rest_api()
+    else:
+        yield from _short(name)
+
+
+def _short(name: str) -> Iterator[str]:
+    if name in _SDK_PAGES:
+        for title, part in _SDK_PAGES[name].items():
+            yield from (f"## `{title}`", f"Source: {_source_link(part)}.", _methods(part))
+    elif name != "command-line":  # It has `--help`.
+        yield from {
+            "sdk-types": _types,
+            "settings": _settings,
+            "rest-api": _operations,
+            "rest-api-fields": _operation_fields,
+        }[name]()
+
+
+def _markdown_table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
+    first, *others = (
+        "| " + " | ".join(cell.replace("|", r"\|") for cell in row) + " |" for row in (head, *rows)
     )
+    return "\n".join([first, "|---" * len(head) + "|", *others])
 
 
 def _command(
@@ -75,19 +126,112 @@ def _command(
                 yield from _command(child, [*words, name], context)
 
 
-def _sdk() -> Iterator[str]:
-    """Yield a directive of mkdocstrings for each public name."""
-    clients = ("Client", "SyncClient")
-    others = [name for name in quorumbook.__all__ if name not in clients]
-    sections: dict[str, list[Any]] = {
-        "Clients": [getattr(quorumbook, name) for name in clients],
-        **{f"`client.{name}`": [part] for name, part in _CLIENT_PARTS.items()},
-        "`quorumbook.client.history`": [History],
-        "Types, events, errors and functions": [getattr(quorumbook, name) for name in others],
-    }
-    for title, members in sections.items():
-        yield f"## {title}"
-        yield from (f"::: {member.__module__}.{member.__qualname__}" for member in members)
+def _directive(member: Callable[..., object]) -> str:
+    """Return the line that mkdocstrings replaces with a class or a function."""
+    return f"::: {member.__module__}.{member.__qualname__}"
+
+
+def _source_file(member: Callable[..., object]) -> str:
+    return member.__module__.removeprefix("quorumbook.").replace(".", "/") + ".py"
+
+
+def _source_link(member: Callable[..., object]) -> str:
+    return f"[`{member.__name__}`](../../{_source_file(member)})"
+
+
+def _summary(member: object) -> str:
+    text = inspect.getdoc(member)
+    if isinstance(member, type):  # A compiled class has lost its docstring.
+        module = ast.parse((_ROOT / _source_file(member)).read_text("utf-8"))
+        classes = {one.name: one for one in module.body if isinstance(one, ast.ClassDef)}
+        text = ast.get_docstring(classes[member.__name__])
+    return " ".join((text or "").partition("\n\n")[0].split())
+
+
+def _methods(part: type) -> str:
+    """Return a table of the public methods, also inherited ones, in the order of the source."""
+    names = dict.fromkeys(name for base in part.__mro__ for name in vars(base) if name[0] != "_")
+    methods = {name: getattr(part, name) for name in names}
+    if part.__name__ in quorumbook.__all__:
+        methods = {part.__name__: vars(part)["__init__"], **methods}
+    rows = [
+        (f"`{name}{_arguments(method)}`", _summary(method))
+        if method.__name__ in {name, "__init__"}
+        else (f"`{name}`", f"Another name of `{method.__name__}`.")
+        for name, method in methods.items()
+        if callable(method)
+    ]
+    return _markdown_table(("method", "what it does"), rows)
+
+
+def _arguments(function: Callable[..., object]) -> str:
+    """Return the arguments with their defaults, and without types."""
+    parameters = inspect.signature(function).parameters.values()
+    plain = [one.replace(annotation=one.empty) for one in parameters if one.name != "self"]
+    text = re.sub(r"<(\w+\.\w+): \d+>", r"\1", str(inspect.Signature(plain)))
+    return re.sub(r"<.*?>+|b'[^']{20,}'", "...", text)
+
+
+def _public_names() -> dict[str, list[Any]]:
+    """Return everything in `quorumbook.__all__` but the clients, by heading."""
+    groups: dict[str, list[Any]] = {}
+    for name in sorted({*quorumbook.__all__} - {*_SDK_PAGES["sdk"]}):
+        member = getattr(quorumbook, name)
+        if not isinstance(member, type):
+            title = "Functions"
+        elif issubclass(member, Exception):
+            title = "Errors"
+        elif issubclass(member, Enum):
+            title = "Enumerations"
+        else:
+            title = "Events" if ".event_types." in member.__module__ else "Classes"
+        groups.setdefault(title, []).append(member)
+    return dict(sorted(groups.items()))
+
+
+def _types() -> Iterator[str]:
+    for title, members in _public_names().items():
+        rows = []
+        for member in members:
+            values = [f"`{name}`" for name in getattr(member, "__members__", ())]
+            listed = ", ".join(values) if len(values) <= _MEMBERS_MAX else ""
+            rows.append((_source_link(member), f"{_summary(member)} {listed}".strip()))
+        yield from (f"## {title}", _markdown_table(("name", "meaning"), rows))
+
+
+def _by_topic(head: Sequence[str], cells: Callable[[Operation], Sequence[str]]) -> Iterator[str]:
+    """Yield a table of operations for each topic."""
+    for tag in dict.fromkeys(one.tag for one in OPERATIONS):
+        rows = [
+            (f"`{one.method} {_path(one)}`", *cells(one)) for one in OPERATIONS if one.tag == tag
+        ]
+        yield from (f"## {tag}", _markdown_table(("operation", *head), rows))
+
+
+def _path(operation: Operation) -> str:
+    return re.sub(r":\w+}", "}", operation.path)
+
+
+def _operations() -> Iterator[str]:
+    return _by_topic(("access", "what it does"), lambda one: (one.access.name.lower(), one.summary))
+
+
+def _operation_fields() -> Iterator[str]:
+    paths = make_document(OPERATIONS, installed_version())["paths"]
+
+    def cells(one: Operation) -> tuple[str, str]:
+        answer = paths[_path(one)][one.method.lower()]["responses"]["200"]
+        names = re.findall(r"#/components/schemas/([\w.]+)", str(answer))
+        takes = [*_field_names(one.query, "?"), *_field_names(one.body, "")]
+        return ", ".join(takes), ", ".join(f"`{name}`" for name in names)
+
+    return _by_topic(("takes", "answers with"), cells)
+
+
+def _field_names(struct: type[msgspec.Struct] | None, prefix: str) -> Iterator[str]:
+    for field in msgspec.structs.fields(struct) if struct else ():
+        name = f"`{prefix}{field.encode_name}`"
+        yield f"**{name}**" if field.required else name
 
 
 def _rest_api() -> Iterator[str]:
@@ -115,7 +259,7 @@ def _table(struct: type, defaults: Mapping[str, Any]) -> Iterator[str]:
     info = types.type_info(struct)
     assert isinstance(info, types.StructType)
     meanings = _field_docstrings(struct)
-    rows = ["| setting | values | default | meaning |", "|---|---|---|---|"]
+    rows = []
     nested: list[str] = []
     for field in info.fields:
         kind = field.type.types[0] if isinstance(field.type, types.UnionType) else field.type
@@ -128,9 +272,9 @@ def _table(struct: type, defaults: Mapping[str, Any]) -> Iterator[str]:
             own = field.default if made is msgspec.NODEFAULT else made()
             default = _default(defaults.get(field.name, own))
             meaning = meanings.get(field.name, "")
-            rows.append(f"| `{field.name}` | {_values(kind)} | {default} | {meaning} |")
+            rows.append((f"`{field.name}`", _values(kind), default, meaning))
     yield inspect.getdoc(struct) or ""
-    yield "\n".join(rows)
+    yield _markdown_table(("setting", "values", "default", "meaning"), rows)
     yield from nested
 
 
@@ -153,6 +297,8 @@ def _default(value: object) -> str:
 
 def _values(kind: types.Type) -> str:
     match kind:
+        case types.IntType(ge=int(least), le=int(most)):
+            return f"{least:,} to {most:,}"
         case types.IntType() | types.FloatType():
             limits = {"from": kind.ge, "above": kind.gt, "to": kind.le}
             words = [f"{word} {limit:,}" for word, limit in limits.items() if limit is not None]
@@ -168,3 +314,7 @@ def _values(kind: types.Type) -> str:
         case types.StrType():
             return "text"
     raise TypeError(f"the reference of settings cannot describe {kind}")
+
+
+if __name__ == "__main__":
+    write_pages()

@@ -31,8 +31,8 @@ def test_no_page_is_much_longer_than_2500_words() -> None:
 def test_manual_has_at_most_75000_words() -> None:
     """Before you add to a full manual, cut what another page or a generated reference says."""
     docs = ROOT / "docs"
-    generated = {docs / "protocol.md", docs / "reference" / "metrics.md"}
-    pages = {*docs.rglob("*.md")} - {*docs.glob("adr/*")} - generated
+    left_out = {*docs.glob("adr/*"), *docs.glob("reference/*"), docs / "protocol.md"}
+    pages = {*docs.rglob("*.md")} - left_out
 
     assert sum(len(page.read_text().split()) for page in pages) <= 75_000
 
