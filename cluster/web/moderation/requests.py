@@ -150,7 +150,12 @@ async def _read(call: Call, request_id: str) -> ModerationRequest:
             raise not_found("request")
         return _view(call, transaction, found)
 
-    return await call.services.store.read(read)
+    found, markets = await call.services.store.read(read), call.services.markets
+    if found.summary and found.subject.startswith("event "):
+        # No ticker reports a changed proposal or closing time.
+        for market in markets.of_event.get(int(found.subject.split()[1]), ()):
+            markets.invalidate(market)
+    return found
 
 
 def _view(call: Call, transaction: Transaction, one: Request) -> ModerationRequest:

@@ -137,7 +137,7 @@ export class QuestionTools extends View {
     const held = this.#markets.flatMap(({ id, name }, _, all) =>
       exchange.positions
         .filter(({ market }) => market === id)
-        .flatMap((one) => Object.entries({ YES: +one.yes + +one.yes_locked, NO: +one.no + +one.no_locked }))
+        .flatMap((one) => Object.entries({ YES: Number(one.yes), NO: Number(one.no) }))
         .filter(([, count]) => count)
         .map(([side, count]) => `${shares(count)} ${side}${all.length > 1 ? ` of ${name}` : ''}`),
     );
