@@ -87,7 +87,7 @@ def run(
 
     Example: quorumbook maker run markets.toml
     """
-    from quorumbook.cluster.markets.file import read_markets_file
+    from quorumbook.cluster.markets.accepted import read_file_in_use, with_removed_rows
     from quorumbook.cluster.markets.maker.maker import MakerStatus
     from quorumbook.cluster.markets.maker.metrics import MakerMetrics
     from quorumbook.cluster.markets.maker.running import Exchange, make_markets
@@ -96,7 +96,7 @@ def run(
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
-        markets = read_markets_file(file, is_in_use=True)
+        markets = with_removed_rows(data, read_file_in_use(data, file))
         wallet = wallet or wallet_file(data)
         owner, ledger = Wallet.load(wallet), ledger or wallet.with_suffix(".ledger.json")
         exchange = Exchange(nodes, authorities, vault or (0, NO_VAULT))

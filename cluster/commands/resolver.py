@@ -52,7 +52,7 @@ def run(
     Example: quorumbook resolver run markets.toml --role-key resolver.key --node 10.0.0.1:7410
     """
     from quorumbook.cluster.local.deployment import open_deployment
-    from quorumbook.cluster.markets.file import read_markets_file
+    from quorumbook.cluster.markets.accepted import read_file_in_use
     from quorumbook.cluster.markets.resolvers.running import run_resolver
     from quorumbook.cluster.service.logs import log_to_output
     from quorumbook.cluster.service.source import find_source
@@ -60,7 +60,7 @@ def run(
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
-        markets = read_markets_file(file, is_in_use=True)
+        markets = read_file_in_use(data, file)
         exchange = find_source(data, nodes, key, authorities)
         database = os.environ.get(VARIABLE)
         if not nodes:

@@ -209,6 +209,7 @@ def run(
 
     Example: quorumbook series run markets.toml --metrics 127.0.0.1:7406
     """
+    from quorumbook.cluster.markets.accepted import is_copy, read_file_in_use
     from quorumbook.cluster.markets.file import read_markets_file
     from quorumbook.cluster.markets.programs import is_remembered, record_of
     from quorumbook.cluster.markets.scheduler import Scheduler
@@ -218,8 +219,8 @@ def run(
     log_to_output(as_json=as_json)
     with failures_explained(ClientError), catalogue_of(data) as catalogue:
         # It sells new markets, so only a file that `up` has accepted before may be ambiguous.
-        is_in_use = is_remembered(data, record_of(file.absolute()))
-        content = read_markets_file(file, is_in_use=is_in_use)
+        is_in_use = is_copy(data, file) or is_remembered(data, record_of(file.absolute()))
+        content = read_file_in_use(data, file) if is_in_use else read_markets_file(file)
         if not content.templates:
             raise DeploymentError(f"{file} has no [[series]] or [[matches]]")
         scheduler = Scheduler(content, _connector(data, nodes, key, authorities), catalogue)

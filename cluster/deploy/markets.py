@@ -6,7 +6,7 @@ DATA/scheduler/     the scheduler's log; resolvers and the market maker have suc
 """
 
 from collections.abc import Iterable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
@@ -30,10 +30,18 @@ from quorumbook.cluster.local.side_processes import (
     lock_file,
     stop_side_processes,
 )
+from quorumbook.cluster.markets.accepted import (
+    accepted_file,
+    keep_copy,
+    note_refusal,
+    with_removed_rows,
+)
+from quorumbook.cluster.markets.edited_rows import removed_rows
 from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.importing import plan_import, run_import
 from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT, cash_needed, shortage
+from quorumbook.cluster.markets.model import EventPlan, MarketsFileError
 from quorumbook.cluster.markets.programs import (
     CREATOR,
     RECORD,
@@ -46,6 +54,7 @@ from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.roles import grant_role, require_rules
 from quorumbook.node.domain.terms import Role
@@ -53,24 +62,63 @@ from quorumbook.node.domain.terms import Role
 _START_SECONDS: Final = 30.0
 
 
-def run_markets(deployment: Deployment, file: MarketsFile | None) -> list[str]:
+def run_markets(
+    deployment: Deployment, file: MarketsFile | None, *, only_accepted: bool = False
+) -> list[str]:
     """Import a file and start its programs; return what to tell the user. Somebody must lead.
 
-    Without a file, use the one that the cluster had before. Then a failure is only a warning, and
-    the markets that exist get their programs even if the import fails, unless a rule was edited.
+    If it is refused, they run with the last file that was accepted. Without a file, use the one
+    that the cluster had before, unless `only_accepted`; then a failure is only a warning.
     Raises NotStartedError in any case for a program that ends at its start.
     """
-    if file is not None:
-        return [*_import(deployment, file), *_start(deployment, file)]
-    lines = []
-    if path := remembered_file(deployment.root):
-        with _warning("not all programs of the markets file run"):
-            file = read_markets_file(path, is_in_use=True)
-            if not is_remembered(deployment.root, file.record):
-                _refuse_edited_rules(deployment.root, read_markets_file(path))
-            with _warning("the file is not imported"):
-                lines += _import(deployment, read_markets_file(path))
-            lines += _start(deployment, file)
+    root, lines = deployment.root, []
+    path = file.path if file else remembered_file(root)
+    if path is None:
+        return []
+    try:
+        if file or not only_accepted:
+            lines = _accept(deployment, file or read_markets_file(path))
+    except DeploymentError as error:
+        note_refusal(root, path, str(error))
+        if file is not None:
+            _start_accepted(deployment)
+            raise
+        print_lines(f"warning: {error}; the file is not imported", err=True)
+    return lines + (_start(deployment, file) if file else _start_accepted(deployment))
+
+
+def _start_accepted(deployment: Deployment) -> list[str]:
+    root = deployment.root
+    with _warning("not all programs of the markets file run"):
+        if file := accepted_file(root):
+            return _start(deployment, file)
+        # An earlier release has kept no copy. The edited file is better than no resolvers.
+        if (path := remembered_file(root)) and not all(found(root, MARKETS_FOLDERS).values()):
+            file = read_markets_file(path)
+            _refuse_edited_rules(root, file)
+            return _start(deployment, file)
+    return []
+
+
+def _accept(deployment: Deployment, file: MarketsFile) -> list[str]:
+    """Import a file, and make it the one that programs read."""
+    root, before, content = deployment.root, None, b""
+    with suppress(MarketsFileError):  # This version may refuse what an earlier one has accepted.
+        before = accepted_file(root)
+    lines, vault = _import(deployment, file, before), bound_vault(root)
+    kept: list[EventPlan] = []
+    if before is not None:
+        # With real money, whoever removes a row may want to end the maker's risk.
+        is_real, old = vault is not None and not vault.usdc, with_removed_rows(root, before)
+        kept, notes = read(root, lambda one: removed_rows(one, old, file, keeps_quotes=not is_real))
+        lines[-1:-1] = [f"note: {one}" for one in notes]
+    with suppress(OSError):
+        content = file.path.read_bytes()
+    if record_of(file.path) != file.record:  # The programs read the file themselves.
+        raise DeploymentError(f"{file.path} has changed during its import: run `up` again")
+    _stop_outdated(root, file.record)
+    keep_copy(root, file.path, content, kept)
+    replace(root / RECORD, file.record)
     return lines
 
 
@@ -89,7 +137,7 @@ def _refuse_edited_rules(root: Path, file: MarketsFile) -> None:
         trade(root, lambda client: refuse_edited_rules(client, file, catalogue), CREATOR)
 
 
-def _import(deployment: Deployment, file: MarketsFile) -> list[str]:
+def _import(deployment: Deployment, file: MarketsFile, before: MarketsFile | None) -> list[str]:
     root = deployment.root
     check_readable(file)  # No market may open that the resolvers of this machine cannot read.
     read(root, lambda client: require_rules(client, "a markets file"))
@@ -99,7 +147,7 @@ def _import(deployment: Deployment, file: MarketsFile) -> list[str]:
 
     async def work(client: Client) -> list[str]:
         with closing(CatalogueAccess(history_address(root))) as catalogue, Progress() as progress:
-            planned = await plan_import(client, file, catalogue)
+            planned = await plan_import(client, file, catalogue, before)
             if planned.unserved:
                 raise DeploymentError(planned.unserved[0])
             new = [(one.plan, market) for one in planned.listings for market in one.missing]
@@ -114,25 +162,22 @@ def _import(deployment: Deployment, file: MarketsFile) -> list[str]:
 
 def _start(deployment: Deployment, file: MarketsFile) -> list[str]:
     root = deployment.root
-    if record_of(file.path) != file.record:  # The programs read the file themselves.
-        raise DeploymentError(f"{file.path} has changed during its import: run `up` again")
-    _remember(root, file.record)
     if file.templates:
         start_program(deployment, SCHEDULER, markets=file.path)
-    lines = start_resolvers(deployment, file) + start_maker(deployment, file)
+    lines = start_resolvers(deployment, file)
+    lines += start_maker(deployment, with_removed_rows(root, file))
     names = found(root, MARKETS_FOLDERS)
     return lines + await_programs(root, names, _START_SECONDS, lasting=(NO_ACCOUNT,))
 
 
-def _remember(root: Path, record: bytes) -> None:
-    """Keep the file for later starts. Programs read it only once, so a change stops them."""
+def _stop_outdated(root: Path, record: bytes) -> None:
+    """Stop the programs if the file has changed, because they read it only once."""
     if not is_remembered(root, record):
         programs = found(root, MARKETS_FOLDERS)
         stop_side_processes(root, programs)
         for name in programs:
             lock_file(root, name).unlink()  # The new file may not need this program.
         forget(root, OF_MARKETS)
-        replace(root / RECORD, record)
 
 
 def require_unedited_file(root: Path) -> None:

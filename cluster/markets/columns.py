@@ -145,6 +145,10 @@ class Row:
         """Return a time in the zone in which it is written."""
         return self.read(column, lambda text: self._moment(column, text), None)
 
+    def spans(self) -> dict[str, str]:
+        """Return the times that count from now, as they are written."""
+        return {name: self.text(name) for name in TIMES if _LATER.fullmatch(self.text(name))}
+
     def thresholds(self) -> tuple[Decimal, ...]:
         """Return the numbers of `above`."""
         given = self.values.get("above")

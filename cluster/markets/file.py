@@ -62,13 +62,17 @@ class MarketsFile:
         return [*self.series, *self.matches]
 
 
-def read_markets_file(path: Path, *, is_in_use: bool = False) -> MarketsFile:
+def read_markets_file(
+    path: Path, *, is_in_use: bool = False, folder: Path | None = None
+) -> MarketsFile:
     """Return the content of a file. Raises MarketsFileError, which names the first bad rows.
 
     Programs that serve sold markets give `is_in_use`. An ambiguous value then has the meaning that
     earlier releases gave it, with a note, so that an upgrade leaves no market without resolvers.
+    Pictures are in `folder`, by default beside the file.
     """
-    record, tables = record_of(path.absolute()), read_tables(path, is_in_use=is_in_use)
+    record = record_of(path.absolute())
+    tables = read_tables(path, is_in_use=is_in_use, folder=folder)
     if not tables.rows and not tables.series and not tables.matches:
         raise MarketsFileError(f"{path} has no markets")
     errors: list[str] = []
@@ -140,7 +144,8 @@ def _market(row: Row) -> MarketPlan:
     elif row.text("ties"):
         row.customs.notes.append("`ties` is not used without a `source` that resolvers can read")
     name = log_name(plain_name(row.first_title("market")))
-    return MarketPlan(name, title, row.terms(), opens, closes, starts, row.texts(), rule, row.place)
+    plan = MarketPlan(name, title, row.terms(), opens, closes, starts, row.texts(), rule, row.place)
+    return replace(plan, spans=row.spans())
 
 
 def _event(rows: Sequence[tuple[Row, MarketPlan]]) -> EventPlan:

@@ -12,6 +12,7 @@ from quorumbook.cluster.catalogue.questions import is_question
 from quorumbook.cluster.catalogue.tables import Entry, Key, Kind, Subjects
 from quorumbook.cluster.markets import listing as steps
 from quorumbook.cluster.markets.corrected_titles import refuse_typo, unserved_rows
+from quorumbook.cluster.markets.edited_rows import ignored_edits
 from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.listing import Listing
@@ -56,8 +57,10 @@ class Import:
         return "; ".join(parts)
 
 
-async def plan_import(client: Client, file: MarketsFile, catalogue: CatalogueAccess) -> Import:
-    """Compare a file with the cluster, and change nothing. Raises MarketsFileError."""
+async def plan_import(
+    client: Client, file: MarketsFile, catalogue: CatalogueAccess, before: MarketsFile | None = None
+) -> Import:
+    """Compare a file with the cluster and its earlier version. Raises MarketsFileError."""
     status = await client.queries.status(linearizable=True)
     await require_rules(client, "a markets file")
     require_movable_markets(file, status)
@@ -82,6 +85,7 @@ async def plan_import(client: Client, file: MarketsFile, catalogue: CatalogueAcc
     planned.notes += subsidy_warnings(file, new, status.rules_version)
     planned.notes += await _other_delays(client, listings)
     planned.notes += [*_differences(listings, entries), *planned.unserved]
+    planned.notes += [one async for one in ignored_edits(client, listings, before)]
     wanted = [market for one in listings for market in _without_picture(one, entries)]
     planned.pictures, failed = await asyncio.to_thread(load_pictures, [*wanted, *samples])
     planned.notes += failed
@@ -250,7 +254,8 @@ def _differences(listings: list[Listing], entries: dict[Key, Entry]) -> Iterator
                 other.append("fees")
             where = f"{market.place.file}, line {market.place.line}: market {found.number}"
             if other:
-                yield f"{where} keeps what it has as {', '.join(other)}"
+                command = "fees --help" if other == ["fees"] else "web describe"
+                yield f"{where} keeps what it has as {', '.join(other)}; see `quorumbook {command}`"
 
 
 async def _other_delays(client: Client, listings: list[Listing]) -> list[str]:

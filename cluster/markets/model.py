@@ -142,6 +142,8 @@ class MarketPlan:
     """None if no resolver reads a source for it."""
     place: Place = field(default_factory=Place, compare=False)
     match: Match | None = None
+    spans: Mapping[str, str] = field(default_factory=dict, compare=False)
+    """The times that count from the reading of the file, such as "in 30d", by column."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,10 +19,11 @@ def remembered_file(root: Path) -> Path | None:
         return None
 
 
-def record_of(path: Path) -> bytes:
-    """Return the record for a file as it is now; nothing if it cannot be read."""
+def record_of(path: Path, copy: Path | None = None) -> bytes:
+    """Return the record for a file as it, or its copy, is now; nothing if it cannot be read."""
     try:
-        return orjson.dumps({"file": str(path), "hash": blake3(path.read_bytes()).hexdigest()})
+        digest = blake3((copy or path).read_bytes()).hexdigest()
+        return orjson.dumps({"file": str(path), "hash": digest})
     except OSError:
         return b""
 

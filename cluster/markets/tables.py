@@ -53,11 +53,11 @@ class Tables(NamedTuple):
     matches: Sequence[Row] = ()
 
 
-def read_tables(file: Path, *, is_in_use: bool = False) -> Tables:
+def read_tables(file: Path, *, is_in_use: bool = False, folder: Path | None = None) -> Tables:
     """Return the rows of a file. Raises MarketsFileError."""
     notes: list[str] = []
     text = _text(file, notes)
-    customs = Customs(file.absolute().parent, notes, time.time_ns(), is_in_use=is_in_use)
+    customs = Customs(folder or file.absolute().parent, notes, time.time_ns(), is_in_use=is_in_use)
     if file.suffix.lower() == ".toml" or _TOML_TABLE.search(text):
         return _toml_tables(text, str(file), customs)
     try:

@@ -153,7 +153,8 @@ def test_resolvers_never_start_with_an_edited_rule(tmp_path: Path) -> None:
         terminal("down")
         again = CliRunner().invoke(app, ["up", "--detach", "--data", str(terminal.data)])
         assert (again.exit_code, again.stderr.count("column ties")) == (0, 1)
-        assert not any(found(terminal.data, MARKETS_FOLDERS).values())
+        again_running = found(terminal.data, MARKETS_FOLDERS)  # With the rule from before the edit.
+        assert all(again_running[name] for name in running)
 
 
 @pytest.mark.slow
