@@ -21,6 +21,7 @@ from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.markets.maker.wallet import wallet_file
 from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.wallet.registration import NO_VAULT
 
@@ -157,9 +158,9 @@ def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
             "events": [one._asdict() for one in events[:limit]],
         },
         f"account {account} of {address}" if account else f"{address} has no account yet",
-        f"cash: {usdc(cash)} USDC",
-        f"profit: {usdc(realized)} USDC realized, {usdc(unrealized)} USDC on shares that it holds",
-        f"the exchange's fees: {usdc(fees)} USDC; together with the maker's profit: "
-        f"{usdc(fees + realized + unrealized)} USDC",
+        f"cash: {money(cash)}",
+        f"profit: {money(realized)} realized, {money(unrealized)} on shares that it holds",
+        f"the exchange's fees: {money(fees)}; together with the maker's profit: "
+        f"{money(fees + realized + unrealized)}",
         *([Table(("event", "realized", "unrealized", "settled"), rows)] if events[:limit] else []),
     )
