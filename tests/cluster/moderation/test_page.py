@@ -41,7 +41,9 @@ def check(phone: Phone, folder: Path, step: str) -> None:
         phone.check(step)
 
 
-def test_question_takes_three_taps_and_is_edited_and_asked_again(exchange: PlayExchange, chromium: Chromium, tmp_path: Path) -> None:
+def test_question_takes_three_taps_and_is_edited_and_asked_again(
+    exchange: PlayExchange, chromium: Chromium, tmp_path: Path
+) -> None:
     Image.radial_gradient("L").resize((3_000, 2_000)).save(tmp_path / "photo.jpg")
     with phone_of(Moderator(exchange, "founder").browser, exchange, chromium) as phone:
         page, field = phone.page, phone.page.get_by_label("Question", exact=True)
@@ -86,7 +88,9 @@ def test_question_takes_three_taps_and_is_edited_and_asked_again(exchange: PlayE
         check(phone, tmp_path, "overview")
 
 
-def test_question_with_answers_is_closed_resolved_corrected_and_cancelled(exchange: PlayExchange, chromium: Chromium, tmp_path: Path) -> None:
+def test_question_with_answers_is_closed_resolved_corrected_and_cancelled(
+    exchange: PlayExchange, chromium: Chromium, tmp_path: Path
+) -> None:
     with phone_of(Moderator(exchange).browser, exchange, chromium) as phone:
         page, dialog = phone.page, phone.page.locator("question-tools dialog")
         page.goto("/moderate/new")
@@ -115,7 +119,9 @@ def test_question_with_answers_is_closed_resolved_corrected_and_cancelled(exchan
         check(phone, tmp_path, "cancelled")
 
 
-def test_member_sees_no_tools_and_downloads_none(exchange: PlayExchange, chromium: Chromium) -> None:
+def test_member_sees_no_tools_and_downloads_none(
+    exchange: PlayExchange, chromium: Chromium
+) -> None:
     Moderator(exchange).ask("For members?")
     with phone_of(exchange.user(), exchange, chromium) as phone:
         page = phone.page
