@@ -26,6 +26,7 @@ from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.side_processes import found
 from quorumbook.cluster.local.status import NodeStatus, other_process_at, poll_status
 from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.markets.programs import RECORD
 from quorumbook.cluster.web.processes import find_web, health_of
 
 _DIGITS = 12
@@ -67,7 +68,18 @@ def command(*, data: Path) -> Result:
     fields = {"leader": leader, "kind": traits and traits.as_dict(), "nodes": nodes, **programs}
     autostart = autostart_state(data)
     text += {"on": ["autostart is on"], "paused": [PAUSED]}.get(autostart, [])
-    return Result({**fields, "autostart": autostart}, *text, failed=not leader)
+    trouble = _markets_trouble(deployment.root)
+    text += [f"warning: {trouble}"] if trouble else []
+    fields |= {"autostart": autostart, "markets_file_trouble": trouble or None}
+    return Result(fields, *text, failed=not leader)
+
+
+def _markets_trouble(root: Path) -> str:
+    if not (root / RECORD).exists():
+        return ""
+    from quorumbook.cluster.markets.accepted import markets_file_trouble  # It is slow to import.
+
+    return markets_file_trouble(root)
 
 
 def _programs(root: Path) -> tuple[dict[str, object], Table]:

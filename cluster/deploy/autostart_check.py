@@ -68,8 +68,9 @@ def _start(deployment: Deployment, left: list[int]) -> None:
     from quorumbook.cluster.deploy.starting import start_exchange
 
     plan = Plan(len(deployment.members), deployment.base_port, "default")
+    description = Description(plan, imports_edits=False)
     try:
-        for failure in start_exchange(deployment.root, Description(plan), left).failures:
+        for failure in start_exchange(deployment.root, description, left).failures:
             print_lines(failure, err=True)
     except DeploymentError as error:
         print_lines(str(error), err=True)

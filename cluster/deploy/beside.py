@@ -87,7 +87,9 @@ class Beside:
         """Start the programs of the markets file, and wait for all; return lines for the user."""
         lines = []
         with self._noting(NotStartedError):
-            lines = run_markets(deployment, self.markets)
+            lines = run_markets(
+                deployment, self.markets, only_accepted=not self.description.imports_edits
+            )
         if self.description.protect:  # Last, so that one operator can set everything up.
             protect_cluster(deployment, signed_commands=self.description.signed_commands)
         with self._noting(NotStartedError):

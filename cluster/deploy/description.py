@@ -38,6 +38,8 @@ class Description:
     history: str | None = None
     """The address of a database; "" for the one that the exchange has, or a file."""
     markets: Path | None = None
+    imports_edits: bool = True
+    """Whether edits of the file from before are imported. Nobody may have finished them."""
     claimer: bool = False
     payer: bool = False
     backups: str = ""

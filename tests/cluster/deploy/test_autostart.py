@@ -60,12 +60,15 @@ def test_exchange_returns_after_crashes_and_a_power_loss_but_not_after_down(tmp_
         server.await_health()
         assert "node 2" in server.machine.run("journalctl -t quorumbook")
 
+        (tmp_path / "home" / "markets.csv").write_text(f"{MARKETS}Draft,Draft,40%,2000\n")
         server.machine.lose_power()
         server = Server(network.start("10.0.0.3", USERS, mounts, has_systemd=True))
         server.machine.run("systemctl start multi-user.target")
         server.await_health()
         assert server.count() == processes
         assert server("status")["nodes"][0]["venue"]["markets"] == 1
+        assert "markets.csv" in server("status")["markets_file_trouble"]
+        (tmp_path / "home" / "markets.csv").write_text(MARKETS)
         assert server("upgrade")["restarted"] == []
 
         server("node stop 3")
