@@ -12,7 +12,9 @@ from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.source import require_readable
 from quorumbook.client.history.totals import results_table
 from quorumbook.cluster.catalogue.play_tables import SCHEMA
+from quorumbook.cluster.catalogue.refunds import note_saved_totals, refunded_totals
 from quorumbook.cluster.catalogue.store import now_ms
+from quorumbook.cluster.parsing.joiners import without_joiners
 
 NAME_CHARACTERS_MAX: Final = 40
 
@@ -35,7 +37,7 @@ def all_seasons(transaction: Transaction) -> list[Season]:
 def begin_season(transaction: Transaction, written: str) -> Season:
     """End the season that runs, and begin the next. Raises ValueError, DatabaseError."""
     name = " ".join(written.split())
-    if not (0 < len(name) <= NAME_CHARACTERS_MAX and name.isprintable()):
+    if not (0 < len(name) <= NAME_CHARACTERS_MAX and without_joiners(name).isprintable()):
         raise ValueError(f"a season's name has 1 to {NAME_CHARACTERS_MAX} visible characters")
     transaction.lock(SCHEMA)
     seasons = all_seasons(transaction)
@@ -70,6 +72,7 @@ def _cut(transaction: Transaction, seasons: Sequence[Season]) -> int:
         "JOIN history_accounts a ON a.account = t.account WHERE a.owner = 0 GROUP BY a.address",
         (now,),
     )
+    note_saved_totals(transaction, now)
     transaction.execute("UPDATE web_play_seasons SET ended_at = ? WHERE ended_at = 0", (now,))
     return now
 
@@ -78,7 +81,7 @@ def saved_totals(
     transaction: Transaction, saved_at: int, addresses: Sequence[bytes]
 ) -> dict[bytes, tuple[int, int]]:
     """Return profit and volume of those wallets that had traded when a season began or ended."""
-    return {
+    totals = {
         bytes(address): (profit, volume)
         for places, some in in_lists(addresses)
         for address, profit, volume in transaction.rows(
@@ -87,3 +90,6 @@ def saved_totals(
             (saved_at, *some),
         )
     }
+    for address, (profit, volume) in refunded_totals(transaction, [*totals], saved_at).items():
+        totals[address] = totals[address][0] - profit, totals[address][1] - volume
+    return totals

@@ -1,37 +1,40 @@
 """`quorumbook play`: grants, invitations and seasons of an exchange with play money."""
 
 import asyncio
-from collections.abc import Iterator
-from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Final
 
 import click
 
 from quorumbook.client import ClientError
-from quorumbook.client.history.database import MAINTENANCE_LIMITS, Transaction, open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.catalogue import play_tables, seasons
+from quorumbook.cluster.catalogue.moderation_tables import FOUNDER
 from quorumbook.cluster.catalogue.play_tables import Invitation
 from quorumbook.cluster.catalogue.store import now_ms
+from quorumbook.cluster.commands import play_webhook
 from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
-from quorumbook.cluster.commands.options.amounts import Amount
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.commands.options.key_options import role_key_option
 from quorumbook.cluster.commands.options.web_settings import web_settings_option
+from quorumbook.cluster.commands.play_members import (
+    AMOUNT,
+    COMMANDS,
+    await_granter,
+    play_transaction,
+    site_origin,
+)
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.deploy.play import currency_of, key_file, terms_text
+from quorumbook.cluster.deploy.play import key_file, terms_text
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.web.installation import find_installation, find_settings
-from quorumbook.cluster.web.settings import origin_of
-from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
+from quorumbook.cluster.parsing.joiners import without_joiners
+from quorumbook.cluster.web.members.changes import start_season
 
-_GRANT: Final = Amount("amount", MICRO_USDC_PER_USDC, 1_000_000 * MICRO_USDC_PER_USDC)
 _YEAR_SECONDS: Final = 366 * 86_400
 
 
@@ -43,26 +46,8 @@ def command() -> None:
     """
 
 
-@contextmanager
-def _tables(data: Path) -> Iterator[tuple[str, Transaction]]:
-    """Yield the currency, and a transaction in the database of the web processes."""
-    with failures_explained(ClientError, ValueError):
-        currency = currency_of(data)
-        if not currency:
-            raise DeploymentError(
-                "this exchange has no play money: `quorumbook up --play` makes one in a new folder"
-            )
-        address = find_installation(data).database
-        with closing(open_database(address, create=False, limits=MAINTENANCE_LIMITS)) as database:
-            database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
-            with database.transaction() as transaction:
-                yield currency, transaction
-
-
-def _links(data: Path, codes: list[str]) -> list[str]:
-    settings = find_settings(data)
-    origin = origin_of(settings.url) if settings else ""
-    return [f"{origin}/?invitation={code}" for code in codes]
+for _one in (*COMMANDS, play_webhook.command):
+    command.add_command(_one)
 
 
 def _time(ms: int) -> str:
@@ -82,7 +67,7 @@ def show(*, data: Path) -> Result:
 
     Example: quorumbook play show
     """
-    with _tables(data) as (currency, transaction):
+    with play_transaction(data) as (currency, transaction):
         settings = play_tables.read_settings(transaction)
         joined, waiting = play_tables.count_users(transaction)
         invitations = play_tables.all_invitations(transaction)
@@ -108,7 +93,7 @@ def show(*, data: Path) -> Result:
 
 
 @command.command("set", short_help="change the grant, or who may join")
-@click.option("--grant", type=_GRANT, help="What each user who joins from now on gets.")
+@click.option("--grant", type=AMOUNT, help="What each user who joins from now on gets.")
 @click.option(
     "--invitation-only/--everybody",
     default=None,
@@ -126,7 +111,7 @@ def change(*, grant: int | None, invitation_only: bool | None, data: Path) -> Re
         raise click.UsageError("--grant must be above 0")
     if grant is None and invitation_only is None:
         raise click.UsageError("give --grant, --invitation-only or --everybody")
-    with _tables(data) as (currency, transaction):
+    with play_transaction(data) as (currency, transaction):
         now = play_tables.change_settings(transaction, grant=grant, invitation_only=invitation_only)
     return Result(now._asdict(), terms_text(now, currency))
 
@@ -160,13 +145,14 @@ def invite(*, places: int, links: int, lasts: int | None, label: str, data: Path
 
     Example: quorumbook play invite --links 30 --lasts 7d --label "Class of May"
     """
-    if not label.isprintable():
+    if not without_joiners(label).isprintable():
         raise click.UsageError("--label has a character that cannot be seen")
     ends = now_ms() + lasts * 1_000 if lasts else 0
-    with _tables(data) as (_, transaction):
+    with play_transaction(data) as (_, transaction):
         play_tables.change_settings(transaction, invitation_only=True)
         codes = [play_tables.add_invitation(transaction, label, places, ends) for _ in range(links)]
-    addresses = _links(data, codes)
+    origin = site_origin(data)
+    addresses = [f"{origin}/?invitation={code}" for code in codes]
     return Result({"codes": codes, "links": addresses}, *addresses)
 
 
@@ -180,7 +166,7 @@ def revoke(code: str, *, data: Path) -> Result:
 
     Example: quorumbook play revoke 7K3QD-M9XWA
     """
-    with _tables(data) as (_, transaction):
+    with play_transaction(data) as (_, transaction):
         found = play_tables.find_invitation(transaction, code)
         if found is None:
             raise DeploymentError(f"there is no invitation {code!r}: see `quorumbook play show`")
@@ -192,22 +178,32 @@ def revoke(code: str, *, data: Path) -> Result:
 @command.command("season", short_help="begin or end a season of the leaderboard")
 @click.argument("name", required=False)
 @click.option("--end", is_flag=True, help="End the season, and begin no other.")
+@click.option(
+    "--top-up", is_flag=True, help="Raise each member to the grant, counting cash and shares."
+)
 @web_settings_option
 @data_option
 @prints_result
-def season(name: str | None, *, end: bool, data: Path) -> Result:
+def season(name: str | None, *, end: bool, top_up: bool, data: Path) -> Result:
     """Begin the season NAME now, and end the one before. Balances and shares stay.
 
     Example: quorumbook play season "Spring 2027"
     """
     if end == (name is not None):
         raise click.UsageError("give the name of a new season, or --end")
-    with _tables(data) as (_, transaction):
+    if end and top_up:
+        raise click.UsageError("--top-up belongs to a new season")
+    with play_transaction(data) as (_, transaction):
         if name is None:
             found = seasons.end_season(transaction)
-        else:
-            found = seasons.begin_season(transaction, name)
-    return Result(found._asdict(), f"the season {found.name} has {'ended' if end else 'begun'}")
+            return Result(found._asdict(), f"the season {found.name} has ended")
+        request = start_season(transaction, FOUNDER, name, top_up=top_up)
+        found = seasons.all_seasons(transaction)[0]
+    begun = f"the season {found.name} has begun"
+    if not top_up:
+        return Result(found._asdict(), begun)
+    state, text = await_granter(data, request, "every member has at least the grant")
+    return Result({**found._asdict(), "top_up": state}, begun, f"top-up: {text}")
 
 
 @command.command("run", short_help="give new users their grants until stopped")

@@ -18,7 +18,7 @@ import msgspec
 
 from quorumbook.client.history import History
 from quorumbook.client.history.records import FillRecord, PastOrder, StatementEntry, TradeRecord
-from quorumbook.cluster.history import csv_text
+from quorumbook.cluster.output import csv_text
 from quorumbook.cluster.output.failure import DeploymentError
 
 PAGE_ROWS: Final = 100_000

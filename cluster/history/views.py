@@ -3,20 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from enum import IntEnum
 from typing import Any, Final, NamedTuple
 
-from quorumbook.client.history.records import EntryType, OrderState
 from quorumbook.cluster.output.console import price, print_json, print_table, shares, usdc
+from quorumbook.cluster.output.history_codes import code_name, codes_of
 from quorumbook.cluster.output.times import at_text
-from quorumbook.node.domain.terms import (
-    CloseReason,
-    Intent,
-    Liquidity,
-    MarketState,
-    MatchKind,
-    Side,
-)
 
 
 def as_json(record: Any) -> dict[str, Any]:  # noqa: ANN401 - any NamedTuple of the history
@@ -28,32 +19,6 @@ def as_json(record: Any) -> dict[str, Any]:  # noqa: ANN401 - any NamedTuple of 
         if name.endswith("_ns"):
             found[name.removesuffix("_ns").replace("stamp", "time")] = at_text(value)
     return found
-
-
-def codes_of(record: type[Any], field: str) -> type[IntEnum] | None:
-    """Return the codes of a field; None if it is a number."""
-    return _CODES.get((record.__name__, field)) or _CODES.get(("", field))
-
-
-def code_name(codes: type[IntEnum], value: int) -> str | None:
-    """Return a code's name; None for 0 and its number for one that this version does not know."""
-    if not value:
-        return None
-    return codes(value).name.lower() if value in codes._value2member_map_ else str(value)
-
-
-_CODES: Final[Mapping[tuple[str, str], type[IntEnum]]] = {
-    ("", "intent"): Intent,
-    ("", "liquidity"): Liquidity,
-    ("", "taker_side"): Side,
-    ("", "reason"): CloseReason,
-    ("PastOrder", "state"): OrderState,
-    ("MarketSummary", "state"): MarketState,
-    ("TradeRecord", "kind"): MatchKind,
-    ("StatementEntry", "kind"): EntryType,
-    ("Disposal", "kind"): EntryType,
-}
-"""Codes by record and field; "" is any record."""
 
 
 class Column(NamedTuple):

@@ -12,22 +12,16 @@ from typing import Final
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.records import EntryType
-from quorumbook.client.history.source import require_readable
+from quorumbook.client.history.source import read_source, require_readable
 from quorumbook.cluster.catalogue.moderation_tables import waiting_requests
 from quorumbook.cluster.moderation.jobs import Job, NotYetError
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.protocol.messages import EXECUTIONS
 
 _LOOK_SECONDS: Final = 0.05
-_LOOKS: Final = 40
-_OUT_OF_REACH: Final = frozenset(
-    {
-        Code.ACCOUNT_STOPPED,
-        Code.TOO_MANY_WITHDRAWALS,
-        Code.WITHDRAWAL_TOO_SMALL,
-        Code.WITHDRAWAL_RATE_EXCEEDED,
-    }
-)
+_LOOKS: Final = 100
+_BEHIND: Final = "the history is behind: `quorumbook status` shows whether its recorder runs"
+_OUT_OF_REACH: Final = frozenset({Code.ACCOUNT_STOPPED, Code.TOO_MANY_WITHDRAWALS})
 """The member keeps the gain. Waiting would hold up all other payments."""
 
 
@@ -80,6 +74,8 @@ async def pay(job: Job) -> None:
 
 
 async def _request_cash(client: Client, account: int, most: int) -> None:
+    if any(await client.queries.withdrawal_terms()):  # A gain may be below the usual minimum.
+        await client.admin.set_withdrawal_terms(minimum=0, fee=0, per_day=0)
     record = await client.queries.account(account)
     if record and record.cash_free:
         try:
@@ -114,10 +110,12 @@ async def _await_history(job: Job) -> None:
         if await job.store.read(_complete_index) >= log_index:
             return
         await asyncio.sleep(_LOOK_SECONDS)
-    raise NotYetError("the history is behind: `quorumbook status` shows whether its recorder runs")
+    raise NotYetError(_BEHIND)
 
 
 def _complete_index(transaction: Transaction) -> int:
+    if not read_source(transaction).is_current:  # New members must not wait for the recorder.
+        raise NotYetError(_BEHIND)
     require_readable(transaction)
     indexes = dict(transaction.rows("SELECT feed, complete_index FROM history_streams"))
     return int(min(indexes.values())) if EXECUTIONS in indexes else 0

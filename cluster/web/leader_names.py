@@ -7,6 +7,8 @@ import unicodedata
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.catalogue.member_tables import state_of
+from quorumbook.cluster.parsing.joiners import without_joiners
 from quorumbook.cluster.web.http.problems import Problem, invalid
 
 NAME_CHARACTERS_MAX: Final = 24
@@ -27,40 +29,50 @@ class Names(NamedTuple):
     last: Change
 
 
-def _key(name: str) -> str:
-    """Return the same text for names that differ only in case, width or spaces."""
-    return "".join(unicodedata.normalize("NFKC", name).casefold().split())
+def name_key(name: str) -> str:
+    """Return the same text for names that differ only in case, width, spaces or joiners."""
+    return "".join(unicodedata.normalize("NFKC", without_joiners(name)).casefold().split())
 
 
 def write_name(transaction: Transaction, address: bytes, written: str) -> str:
     """Put a wallet on the leaderboard, or rename it; return the name. Raises Problem."""
     name = " ".join(unicodedata.normalize("NFC", written).split())
-    if not name.isprintable() or not _INVISIBLE.isdisjoint(name):
+    if not without_joiners(name).isprintable() or not _INVISIBLE.isdisjoint(name):
         raise invalid("name", "the name has a character that cannot be seen")
     if len(name) > NAME_CHARACTERS_MAX or not any(one.isalnum() for one in name):
         message = f"a name has up to {NAME_CHARACTERS_MAX} characters, with a letter or a digit"
         raise invalid("name", message)
     transaction.lock("web_leaderboard")
+    if state_of(transaction, address) != "active":
+        raise name_refused()
     query = "SELECT 1 FROM web_leaderboard WHERE name_key = ? AND address <> ?"
-    if transaction.row(query, (_key(name), address)):
+    if transaction.row(query, (name_key(name), address)):
         raise Problem(409, "name_taken", "somebody else has this name", field="name")
     transaction.execute("DELETE FROM web_leaderboard WHERE address = ?", (address,))
-    transaction.execute("INSERT INTO web_leaderboard VALUES (?, ?, ?)", (address, name, _key(name)))
-    _note_change(transaction, address)
+    transaction.execute(
+        "INSERT INTO web_leaderboard VALUES (?, ?, ?)", (address, name, name_key(name))
+    )
+    note_change(transaction, address)
     return name
+
+
+def name_refused() -> Problem:
+    """Return the answer to a stopped account that chooses a name."""
+    return Problem(403, "account_stopped", "this account is stopped, so it cannot choose a name")
 
 
 def remove_name(transaction: Transaction, address: bytes, name: str) -> None:
     """Take off whoever has this address or this name."""
     transaction.lock("web_leaderboard")
     query = "SELECT address FROM web_leaderboard WHERE address = ? OR name_key = ?"
-    for (found,) in transaction.rows(query, (address, _key(name))):
+    for (found,) in transaction.rows(query, (address, name_key(name))):
         transaction.execute("DELETE FROM web_leaderboard WHERE address = ?", (found,))
-        _note_change(transaction, found)
+        note_change(transaction, found)
 
 
-def _note_change(transaction: Transaction, address: bytes) -> None:
-    """Add a change. The caller has the lock, so changes are committed in the order of numbers."""
+def note_change(transaction: Transaction, address: bytes) -> None:
+    """Make the other web processes read a wallet's name again."""
+    transaction.lock("web_leaderboard")  # So changes are committed in the order of numbers.
     if not transaction.has_table(_CHANGES):
         # Not in a migration: after one, a web process could not go back to an older version.
         transaction.execute(

@@ -6,6 +6,8 @@ from functools import partial
 from typing import Final
 
 from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.catalogue.member_tables import inactive_members
+from quorumbook.cluster.catalogue.refunds import refunded_totals
 from quorumbook.cluster.catalogue.seasons import Season, saved_totals
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.leader_names import remove_name, write_name
@@ -60,7 +62,7 @@ class Leaderboard:
         self._owners = owners
         self._clock = clock
         self._new_ranking = partial(Ranking, store, past.ask, owners.last_account_of)
-        self._all_time = _Board(self._new_ranking(), owners, clock)
+        self._all_time = _Board(self._new_ranking(self._counted), owners, clock)
         self._seasons: dict[Season, _Board] = {}
 
     async def ranking(self, season: Season | None = None) -> Ranking:
@@ -83,21 +85,42 @@ class Leaderboard:
     async def join(self, address: bytes, name: str) -> str:
         """Show a wallet under a name, and return the name as it is kept."""
         kept = await self._store.write(lambda one: write_name(one, address, name))
-        await self._forget()
+        await self.forget()
         return kept
 
     async def remove(self, *, address: bytes = b"", name: str = "") -> None:
         """Take off whoever has this address or this name."""
         await self._store.write(lambda one: remove_name(one, address, name))
-        await self._forget()
+        await self.forget()
 
-    async def _forget(self) -> None:
+    async def forget(self) -> None:
+        """Read the rankings again when they are next asked for."""
         for board in (self._all_time, *self._seasons.values()):
             await board.forget()
 
+    async def _counted(self, traders: dict[int, Trader]) -> dict[int, Trader]:
+        if not self._owners.play_currency:
+            return traders
+        addresses = {account: self._owners.last_address_of(account) for account in traders}
+        return await self._store.read(lambda one: counted(one, traders, addresses))
+
     async def _in_season(self, season: Season, traders: dict[int, Trader]) -> dict[int, Trader]:
+        traders = await self._counted(traders)
         addresses = {account: self._owners.last_address_of(account) for account in traders}
         return await self._store.read(lambda one: in_season(one, season, traders, addresses))
+
+
+def counted(
+    transaction: Transaction, traders: dict[int, Trader], addresses: dict[int, bytes]
+) -> dict[int, Trader]:
+    """Return the results without refunded markets, and no names of banned members."""
+    refunded = refunded_totals(transaction, [*addresses.values()])
+    inactive, results = inactive_members(transaction), {}
+    for account, one in traders.items():
+        profit, volume = refunded.get(addresses[account], (0, 0))
+        name = "" if addresses[account] in inactive else one.name
+        results[account] = Trader(name, one.profit - profit, one.volume - volume)
+    return results
 
 
 def in_season(

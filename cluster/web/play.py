@@ -34,6 +34,11 @@ class Play:
         await self._make_tables()
         return await self._store.read(work)
 
+    async def write(self, work: Callable[[Transaction], _Found]) -> _Found:
+        """Return what `work` returns once its changes are durable."""
+        await self._make_tables()
+        return await self._store.write(work)
+
     async def join(self, address: bytes, code: str, peer: str) -> None:
         """Let a wallet wait for its grant. Only its first call uses a place of an invitation."""
         await self._make_tables()

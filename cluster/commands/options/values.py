@@ -1,11 +1,14 @@
 """The types of common arguments: accounts, names, numbers and amounts."""
 
+import os
+from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 import click
 
 from quorumbook.cluster.commands.options.amounts import Amount
 from quorumbook.cluster.commands.options.durations import Seconds
+from quorumbook.cluster.commands.options.member_names import account_named
 from quorumbook.cluster.parsing.titles import check_title
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.domain.units import (
@@ -33,8 +36,8 @@ class Owner(NamedTuple):
 def owner_of(text: str) -> Owner:
     """Return the account that ACCOUNT names.
 
-    Digits are the account's number, anything else is the name of its key. Raises a usage error for
-    a number that no account can have, and for the operator's key, which has no account.
+    Digits are the account's number, anything else is the name of its key, or else of a member.
+    Raises a usage error for a number that no account can have, and for the operator's key.
     """
     if is_number(text):
         if not 1 <= int(text) <= NUMBER_MAX:
@@ -42,6 +45,12 @@ def owner_of(text: str) -> Owner:
         return Owner(OPERATOR, int(text))
     if text == OPERATOR:
         raise click.UsageError("the operator's key has no account; name one by its number")
+    context = click.get_current_context(silent=True)
+    data = context.params.get("data") if context else None
+    if isinstance(data, Path) and not os.path.exists(data / "keys" / f"{text}.key"):  # noqa: PTH110 - never raises
+        member = account_named(data, text)
+        if member:
+            return Owner(OPERATOR, member)
     return Owner(text, None)
 
 

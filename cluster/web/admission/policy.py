@@ -9,6 +9,7 @@ from typing import Final, NamedTuple, Protocol
 from quorumbook.client.queries import Queries
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.admission.block_list import BlockList
+from quorumbook.cluster.web.admission.breaks import Breaks
 from quorumbook.cluster.web.admission.terms import Terms
 from quorumbook.cluster.web.countries import COUNTRIES
 from quorumbook.cluster.web.http.callers import Caller
@@ -22,6 +23,7 @@ _MESSAGES: Final = {
     "country_unknown": f"we cannot tell where you are, so you cannot buy or deposit. {_STILL}",
     "network_blocked": f"buying and depositing are not available from your network. {_STILL}",
     "wallet_blocked": f"buying and depositing are not available for this wallet. {_STILL}",
+    "on_break": f"you are taking a break, so you cannot buy or deposit. {_STILL}",
     "terms_not_accepted": (
         "accept the exchange's terms before you buy or deposit: on its page, or with GET and "
         "POST /v1/terms"
@@ -46,7 +48,7 @@ class Place(NamedTuple):
 
 
 class Admission:
-    """The settings under `[access]`, applied."""
+    """The settings under `[access]` and the traders' own breaks, applied."""
 
     def __init__(self, settings: WebSettings, store: Store, queries: Queries) -> None:
         """Read the terms and the list. Raises ConfigError."""
@@ -62,14 +64,19 @@ class Admission:
         self._region_header = given.region_header.lower().encode()
         self._is_proxy = lru_cache(1_024)(Proxies(settings.proxies).includes)
         self._queries = queries
-        self.has_rules: Final = bool(given.terms or given.block_list or self._places)
-        """Whether anybody can be refused."""
+        self._has_settings = bool(given.terms or given.block_list or self._places)
         self._wallets: dict[int, bytes] = {}
+        self.breaks: Final = Breaks(store, Path(settings.state or Path(settings.server_key).parent))
+
+    @property
+    def has_rules(self) -> bool:
+        """Whether anybody can be refused."""
+        return self._has_settings or self.breaks.may_exist
 
     async def run(self) -> None:
-        """Follow the list and the acceptances, for as long as the process runs."""
+        """Follow the list, acceptances and breaks, for as long as the process runs."""
         parts = [one.run() for one in (self.terms, self.block_list) if one is not None]
-        await asyncio.gather(*parts, asyncio.Event().wait())
+        await asyncio.gather(*parts, self.breaks.run())
 
     async def refusal(self, request: Request) -> Problem | None:
         """Return why the caller may not buy or deposit, if so. Raises ClientError."""
@@ -113,9 +120,11 @@ class Admission:
         return self._wallets[account]
 
     async def _blocked_owner(self, caller: Caller) -> str:
-        if self.terms is None and self.block_list is None:
+        if self.terms is None and self.block_list is None and not self.breaks.may_exist:
             return ""
-        wallet = await self.wallet_of(caller)
+        wallet = caller.address or await self.wallet_of(caller)
+        if wallet and await self.breaks.end_of(wallet):
+            return "on_break"
         if self.block_list is not None and self.block_list.has_wallet(wallet):
             return "wallet_blocked"
         if wallet and self.terms is not None and not await self.terms.accepted_at(wallet):

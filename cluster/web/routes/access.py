@@ -15,8 +15,8 @@ operations: Final = Operations("Who may trade")
 class Standing(msgspec.Struct, frozen=True):
     """Whether the caller may buy, split, convert and deposit. All else is always allowed.
 
-    `code` is `ok`, `terms_not_accepted`, `country_blocked`, `country_unknown`, `network_blocked`
-    or `wallet_blocked`. Without a login, only country and network are checked.
+    `code` is `ok`, `terms_not_accepted`, `country_blocked`, `country_unknown`, `network_blocked`,
+    `wallet_blocked` or `on_break`. Without a login, only country and network are checked.
     """
 
     code: str

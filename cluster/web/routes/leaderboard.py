@@ -8,7 +8,9 @@ from msgspec import Meta
 from quorumbook.cluster.catalogue.seasons import Season, all_seasons
 from quorumbook.cluster.web.http.lists import Page, PageQuery
 from quorumbook.cluster.web.http.problems import not_found
+from quorumbook.cluster.web.leader_names import name_refused
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, require_wallet
+from quorumbook.cluster.web.trading.acting import is_stopped
 from quorumbook.cluster.web.views.amounts import money_text
 
 operations: Final = Operations("Leaderboard")
@@ -79,6 +81,8 @@ async def join_leaderboard(call: Call, body: ChosenName) -> Appearance:
     """
     require_wallet(call.caller)
     _ = call.account  # Raises Problem before the first deposit.
+    if await is_stopped(call):
+        raise name_refused()
     return Appearance(await call.services.leaderboard.join(call.caller.address, body.name))
 
 

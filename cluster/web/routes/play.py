@@ -8,6 +8,7 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.catalogue.play_tables import read_settings
+from quorumbook.cluster.catalogue.refunds import refunds_of
 from quorumbook.cluster.catalogue.seasons import all_seasons
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.services import Services
@@ -51,6 +52,25 @@ class Joined(msgspec.Struct, frozen=True):
     status: str = "accepted"
 
 
+class RefundsQuery(msgspec.Struct, frozen=True):
+    """Up to 100 markets, with commas between them."""
+
+    markets: Annotated[str, Meta(pattern="^[0-9]{1,10}(,[0-9]{1,10}){0,99}$")]
+
+
+class Refund(msgspec.Struct, frozen=True):
+    """The caller's loss, which is returned. Below 0, a gain: it is taken back from free cash."""
+
+    market: int
+    amount: str
+
+
+class Refunds(msgspec.Struct, frozen=True):
+    """Those of the markets that were refunded."""
+
+    data: list[Refund]
+
+
 @operations.get("/v1/play")
 async def get_play_terms(call: Call) -> PlayTerms:
     """Get the currency, the grant and the seasons. Only on an exchange with play money."""
@@ -83,6 +103,16 @@ async def join(call: Call, body: JoinRequest) -> Joined:
                     await asyncio.sleep(_LOOK_SECONDS)
                     account = await _granted_account(services, address)
     return Joined(account)
+
+
+@operations.get("/v1/play/refunds", knows_caller=True)
+async def list_refunds(call: Call, query: RefundsQuery) -> Refunds:
+    """List which of some markets were cancelled with a refund. Without a login, amounts are 0."""
+    services, markets = call.services, [*map(int, query.markets.split(","))]
+    await require_play_money(services)
+    address = services.owners.last_address_of(call.caller.account)
+    found = await services.play.read(lambda one: refunds_of(one, address, markets))
+    return Refunds([Refund(market, money_text(amount)) for market, amount in found.items()])
 
 
 async def require_play_money(services: Services) -> str:

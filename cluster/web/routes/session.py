@@ -14,6 +14,7 @@ from quorumbook.cluster.web.login.logins import COOKIE, LOGIN_SECONDS, ApiKey, r
 from quorumbook.cluster.web.login.tables import slot_of
 from quorumbook.cluster.web.login.wallet_kinds import has_key
 from quorumbook.cluster.web.login.wallet_login import check_answer, make_challenge, read_address
+from quorumbook.cluster.web.members import links
 from quorumbook.cluster.web.serving.operations import (
     Access,
     Call,
@@ -58,10 +59,14 @@ class ChallengeText(msgspec.Struct, frozen=True):
 
 
 class LoginRequest(msgspec.Struct, forbid_unknown_fields=True):
-    """The text, and what the wallet made of it."""
+    """The text, and what the wallet made of it.
+
+    With play money, `link` is what follows the `#` of a link that works once.
+    """
 
     message: str
     signature: str
+    link: Annotated[str, Meta(max_length=200)] = ""
 
 
 class OperatorLogin(msgspec.Struct, forbid_unknown_fields=True):
@@ -159,9 +164,28 @@ async def log_in(call: Call, body: LoginRequest) -> Session:
     await call.services.owners.current()  # A login names its cluster.
     if signed.has_key:
         await call.services.store.write(partial(key_wallets.note, address=signed.address))
-    token, caller = await call.services.logins.log_in(signed.address, signed.nonce)
+    if call.services.owners.play_currency and await call.services.play_currency():
+        token, caller = await _log_member_in(call, signed.address, signed.nonce, body.link)
+    elif body.link:
+        raise invalid("link", "links work only with play money")
+    else:
+        token, caller = await call.services.logins.log_in(signed.address, signed.nonce)
     call.response_headers.append((b"set-cookie", _cookie(call, token, LOGIN_SECONDS)))
     return _shown(caller)
+
+
+async def _log_member_in(call: Call, wallet: bytes, nonce: str, link: str) -> tuple[str, Caller]:
+    """Log in as the account that a link has given the wallet, or else as the wallet itself."""
+    services, address_of = call.services, partial(links.address_of, wallet=wallet)
+    if link:
+        has_account = bool(await services.owners.account_of(wallet))
+        await services.play.write(
+            partial(links.use_link, token=link, wallet=wallet, has_account=has_account)
+        )
+        await services.permissions.refresh()  # A recovery has ended logins.
+    login = await services.logins.log_in(await services.store.read(address_of), nonce)
+    await services.store.write(partial(links.confirm_wallet, wallet=wallet))
+    return login
 
 
 async def _is_signed_by_contract(

@@ -20,6 +20,7 @@ from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, code_name, ex
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.web.views.order_views import SIDES, Order, Side
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.terms import Scope
 
 if TYPE_CHECKING:
     from quorumbook.client.commands.order_entry import OrderEntry
@@ -115,6 +116,13 @@ async def require_admission(call: Call, action: str) -> None:
     refusal = await refusal_of(call, action)
     if refusal is not None:
         raise refusal
+
+
+async def is_stopped(call: Call) -> bool:
+    """Return whether the caller's account has an active kill switch. Raises ClientError."""
+    account = call.caller.account
+    found = await call.services.exchange.client.queries.kill_switches(account) if account else []
+    return any((one.scope, one.subject) == (Scope.ACCOUNT, account) for one in found)
 
 
 def is_purchase(intent: int) -> bool:

@@ -11,7 +11,6 @@ from click.testing import CliRunner
 from quorumbook.client.history import History, all_items
 from quorumbook.client.history.records import FillRecord
 from quorumbook.cluster.app import app
-from quorumbook.cluster.history import csv_text
 from quorumbook.cluster.history.export import (
     CsvOutput,
     Output,
@@ -20,6 +19,7 @@ from quorumbook.cluster.history.export import (
     State,
     export,
 )
+from quorumbook.cluster.output import csv_text
 from quorumbook.node.domain.terms import Intent
 from tests.support.history.exchange import Exchange
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -21,7 +22,8 @@ pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
 WIDTH = 390
 REAL_MONEY = re.compile(r"[$¢]|USDC|[Dd]eposit\b")
-STORED = "Only this browser has your account."
+STORED = "Only this browser has your key."
+SIGN_UP = "Sign up with a passkey"
 
 
 class Phone:
@@ -57,6 +59,21 @@ class Phone:
 
     def expect_bet(self) -> None:
         expect(self.page.get_by_role("heading", name="✓ Bought")).to_be_visible()
+
+    def first_bet(self, way: str = SIGN_UP) -> None:
+        self.tap("Buy YES with play money")
+        self.tap(way)
+        self.expect_bet()
+
+    def get(self, path: str) -> Any:
+        return self.context.request.get(path, max_retries=3).json()
+
+    def check_themes(self, picture: Path) -> None:
+        """Check the screen in both themes, and save pictures of it."""
+        for theme in ("light", "dark"):
+            self.page.evaluate("theme => document.documentElement.dataset.theme = theme", theme)
+            self.page.screenshot(path=f"{picture}-{theme}.png")
+            self.check(picture.name)
 
     def check(self, step: str) -> None:
         """Fail if the screen is too wide, names real money, or is not accessible."""
@@ -117,10 +134,9 @@ def test_stranger_with_a_link_places_a_first_bet_in_at_most_five_taps(
 
     phone.open_order(on_localhost(play(exchange, "invite")["links"][0]))
     phone.check("order")
-    phone.tap("Buy YES with play money")
-    phone.expect_bet()
+    phone.first_bet()
 
-    assert phone.taps == 3
+    assert phone.taps == 5
     assert len(phone.device.passkeys()) == 1
     phone.check("bet")
     for path, sign in (
@@ -145,16 +161,15 @@ def test_device_without_passkey_secrets_keeps_a_key_and_says_so(
     page = phone.page
 
     phone.open_order("/?invitation=OUTDATED")
-    phone.tap("Buy YES with play money")
-    phone.expect_bet()
+    phone.first_bet()
 
     assert phone.taps <= 5
     page.goto("/portfolio")
-    expect(page.get_by_text(STORED)).to_be_visible()
-    expect(page.get_by_text("your account is lost")).to_be_visible()
+    expect(page.get_by_role("link", name=STORED)).to_be_visible()
+    expect(page.get_by_text("you need a link from the founder")).to_be_visible()
     phone.check("stored")
     phone.tap("Log out")
-    phone.tap(page.locator(".top").get_by_role("button", name="Join"))
+    phone.tap(page.locator(".top").get_by_role("button", name="Log in"))
     phone.tap("Log in with this browser")
     expect(page.locator(".cash")).to_contain_text("acorns 900.00")
 
@@ -164,8 +179,7 @@ def test_visitor_whose_login_has_ended_gets_no_second_account(
 ) -> None:
     phone = new_phone()
     phone.open_order(on_localhost(play(exchange, "invite")["links"][0]))
-    phone.tap("Buy YES with play money")
-    phone.expect_bet()
+    phone.first_bet()
     phone.context.clear_cookies()
 
     phone.open_order()
@@ -209,12 +223,86 @@ def test_visitor_who_refuses_the_passkey_can_join_without_one(
     phone.open_order()
 
     phone.tap("Buy YES with play money")
+    phone.tap(SIGN_UP)
     expect(phone.page.get_by_text("The passkey was not confirmed.")).to_be_visible()
     phone.tap("Sign up without a passkey")
-    phone.tap("Buy YES for 100.00 acorns")
 
     phone.expect_bet()
     assert phone.taps == 5
+
+
+def test_invitation_stays_in_the_address_until_its_visitor_has_joined(
+    exchange: PlayExchange, new_phone: NewPhone, tmp_path: Path
+) -> None:
+    chat_app, browser = new_phone(), new_phone()
+    chat_app.page.add_init_script("delete window.PublicKeyCredential")
+    chat_app.open_order(on_localhost(play(exchange, "invite")["links"][0]))
+
+    browser.page.goto(chat_app.page.url)
+    browser.open_order()
+    browser.first_bet()
+
+    expect(browser.page).not_to_have_url(re.compile("invitation"))
+    browser.page.get_by_label("Your name").fill("From a chat")
+    browser.check_themes(tmp_path / "name")
+    browser.page.keyboard.press("Enter")
+    expect(browser.page.get_by_text("on the leaderboard as From a chat")).to_be_visible()
+
+
+@pytest.mark.parametrize("later", ["{}", "{ results: { first: new Uint8Array(32).fill(7) } }"])
+def test_passkey_that_answers_differently_when_it_is_used_loses_no_account(
+    exchange: PlayExchange, new_phone: NewPhone, later: str
+) -> None:
+    phone = new_phone()
+    phone.page.add_init_script(f"""{{
+      const get = navigator.credentials.get.bind(navigator.credentials);
+      const changed = {{ getClientExtensionResults: () => ({{ prf: {later} }}) }};
+      navigator.credentials.get = async (options) => Object.assign(await get(options), changed);
+    }}""")
+    phone.open_order(on_localhost(play(exchange, "invite")["links"][0]))
+    phone.first_bet()
+    first = phone.get("/v1/session")["account"]
+    phone.context.clear_cookies()
+
+    phone.open_order()
+    phone.tap("Buy YES with play money")
+
+    phone.expect_bet()
+    assert phone.get("/v1/session")["account"] == first
+
+
+def test_account_of_a_browser_moves_to_a_passkey_that_outlasts_cleared_data(
+    exchange: PlayExchange, new_phone: NewPhone, tmp_path: Path
+) -> None:
+    play(exchange, "set", "--everybody")
+    old, new = new_phone(), new_phone()
+    old.open_order()
+    old.first_bet("Sign up without a passkey")
+    old.page.goto("/account")
+    old.tap("Add a passkey on this device")
+    expect(old.page.get_by_role("link", name=STORED)).to_have_count(0)
+    old.tap("Add a device")
+    link = old.page.get_by_label("Link to copy").input_value()
+    old.check_themes(tmp_path / "devices")
+
+    new.page.goto(link)
+    new.tap("Continue with a new passkey")
+    expect(new.page).to_have_url(re.compile("portfolio"))
+    new.context.clear_cookies()
+    new.page.evaluate("localStorage.clear()")
+    new.page.goto(link)
+    expect(new.page.get_by_text("This link has been used")).to_be_visible()
+    new.tap("Log in without a link")
+    new.check_themes(tmp_path / "log-in")
+    new.open_order()
+    new.tap("Buy YES with play money")
+    expect(new.page.get_by_text("New here?")).to_be_visible()
+    new.check_themes(tmp_path / "join")
+    new.tap("Log in with your passkey")
+
+    expect(new.page.locator(".cash")).to_be_visible()
+    assert new.get("/v1/session")["account"] == old.get("/v1/session")["account"]
+    assert len(new.device.passkeys()) == 1
 
 
 def test_leaderboard_shows_the_season_that_runs_and_offers_the_others(
@@ -227,7 +315,12 @@ def test_leaderboard_shows_the_season_that_runs_and_offers_the_others(
     order = {"market": 2, "side": "buy", "outcome": "yes", "price": "0.9", "shares": "100"}
     settle(lambda: bool(alice("GET", "/v1/markets/2/book").json["asks"]))
     assert alice("POST", "/v1/orders", order).status == 200
-    settle(lambda: alice("GET", "/v1/leaderboard").json["data"][0]["volume"] != "0")
+    settle(
+        lambda: any(
+            one["name"] == "Alice" and one["volume"] != "0"
+            for one in alice("GET", "/v1/leaderboard").json["data"]
+        )
+    )
     play(exchange, "season", "Summer")
     settle(lambda: len(alice("GET", "/v1/play?max_age=5").json["seasons"]) == 2)
 

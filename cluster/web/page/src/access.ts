@@ -14,6 +14,7 @@ const BLOCKED: Record<string, string> = {
   country_blocked: 'You can’t buy or deposit from your location.',
   country_unknown: 'We can’t tell where you are, so you can’t buy or deposit. A VPN or Tor can cause this.',
   network_blocked: 'You can’t buy or deposit from this network.',
+  on_break: 'You are taking a break, so you can’t buy or deposit.',
   wallet_blocked: 'You can’t buy or deposit with this wallet.',
 };
 
@@ -25,6 +26,13 @@ export const isBlocked = (code: string): boolean => code in BLOCKED;
 export class AccessNotice extends View {
   @state() private code = '';
   #askedFor?: string | null;
+
+  protected override firstUpdated(): void {
+    addEventListener('access-changed', () => {
+      this.#askedFor = undefined;
+      this.requestUpdate();
+    });
+  }
 
   protected override updated(): void {
     const address = exchange.session?.address;

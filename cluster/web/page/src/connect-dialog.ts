@@ -6,6 +6,7 @@ import { exchange } from './exchange';
 import { View } from './view';
 import { deposit } from './transfers';
 import { codeOf } from './network';
+import { onDemand } from './on-demand';
 import {
   hasPasskeys,
   isTestWallet,
@@ -68,7 +69,7 @@ export class ConnectDialog extends View {
   open(): void {
     this.trouble = '';
     // Loaded now, so that the device's question follows the tap at once.
-    if (hasPasskeys()) import('./passkey').catch(() => undefined);
+    if (hasPasskeys()) onDemand(import('./passkey')).catch(() => undefined);
     this.querySelector('dialog')?.showModal();
   }
 

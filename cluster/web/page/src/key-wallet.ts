@@ -40,6 +40,8 @@ export async function answer(
       return (await keyFor(second)).signText(first);
     case 'eth_signTypedData_v4': {
       const typed = checked(second);
+      if (exchange.status?.play && address && address.toLowerCase() !== first.toLowerCase())
+        throw new Error('Only the passkey or browser with which you first joined can approve an agent.');
       return (await keyFor(first)).signData(typed);
     }
     default:

@@ -1,16 +1,65 @@
 // Where the page shows what belongs to a member's account. Everybody downloads this file.
 import { html, type TemplateResult } from 'lit';
+import { exchange } from './exchange';
+import { showLinkCodes } from './link-codes';
+import { isModerator, role } from './moderator-parts';
+import { playCurrency } from './numbers';
+import { lazyView } from './on-demand';
+import { joining } from './play';
 
 const join = ({ target }: Event): boolean => target!.dispatchEvent(new Event('connect', { bubbles: true }));
+const logIn = (): void =>
+  void joining().then(
+    ({ openDialog }) => openDialog('', true),
+    () => undefined,
+  );
 
 /** In the header, for a visitor of an exchange with play money. */
-export const visitorButtons = (): TemplateResult => html`<button class="main" @click=${join}>Join</button>`;
+export const visitorButtons = (): TemplateResult =>
+  html`<span class="visitor"
+    ><button class="plain link" @click=${logIn}>Log in</button><button class="main" @click=${join}>Join</button></span
+  >`;
 
 /** At the top of every page. */
-export const memberNotice = (): TemplateResult | string => '';
+export function memberNotice(): string {
+  showLinkCodes();
+  return '';
+}
 
 /** Below the result of an order that was placed. */
-export const afterBet = (): TemplateResult | string => '';
+export const afterBet = (): TemplateResult | string =>
+  playCurrency &&
+  lazyView(
+    'name',
+    () => import('./name-form'),
+    () => html`<name-form></name-form>`,
+  );
 
 /** Pages by the first part of their path. */
-export const memberPages: Record<string, () => TemplateResult | string> = {};
+export const memberPages: Record<string, () => TemplateResult | string> = {
+  account: () =>
+    exchange.session && exchange.status
+      ? lazyView(
+          'account',
+          () => import('./account-page'),
+          () => html`<account-page></account-page>`,
+        )
+      : '',
+  login: () =>
+    playCurrency && exchange.status
+      ? lazyView(
+          'login',
+          () => import('./login-page'),
+          () => html`<login-page></login-page>`,
+        )
+      : memberPages.account!(),
+  members: () =>
+    isModerator()
+      ? lazyView(
+          'members',
+          () => import('./members-page'),
+          () => html`<members-page .isFounder=${role() === 'founder'}></members-page>`,
+        )
+      : html`<h1>Members</h1>
+          <p>Only moderators see this page.</p>`,
+};

@@ -1,7 +1,9 @@
 // A wallet whose key comes from a passkey (WebAuthn's extension PRF). The key is stored nowhere.
+import { now } from './clock';
 import { answer } from './key-wallet';
 import { shortAddress } from './numbers';
 import { site } from './site';
+import { stored } from './storage';
 import { fromHex, toHex, type WalletCall } from './wallet';
 import { type Key, keyOf } from './wallet-keys';
 
@@ -21,6 +23,7 @@ export class Unsupported extends Error {
 
 let kept: Key | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
+let untried: PublicKeyCredential | undefined; // it is made, but its first use was not confirmed
 let isNew = false; // `kept` is of a passkey that has not logged in yet
 
 const random = (): Uint8Array<ArrayBuffer> => crypto.getRandomValues(new Uint8Array(32));
@@ -58,15 +61,14 @@ async function keyFrom(passkey: PublicKeyCredential): Promise<Key> {
 /** Makes a passkey the wallet of this browser. */
 async function choose(passkey: PublicKeyCredential): Promise<void> {
   kept = await keyFrom(passkey);
-  localStorage.passkey = toHex(new Uint8Array(passkey.rawId));
-  localStorage.passkeyAddress = kept.address;
+  stored.passkey = toHex(new Uint8Array(passkey.rawId));
+  stored.passkeyAddress = kept.address;
   clearTimeout(timer);
   timer = setTimeout(() => (kept = undefined), KEPT_MS);
 }
 
-/** Makes a new passkey, and so a new wallet. The next login uses it. */
-export async function createPasskey(): Promise<void> {
-  const name = `${site.name}, ${new Date().toLocaleString()}`;
+async function make(): Promise<PublicKeyCredential> {
+  const name = `${site.name}, ${new Date(now()).toLocaleString()}`;
   const publicKey: PublicKeyCredentialCreationOptions = {
     challenge: random(),
     rp: { name: site.name },
@@ -76,16 +78,27 @@ export async function createPasskey(): Promise<void> {
     authenticatorSelection: { residentKey: 'required', userVerification: 'required' },
     extensions: PRF,
   };
-  const made = (await navigator.credentials.create({ publicKey }).catch(explain)) as PublicKeyCredential;
-  if (made.getClientExtensionResults().prf?.enabled === false) throw new Unsupported();
-  // Many devices give the secret only when a passkey is used.
-  await choose(secretOf(made) ? made : await touch(made.rawId));
+  return (await navigator.credentials.create({ publicKey }).catch(explain)) as PublicKeyCredential;
+}
+
+/** Makes a new passkey, and so a new wallet. The next login uses it. */
+export async function createPasskey(): Promise<void> {
+  const made = (untried ??= await make());
+  try {
+    if (made.getClientExtensionResults().prf?.enabled === false) throw new Unsupported();
+    // Only a use shows what later logins get: some devices then give no secret, or another one.
+    await choose(await touch(made.rawId));
+  } catch (error) {
+    if (error instanceof Unsupported) untried = undefined; // the user may choose another password manager
+    throw error;
+  }
+  untried = undefined;
   isNew = true;
 }
 
 /** Returns the key of `owner`, always after a new touch. */
 export async function unlock(owner: string): Promise<Key> {
-  const key = await keyFrom(await touch(localStorage.passkey ? fromHex(localStorage.passkey) : undefined));
+  const key = await keyFrom(await touch(stored.passkey ? fromHex(stored.passkey) : undefined));
   if (key.address.toLowerCase() !== owner.toLowerCase())
     throw new Error(`This passkey is not that of wallet ${shortAddress(owner)}. Log out, then log in again.`);
   return key;
@@ -102,5 +115,5 @@ async function connect(): Promise<void> {
 /** Answers as a browser's wallet does. */
 export async function request(call: WalletCall): Promise<unknown> {
   if (call.method === 'eth_requestAccounts') await connect();
-  return answer(call, localStorage.passkeyAddress, recent);
+  return answer(call, stored.passkeyAddress, recent);
 }

@@ -1,16 +1,9 @@
-// Play money: the notice on every page, the visitor's invitation, and the way to joining, which is loaded on demand.
+// Play money: the notice on every page, and the way to joining, which is loaded on demand.
 import { html, type TemplateResult } from 'lit';
 import { exchange } from './exchange';
 import { playCurrency } from './numbers';
+import { onDemand } from './on-demand';
 import { currentWallet, storedWallet } from './wallet';
-
-// The code leaves the address, so that nobody passes it on by sharing a page.
-const address = new URL(location.href);
-if (address.searchParams.has('invitation')) {
-  localStorage.invitation = address.searchParams.get('invitation');
-  address.searchParams.delete('invitation');
-  history.replaceState(null, '', address);
-}
 
 /** Whether this visitor can still get the grant, or log in to an account that has had it. */
 export const mayJoin = (): boolean =>
@@ -23,7 +16,7 @@ let loading: Promise<typeof import('./play-join')> | undefined;
 
 /** Call it before the tap that joins: Safari asks for a passkey only right after a tap. */
 export const joining = (): Promise<typeof import('./play-join')> =>
-  (loading ??= import('./play-join').catch((error) => {
+  (loading ??= onDemand(import('./play-join')).catch((error) => {
     loading = undefined;
     throw error;
   }));
@@ -32,6 +25,6 @@ export function playNotice(): TemplateResult | string {
   if (!playCurrency) return '';
   return html`<p class="play-notice">
     <b>Play money.</b> Nobody can buy or cash out ${playCurrency}.
-    ${hasStoredKey() ? html`<a href="/portfolio">Only this browser has your account.</a>` : ''}
+    ${hasStoredKey() ? html`<a href="/account">Only this browser has your key.</a>` : ''}
   </p>`;
 }

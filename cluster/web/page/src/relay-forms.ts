@@ -1,13 +1,13 @@
 // The parts of the money panel for money that moves without ETH. They are loaded where they are used.
-import { html, nothing, svg, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { encode } from 'uqr';
 import { isBlocked } from './access';
 import { Failure, get } from './api';
 import type { Schemas } from './contract';
 import { exchange } from './exchange';
 import { networkName } from './network';
 import { decimal, dollars, read, shortAddress, typed } from './numbers';
+import { qrCode } from './qr-code';
 import { hasSavedWords, showWords } from './recovery-words';
 import { isPaying, lastNews, pay, type Payment, payments, readWallet, sentence, walletView } from './relays';
 import { depositWait, steps } from './transfers';
@@ -32,14 +32,6 @@ function obstacle(): string {
   const view = walletView();
   if (view && !view.relay) return 'The exchange cannot pay for gas at the moment. Your money is safe in your wallet.';
   return view?.relay?.obstacle ? sentence(view.relay.obstacle) : '';
-}
-
-function qrCode(text: string): TemplateResult {
-  const { data, size } = encode(text, { ecc: 'M', border: 4 });
-  const squares = data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')));
-  return html`<svg class="qr" viewBox="0 0 ${size} ${size}" role="img" aria-label="QR code of your address">
-    ${svg`<path d=${squares.join('')} />`}
-  </svg>`;
 }
 
 /** A form that does one thing at a time, and shows why it has failed. */
@@ -112,7 +104,7 @@ export class PasskeyDeposit extends Form {
     // The words were saved with this address's own passkey, so a server cannot put another address here.
     const address = checksummed(owner());
     return html`<p>Send <b>USDC on ${network()}</b> to your address. Nothing else counts here, and you need no ETH.</p>
-      ${qrCode(address)}
+      ${qrCode(address, 'QR code of your address')}
       <p class="address">
         <code translate="no">${address}</code>
         <button @click=${this.#copy}>${this.isCopied ? '✓ Copied' : 'Copy'}</button>

@@ -18,14 +18,6 @@ const LINK_AGAIN_MS = 2_000;
 const SHOWN_DAYS = 7;
 const SHOWN_POOLS = 10;
 
-// The code leaves the address, so that nobody passes it on by sharing a page.
-const address = new URL(location.href);
-if (address.searchParams.has('ref')) {
-  stored.referrer = address.searchParams.get('ref')!;
-  address.searchParams.delete('ref');
-  history.replaceState(null, '', address);
-}
-
 let linking: Promise<void> | undefined;
 
 /** Names the referrer as soon as there is an account. It never fails, so an order can wait for it. */

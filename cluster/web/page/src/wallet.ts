@@ -3,6 +3,8 @@ import { Failure, post } from './api';
 import type { Schemas, Session } from './contract';
 import { exchange } from './exchange';
 import { ALREADY_ASKED, codeOf, isOn, REFUSED_BY_USER, useNetwork } from './network';
+import { onDemand } from './on-demand';
+import { canStore, stored } from './storage';
 import { redraw } from './view';
 
 export interface WalletCall {
@@ -30,10 +32,7 @@ const testWallet: Wallet = {
   id: TEST,
   name: 'Test wallet',
   async request({ method, params = [] }) {
-    const wallet = (localStorage.testWallet ??= Array.from(
-      crypto.getRandomValues(new Uint8Array(16)),
-      hexadecimal,
-    ).join(''));
+    const wallet = (stored.testWallet ??= Array.from(crypto.getRandomValues(new Uint8Array(16)), hexadecimal).join(''));
     return (await post<Schemas['WalletAnswer']>('/v1/test-wallet', { wallet, method, params })).result;
   },
 };
@@ -42,12 +41,12 @@ const testWallet: Wallet = {
 export const passkeyWallet: Wallet = {
   id: 'quorumbook.passkey',
   name: 'Passkey',
-  request: async (call) => (await import('./passkey')).request(call),
+  request: async (call) => (await onDemand(import('./passkey'))).request(call),
 };
 
 /** Makes a new passkey, and returns its wallet for `logIn`, which then needs no second touch. */
 export async function newPasskeyWallet(): Promise<Wallet> {
-  await (await import('./passkey')).createPasskey();
+  await (await onDemand(import('./passkey'))).createPasskey();
   return passkeyWallet;
 }
 
@@ -56,8 +55,12 @@ export const storedWallet: Wallet = {
   id: 'quorumbook.stored',
   name: 'This browser',
   async request(call) {
-    const secret = (localStorage.storedSecret ??= toHex(crypto.getRandomValues(new Uint8Array(32))));
-    return (await import('./key-wallet')).answerWithSecret(call, fromHex(secret));
+    if (!stored.storedSecret && !canStore())
+      throw new Error(
+        'This browser blocks site data, so it would lose your account. Allow cookies, or use another browser.',
+      );
+    const secret = (stored.storedSecret ??= toHex(crypto.getRandomValues(new Uint8Array(32))));
+    return (await onDemand(import('./key-wallet'))).answerWithSecret(call, fromHex(secret));
   },
 };
 
@@ -68,7 +71,7 @@ export const hasPasskeys = (): boolean =>
   Boolean(exchange.status?.passkeys) && 'PublicKeyCredential' in window && !IP_ADDRESS.test(location.hostname);
 
 /** Whether this browser has used a passkey here. A second one would be another wallet. */
-export const knowsPasskey = (): boolean => Boolean(localStorage.passkey);
+export const knowsPasskey = (): boolean => Boolean(stored.passkey);
 
 /** The wallets that can be used here without a passkey, the test wallet last. */
 export function wallets(): Wallet[] {
@@ -82,14 +85,11 @@ export function wallets(): Wallet[] {
 
 /** The wallet that logged in last. */
 export const currentWallet = (): Wallet | undefined =>
-  [...wallets(), passkeyWallet, storedWallet].find(({ id }) => id === localStorage.wallet);
+  [...wallets(), passkeyWallet, storedWallet].find(({ id }) => id === stored.wallet);
 
 /** The test wallet, for a visitor who has not logged in, and has never used another wallet here. */
 export const testWalletOnOffer = (): Wallet | undefined =>
-  exchange.status?.test_wallet &&
-  exchange.session &&
-  !exchange.session.address &&
-  (localStorage.wallet ?? TEST) === TEST
+  exchange.status?.test_wallet && exchange.session && !exchange.session.address && (stored.wallet ?? TEST) === TEST
     ? testWallet
     : undefined;
 
@@ -103,11 +103,12 @@ export const toHex = (bytes: Uint8Array): string => Array.from(bytes, hexadecima
 export const fromHex = (hex: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 
-/** Has the wallet sign that it wants to log in here. */
-export async function logIn(wallet: Wallet): Promise<void> {
+/** Has the wallet sign that it wants to log in here. `link` is the token of a link that works once. */
+export async function logIn(wallet: Wallet, link?: string): Promise<void> {
   const [address] = (await wallet.request({ method: 'eth_requestAccounts' })) as string[];
   if (!address) throw new Error('Your wallet shows no account. Unlock it, then try again.');
-  const session = await signIn(wallet, address).catch(async (error) => {
+  const session = await signIn(wallet, address, link).catch(async (error) => {
+    if (error instanceof Failure && error.code === 'wallet_ended') forget(wallet);
     // A contract wallet's signature is valid on one network only. Other wallets log in on any.
     const chain = exchange.status?.vault?.chain_id;
     const isInvalid = error instanceof Failure && error.code === 'signature_invalid';
@@ -115,16 +116,23 @@ export async function logIn(wallet: Wallet): Promise<void> {
     await useNetwork(wallet, chain);
     return signIn(wallet, address);
   });
-  localStorage.wallet = wallet.id;
+  stored.wallet = wallet.id;
   exchange.enter(session);
 }
 
-async function signIn(wallet: Wallet, address: string): Promise<Session> {
+/** Lets this browser sign up anew, after its key has ended. */
+function forget(wallet: Wallet): void {
+  delete stored.wallet;
+  if (wallet === storedWallet) delete stored.storedSecret;
+  if (wallet === passkeyWallet) delete stored.passkey;
+}
+
+async function signIn(wallet: Wallet, address: string, link?: string): Promise<Session> {
   const { message } = await post<Schemas['ChallengeText']>('/v1/login/challenge', { address });
   const text = `0x${toHex(new TextEncoder().encode(message))}`;
   const signature = await wallet.request({ method: 'personal_sign', params: [text, address] });
-  const session = await post<Session>('/v1/login', { message, signature });
-  localStorage.contractWallet = String(signature).length === KEY_SIGNATURE_LENGTH ? '' : session.address;
+  const session = await post<Session>('/v1/login', { message, signature, link });
+  stored.contractWallet = String(signature).length === KEY_SIGNATURE_LENGTH ? '' : session.address!;
   return session;
 }
 
@@ -134,7 +142,7 @@ const DELEGATION = '0xef0100'; // the code of an account that still has its own 
 /** Whether an address is a contract wallet. One that is not deployed yet is known by its signature. */
 export async function isContract(wallet: Wallet, address: string): Promise<boolean> {
   const code = String(await wallet.request({ method: 'eth_getCode', params: [address, 'latest'] }));
-  return code === '0x' ? localStorage.contractWallet === address : !code.startsWith(DELEGATION);
+  return code === '0x' ? stored.contractWallet === address : !code.startsWith(DELEGATION);
 }
 
 /** What went wrong in a wallet, in one sentence. */
@@ -143,8 +151,5 @@ export function walletTrouble(error: unknown): string {
   if (code === 'chain_unavailable') return 'The exchange cannot reach the network at the moment. Try again later.';
   if (code === REFUSED_BY_USER) return 'You refused in your wallet. No money was moved.';
   if (code === ALREADY_ASKED) return 'Your wallet already waits for your answer. Open it.';
-  // After an upgrade, the parts that an open page loads on demand have other names.
-  if (error instanceof TypeError && /module/.test(error.message))
-    return 'A part of this page did not load. Load the page again.';
   return message || 'The wallet did not answer.';
 }

@@ -1246,6 +1246,23 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/play/refunds': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List which of some markets were cancelled with a refund. Without a login, amounts are 0 */
+    get: operations['list_refunds'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/rewards': {
     parameters: {
       query?: never;
@@ -2808,10 +2825,13 @@ export interface components {
     /**
      * LoginRequest
      * @description The text, and what the wallet made of it.
+     *
+     *     With play money, `link` is what follows the `#` of a link that works once.
      */
     LoginRequest: {
       message: string;
       signature: string;
+      link?: string;
     };
     /**
      * OperatorLogin
@@ -2961,6 +2981,21 @@ export interface components {
       account: number | null;
       /** @default accepted */
       status: string;
+    };
+    /**
+     * Refunds
+     * @description Those of the markets that were refunded.
+     */
+    Refunds: {
+      data: components['schemas']['Refund'][];
+    };
+    /**
+     * Refund
+     * @description The caller's loss, which is returned. Below 0, a gain: it is taken back from free cash.
+     */
+    Refund: {
+      market: number;
+      amount: string;
     };
     /**
      * RewardTerms
@@ -3171,8 +3206,8 @@ export interface components {
      * Standing
      * @description Whether the caller may buy, split, convert and deposit. All else is always allowed.
      *
-     *     `code` is `ok`, `terms_not_accepted`, `country_blocked`, `country_unknown`, `network_blocked`
-     *     or `wallet_blocked`. Without a login, only country and network are checked.
+     *     `code` is `ok`, `terms_not_accepted`, `country_blocked`, `country_unknown`, `network_blocked`,
+     *     `wallet_blocked` or `on_break`. Without a login, only country and network are checked.
      */
     Standing: {
       code: string;
@@ -6625,6 +6660,37 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['Joined'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_refunds: {
+    parameters: {
+      query: {
+        markets: string;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Refunds'];
         };
       };
       /** @description Not done */

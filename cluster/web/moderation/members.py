@@ -1,0 +1,187 @@
+"""Operations with which moderators look after members."""
+
+from functools import partial
+from typing import Annotated, Final
+
+import msgspec
+from msgspec import Meta
+
+from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.catalogue.member_tables import MemberState
+from quorumbook.cluster.catalogue.moderation_tables import Role, add_request
+from quorumbook.cluster.catalogue.play_tables import add_invitation
+from quorumbook.cluster.catalogue.store import now_ms
+from quorumbook.cluster.web.http.lists import Page, PageQuery, paginate
+from quorumbook.cluster.web.http.problems import invalid
+from quorumbook.cluster.web.members import changes, listing
+from quorumbook.cluster.web.members.changes import Change, Target
+from quorumbook.cluster.web.moderation.requests import (
+    ModerationRequest,
+    outcome_of,
+    request_id_of,
+    require_founder,
+    require_moderator,
+)
+from quorumbook.cluster.web.routes.devices import NewLink
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.web.views.amounts import (
+    MONEY_PLACES,
+    Amount,
+    AmountError,
+    money_text,
+    read_amount,
+)
+
+operations: Final = Operations("Moderators")
+_INVITATION_MS: Final = 7 * 86_400_000
+
+
+class MembersQuery(PageQuery, frozen=True):
+    """Which page. `search` is a part of a name, or an account's number."""
+
+    search: Annotated[str, Meta(max_length=100)] = ""
+
+
+class MemberView(msgspec.Struct, frozen=True):
+    """A member. `cash` includes what orders have set aside, and `profit` is realized."""
+
+    account: int
+    name: str | None
+    role: Role
+    state: MemberState
+    invitation: str | None
+    joined_at: int
+    cash: str
+    profit: str
+
+
+class TradingPartner(msgspec.Struct, frozen=True):
+    """The member `partner` was on the other side of `percent` of an account's traded shares."""
+
+    account: int
+    partner: int
+    name: str | None
+    percent: int
+
+
+class TradingPartners(msgspec.Struct, frozen=True):
+    """One for each member who has traded with another in the last 30 days."""
+
+    data: list[TradingPartner]
+
+
+class MemberChange(msgspec.Struct, forbid_unknown_fields=True):
+    """What to do. Only `give` has an amount."""
+
+    action: Change
+    amount: Amount = "0"
+
+
+class NewSeason(msgspec.Struct, forbid_unknown_fields=True):
+    """With `top_up`, every member whose cash and shares are worth less is raised to the grant."""
+
+    name: Annotated[str, Meta(max_length=200)]
+    top_up: bool = False
+
+
+@operations.get("/v1/moderation/members", Access.TRADE)
+async def list_members(call: Call, query: MembersQuery) -> Page[MemberView]:
+    """List the members, the newest first."""
+    await require_moderator(call)
+    found = await call.services.play.read(
+        lambda one: listing.list_members(one, query.search, query.cursor, query.limit + 1)
+    )
+    return paginate(found, query, lambda one: one.account, _view)
+
+
+@operations.get("/v1/moderation/partners", Access.TRADE)
+async def list_trading_partners(call: Call) -> TradingPartners:
+    """List with which other member each one trades most."""
+    await require_moderator(call)
+    found = await call.services.play.read(partial(listing.find_partners, now_ms=now_ms()))
+    return TradingPartners(
+        [
+            TradingPartner(account, one.account, one.name or None, one.percent)
+            for account, one in found.items()
+        ]
+    )
+
+
+@operations.post("/v1/moderation/members/{account:int}")
+async def change_member(call: Call, body: MemberChange) -> ModerationRequest:
+    """Ban a member, give play money, or appoint a moderator.
+
+    Only a founder may `appoint`, `dismiss` and `forget`, or do anything to a moderator.
+    """
+    services, by = call.services, await require_moderator(call)
+    member, request_id = await _target(call), request_id_of(call, by)
+    try:
+        amount = read_amount(body.amount, MONEY_PLACES)
+    except AmountError as error:
+        raise invalid("amount", str(error)) from error
+    request = await services.play.write(
+        lambda one: changes.change_member(
+            one, by, body.action, member, amount=amount, request_id=request_id
+        )
+    )
+    await services.leaderboard.forget()
+    await services.permissions.refresh()
+    return await outcome_of(call, request.id)
+
+
+@operations.post("/v1/moderation/members/{account:int}/recovery")
+async def create_recovery_link(call: Call) -> NewLink:
+    """Make a link for a member who has lost a device. Only a founder may do this.
+
+    It works once, within a day. Its use ends the member's other devices, logins and API keys.
+    """
+    by = await require_founder(call)
+    add = partial(changes.add_recovery_link, by=by, member=await _target(call))
+    return NewLink(*await call.services.play.write(add))
+
+
+@operations.post("/v1/moderation/invitations")
+async def create_invitation(call: Call) -> NewLink:
+    """Make a link with which one person can join, within a week."""
+    by, expires_at = await require_moderator(call), now_ms() + _INVITATION_MS
+
+    def add(transaction: Transaction) -> str:
+        add_request(transaction, by, "invite", "", {}, state="done")
+        label = f"from account {call.caller.account}" if by else "from the founder"
+        return add_invitation(transaction, label, 1, expires_at)
+
+    return NewLink(f"/?invitation={await call.services.play.write(add)}", expires_at)
+
+
+@operations.post("/v1/moderation/seasons")
+async def begin_season(call: Call, body: NewSeason) -> ModerationRequest:
+    """Begin a season of the leaderboard, and end the one before. Only a founder may do this."""
+    by = await require_founder(call)
+    try:
+        request = await call.services.play.write(
+            lambda one: changes.start_season(
+                one, by, body.name, top_up=body.top_up, request_id=request_id_of(call, by)
+            )
+        )
+    except ValueError as error:
+        raise invalid("name", str(error)) from error
+    return await outcome_of(call, request.id)
+
+
+async def _target(call: Call) -> Target:
+    owners, account = call.services.owners, call.path["account"]
+    await owners.current()
+    return Target(account, owners.last_address_of(account))
+
+
+def _view(one: listing.Member) -> MemberView:
+    return MemberView(
+        one.account,
+        one.name or None,
+        one.role,
+        one.state,
+        one.invitation or None,
+        one.joined_at,
+        money_text(one.cash),
+        money_text(one.profit),
+    )

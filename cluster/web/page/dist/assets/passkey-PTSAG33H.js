@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-SERECLWN.js";import"./chunk-CNEJ2LJP.js";import"./chunk-CSFSW4QH.js";import"./chunk-QOF5QB54.js";import"./chunk-YHQLOSKB.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

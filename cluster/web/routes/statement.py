@@ -1,0 +1,90 @@
+"""A trader's own statement, as `quorumbook history export statement` writes it."""
+
+import csv
+from collections.abc import Iterable
+from functools import partial
+from io import StringIO
+from typing import Annotated, Final
+
+import msgspec
+from msgspec import Meta
+
+from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.paging import in_lists
+from quorumbook.client.history.records import StatementEntry
+from quorumbook.cluster.output import csv_text
+from quorumbook.cluster.web.http.problems import invalid, refused
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations
+
+operations: Final = Operations("History")
+_LINES_MAX: Final = 1_000
+
+
+class StatementQuery(msgspec.Struct, frozen=True):
+    """Which part. `decimal_comma` writes 0,40, with semicolons between columns."""
+
+    cursor: Annotated[str, Meta(max_length=200)] = ""
+    limit: Annotated[int, Meta(ge=1, le=_LINES_MAX)] = _LINES_MAX
+    decimal_comma: bool = False
+
+
+class StatementLines(msgspec.Struct, frozen=True):
+    """Lines of a CSV file. `next_cursor` asks for the next ones, and is null at the end."""
+
+    data: list[str]
+    next_cursor: str | None
+
+
+@operations.get("/v1/statement", Access.READ)
+async def get_statement(call: Call, query: StatementQuery) -> StatementLines:
+    """Get every change of the account's cash and shares as CSV, the oldest first.
+
+    The first line names the columns. For a wallet's login, the accounts of its agents follow.
+    """
+    services, accounts = call.services, await _own_accounts(call)
+    account, _, cursor = (query.cursor or accounts[0]).partition(":")
+    if account not in accounts:
+        raise invalid("cursor", "this is not a `next_cursor` of this statement")
+    if not await services.past.ask(lambda history: history.source().is_current):
+        raise refused("history_unavailable", "the history is behind, so trades would be missing")
+    page = await services.past.ask(
+        lambda history: history.scan(
+            StatementEntry, account=int(account), limit=query.limit, cursor=cursor
+        )
+    )
+    names = await services.store.read(partial(_names, [*{one.market for one in page.items}]))
+    comma = query.decimal_comma
+    rows = [] if query.cursor else [[*csv_text.head(StatementEntry), "event_name", "market_name"]]
+    rows += [
+        [*csv_text.cells(one, decimal_comma=comma), *names.get(one.market, ("", ""))]
+        for one in page.items
+    ]
+    following = next(iter(accounts[accounts.index(account) + 1 :]), None)
+    return StatementLines(
+        [_line(row, ";" if comma else ",") for row in rows],
+        f"{account}:{page.cursor}" if page.cursor else following,
+    )
+
+
+async def _own_accounts(call: Call) -> list[str]:
+    own, queries = call.account, call.services.exchange.client.queries
+    links = await queries.subaccounts(own) if call.caller.session else []
+    return [*map(str, (own, *sorted(one.account for one in links if one.owner == own)))]
+
+
+def _names(markets: list[int], transaction: Transaction) -> dict[int, tuple[str, ...]]:
+    return {
+        market: tuple(map(csv_text.safe_text, names))
+        for places, some in in_lists(markets)
+        for market, *names in transaction.rows(
+            "SELECT market, e.name, m.name FROM history_markets m "  # noqa: S608 - only placeholders
+            f"JOIN history_events e USING (event) WHERE market IN ({places})",
+            tuple(some),
+        )
+    }
+
+
+def _line(cells: Iterable[str], delimiter: str) -> str:
+    text = StringIO()
+    csv.writer(text, delimiter=delimiter).writerow(cells)
+    return text.getvalue().removesuffix("\r\n")
