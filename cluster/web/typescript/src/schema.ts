@@ -686,6 +686,26 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/statement': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /**
+     * Get every change of the account's cash and shares as CSV, the oldest first
+     * @description The first line names the columns. For a wallet's login, the accounts of its agents follow.
+     */
+    get: operations['get_statement'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/balances': {
     parameters: {
       query?: never;
@@ -1263,6 +1283,43 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/play/links': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /**
+     * Make a link that adds a device to the account. Needs a wallet's login, and play money
+     * @description The new device sends the token as `link` of POST /v1/login, within 15 minutes.
+     */
+    post: operations['create_device_link'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/play/links/check': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /** Get what a link does, without using it */
+    post: operations['check_link'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/rewards': {
     parameters: {
       query?: never;
@@ -1487,6 +1544,114 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/moderation/members': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List the members, the newest first */
+    get: operations['list_members'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/partners': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List with which other member each one trades most */
+    get: operations['list_trading_partners'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/members/{account}': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /**
+     * Ban a member, give play money, or appoint a moderator
+     * @description Only a founder may `appoint`, `dismiss` and `forget`, or do anything to a moderator.
+     */
+    post: operations['change_member'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/members/{account}/recovery': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /**
+     * Make a link for a member who has lost a device. Only a founder may do this
+     * @description It works once, within a day. Its use ends the member's other devices, logins and API keys.
+     */
+    post: operations['create_recovery_link'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/invitations': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /** Make a link with which one person can join, within a week */
+    post: operations['create_invitation'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/seasons': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /** Begin a season of the leaderboard, and end the one before. Only a founder may do this */
+    post: operations['begin_season'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/moderation/webhook': {
     parameters: {
       query?: never;
@@ -1537,6 +1702,28 @@ export interface paths {
      * @description A key with a budget of its own cannot do this.
      */
     post: operations['accept_terms'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/break': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get when the wallet's break ends */
+    get: operations['get_break'];
+    /**
+     * Take a break, or extend it. Nobody can shorten it. Needs a wallet's login
+     * @description It cancels all open orders. Until its end, the wallet, its API keys and its agents cannot buy
+     *     or deposit through the web APIs. They can still sell and withdraw.
+     */
+    put: operations['take_break'];
+    post?: never;
     delete?: never;
     options?: never;
     head?: never;
@@ -2387,6 +2574,14 @@ export interface components {
       changed_at: number;
     };
     /**
+     * StatementLines
+     * @description Lines of a CSV file. `next_cursor` asks for the next ones, and is null at the end.
+     */
+    StatementLines: {
+      data: string[];
+      next_cursor: string | null;
+    };
+    /**
      * Balances
      * @description Cash of an account in USDC: free, set aside for open orders, and on its way out.
      *
@@ -2998,6 +3193,31 @@ export interface components {
       amount: string;
     };
     /**
+     * NewLink
+     * @description A link on this site that works once.
+     */
+    NewLink: {
+      path: string;
+      expires_at: number;
+    };
+    /**
+     * LinkToken
+     * @description What follows the `#` of a link.
+     */
+    LinkToken: {
+      link: string;
+    };
+    /**
+     * LinkOffer
+     * @description What a link does, and to whose account.
+     */
+    LinkOffer: {
+      /** @enum {unknown} */
+      kind: 'device' | 'founder' | 'recovery';
+      account: number | null;
+      name: string | null;
+    };
+    /**
      * RewardTerms
      * @description What earns rewards. `referrals` is null while they are off.
      *
@@ -3186,6 +3406,71 @@ export interface components {
       picture: string;
     };
     /**
+     * Page[MemberView]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_MemberView_: {
+      data: components['schemas']['MemberView'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * MemberView
+     * @description A member. `cash` includes what orders have set aside, and `profit` is realized.
+     */
+    MemberView: {
+      account: number;
+      name: string | null;
+      /** @enum {unknown} */
+      role: 'founder' | 'member' | 'moderator';
+      /** @enum {unknown} */
+      state: 'active' | 'banned' | 'forgotten';
+      invitation: string | null;
+      joined_at: number;
+      cash: string;
+      profit: string;
+    };
+    /**
+     * TradingPartners
+     * @description One for each member who has traded with another in the last 30 days.
+     */
+    TradingPartners: {
+      data: components['schemas']['TradingPartner'][];
+    };
+    /**
+     * TradingPartner
+     * @description The member `partner` was on the other side of `percent` of an account's traded shares.
+     */
+    TradingPartner: {
+      account: number;
+      partner: number;
+      name: string | null;
+      percent: number;
+    };
+    /**
+     * MemberChange
+     * @description What to do. Only `give` has an amount.
+     */
+    MemberChange: {
+      /** @enum {unknown} */
+      action: 'appoint' | 'ban' | 'dismiss' | 'forget' | 'give' | 'unban';
+      /**
+       * @description An exact decimal number. Default: `"0"`
+       * @example 100
+       * @example 412.8
+       */
+      amount?: string;
+    };
+    /**
+     * NewSeason
+     * @description With `top_up`, every member whose cash and shares are worth less is raised to the grant.
+     */
+    NewSeason: {
+      name: string;
+      /** @description Default: `false` */
+      top_up?: boolean;
+    };
+    /**
      * WebhookView
      * @description Where messages go, and why the last one has failed. Both may be empty.
      */
@@ -3229,6 +3514,20 @@ export interface components {
      */
     TermsVersion: {
       version: string;
+    };
+    /**
+     * Break
+     * @description `ends_at` is null while there is no break.
+     */
+    Break: {
+      ends_at: number | null;
+    };
+    /**
+     * NewBreak
+     * @description When the break ends, at most five years from now.
+     */
+    NewBreak: {
+      ends_at: number;
     };
     /**
      * Entry
@@ -5404,6 +5703,39 @@ export interface operations {
       };
     };
   };
+  get_statement: {
+    parameters: {
+      query?: {
+        cursor?: string;
+        limit?: number;
+        decimal_comma?: boolean;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['StatementLines'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
   get_balances: {
     parameters: {
       query?: never;
@@ -6704,6 +7036,71 @@ export interface operations {
       };
     };
   };
+  create_device_link: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['NewLink'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  check_link: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['LinkToken'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['LinkOffer'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
   get_reward_terms: {
     parameters: {
       query?: never;
@@ -7151,6 +7548,208 @@ export interface operations {
       };
     };
   };
+  list_members: {
+    parameters: {
+      query?: {
+        cursor?: number;
+        limit?: number;
+        search?: string;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_MemberView_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_trading_partners: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['TradingPartners'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  change_member: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path: {
+        account: number;
+      };
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['MemberChange'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ModerationRequest'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  create_recovery_link: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path: {
+        account: number;
+      };
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['NewLink'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  create_invitation: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['NewLink'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  begin_season: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['NewSeason'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ModerationRequest'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
   get_webhook: {
     parameters: {
       query?: never;
@@ -7297,6 +7896,71 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['TermsOfUse'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_break: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Break'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  take_break: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['NewBreak'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Break'];
         };
       };
       /** @description Not done */
