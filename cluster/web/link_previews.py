@@ -7,6 +7,7 @@ from typing import Final
 from urllib.parse import quote
 
 from quorumbook.client import ClientError
+from quorumbook.cluster.catalogue.refunds import refunds_of
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.routes.public import about_event, show_market
 from quorumbook.cluster.web.routes.series import current_period
@@ -110,7 +111,12 @@ async def _odds(services: Services, event: int) -> str:
     if len(numbers) > _MARKETS_MAX:
         return ""
     await services.past.changes(numbers)  # All at once.
-    return odds_text(await asyncio.gather(*(show_market(services, one) for one in numbers)))
+    markets = await asyncio.gather(*(show_market(services, one) for one in numbers))
+    if services.owners.play_currency and markets and all(one.result for one in markets):
+        refunded = await services.play.read(lambda one: refunds_of(one, b"", numbers))
+        if len(refunded) == len(markets):
+            return "Cancelled. All bets were refunded."
+    return odds_text(markets)
 
 
 async def _is_shown_everywhere(services: Services, address: str) -> bool:

@@ -2,13 +2,15 @@
 
 import re
 import time
+from collections.abc import Iterator
 from functools import partial
 from typing import Final
 
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.deploy.kinds import Kind
+from tests.cluster.web.conftest import Venue, Venues
 from tests.cluster.web.test_front_page import open_period
 from tests.cluster.web.test_page import Visitor, chromium, offer
 from tests.cluster.web.test_page_events import operate
@@ -30,6 +32,14 @@ SOCKETS: Final = """{
   };
   window.silence = () => sockets.forEach((one) => (one.onmessage = one.onclose = null));
 }"""
+
+
+@pytest.fixture(scope="module")
+def venue(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
+    """Start an exchange: so many events would push those of other tests off the front page."""
+    own = Venues(tmp_path_factory)
+    yield own(Kind.TRIAL)
+    own.stop()
 
 
 def open_ticket(phone: Visitor, name: str) -> int:

@@ -14,13 +14,14 @@ from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_operator_page import type_in
 from tests.cluster.web.test_page import Visitor, chromium, offer
 from tests.cluster.web.test_page_events import Match, operate
+from tests.cluster.web.test_page_on_a_phone import venue
 from tests.cluster.web.test_page_trading import assert_accessible, new_market, phone
 from tests.cluster.web.test_titles import shown
 from tests.support.terminal import settle
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
-__all__ = ["chromium", "phone"]
+__all__ = ["chromium", "phone", "venue"]
 SCOTLAND: Final = "\U0001f3f4\U000e0067\U000e0062\U000e0073\U000e0063\U000e0074\U000e007f"
 WRITTEN: Final = f"{SCOTLAND} 👩\u200d🚀 علی\u200cپور\u200f Bundes\xadtag?"
 

@@ -6,6 +6,7 @@ import {
   answerOf,
   chanceOf,
   changeView,
+  isCancelled,
   isOver,
   likeliestFirst,
   pictureView,
@@ -98,6 +99,6 @@ function severalAnswers(markets: CardMarket[], path: Path): TemplateResult {
 /** Without `label`, a lone YES or NO looks like a button that buys. */
 function resultView(market: CardMarket, label = ''): TemplateResult {
   const answer = answerOf(market);
-  const tone = market.state === 'voided' ? undefined : winnerOf(market.result);
+  const tone = isCancelled(market) ? undefined : winnerOf(market.result);
   return html`<p class="result ${tone ?? ''}">${tone ? label : ''}${answer}</p>`;
 }

@@ -2,8 +2,9 @@
 import { html, type TemplateResult } from 'lit';
 import type { Described, Market } from './contract';
 import { exchange } from './exchange';
-import { answerOf, fullNameOf, sideName, winnerOf } from './market-words';
+import { answerOf, fullNameOf, isCancelled, sideName, winnerOf } from './market-words';
 import { closing, dollars, shares } from './numbers';
+import { refundOf, refundWords } from './refunds';
 
 /** The answer of an exclusive event that has won, or is proposed to. Only its own market has the proposal. */
 export const leaderOf = (markets: Market[]): Market | undefined =>
@@ -26,6 +27,8 @@ export const sourceView = ({ source, source_url: url }: Described): TemplateResu
 
 function explanation(market: Market): string {
   const { state, result, proposal } = market;
+  const refund = refundOf(market);
+  if (refund) return `${refundWords(refund)}.`;
   if (result !== null) {
     if (state === 'resolved' && winnerOf(result))
       return 'Shares of the right answer were paid out into the cash of their owners.';
@@ -43,7 +46,7 @@ export function resultView(market: Market, markets: Market[]): TemplateResult {
   const held = (['yes', 'no'] as const)
     .filter((outcome) => Number(position?.[outcome]))
     .map((outcome) => `${shares(position![outcome])} ${sideName(market, outcome)}`);
-  const leader = markets.length > 1 && leaderOf(markets);
+  const leader = markets.length > 1 && !isCancelled(market) && leaderOf(markets);
   return html`<section class="panel answer outcome" aria-label="Answer">
     <small>${fullNameOf(market)}</small>
     <h2>${answerOf(market)}</h2>

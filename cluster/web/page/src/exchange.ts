@@ -19,6 +19,7 @@ import type {
 } from './contract';
 import { isOutdated, isOver } from './market-words';
 import { usePlayCurrency } from './numbers';
+import { forgetRefunds } from './refunds';
 import { onWake } from './resuming';
 import { Stream } from './stream';
 import { Tickers } from './tickers';
@@ -129,6 +130,7 @@ class Exchange {
     proveOriginWith(session.csrf_token ?? '');
     if (other) {
       this.#leaveAccount?.();
+      forgetRefunds();
       this.balances = undefined;
       this.positions = [];
       this.orders = [];

@@ -79,6 +79,6 @@ function payoutView({ market: id, amount }: Activity): TemplateResult {
   const market = exchange.markets.get(id!);
   return html`<li>
     ${market ? html`<a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>` : ''}
-    <p>${market?.result ? html`<b>${answerOf(market)}.</b>` : ''} ${payoutWords(amount)}.</p>
+    <p>${market?.result ? html`<b>${answerOf(market)}.</b>` : ''} ${payoutWords(amount, market)}.</p>
   </li>`;
 }

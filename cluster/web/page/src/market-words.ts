@@ -3,6 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import { now } from './clock';
 import type { Card, CardMarket, Event, Market, Outcome, Side, Ticker } from './contract';
 import { cents, chance, complement, decimal, dollars, shortTime, volume } from './numbers';
+import { refundOf, refundWords } from './refunds';
 import { initialOf } from './visible-text';
 
 /** YES and NO, Up and Down, or the teams of a match. */
@@ -97,10 +98,13 @@ export const isOutdated = (loaded: Market, fresh: Market): boolean =>
 export const winnerOf = (result: string | null): Outcome | undefined =>
   result === null ? undefined : Number(result) === 1 ? 'yes' : Number(result) === 0 ? 'no' : undefined;
 
+export const isCancelled = (market: Pick<CardMarket, 'id' | 'state' | 'result'>): boolean =>
+  market.state === 'voided' || refundOf(market) !== undefined;
+
 /** What a market has come to, or is proposed to: YES, NO, or a price between them. */
 export const answerOf = (market: Omit<CardMarket, 'proposal'> & Partial<CardMarket>): string => {
-  const { state, result, proposal } = market;
-  if (state === 'voided') return 'Cancelled';
+  const { result, proposal } = market;
+  if (isCancelled(market)) return 'Cancelled';
   const price = result ?? proposal?.price;
   if (!price) return 'Answer to come';
   const winner = winnerOf(price);
@@ -108,8 +112,11 @@ export const answerOf = (market: Omit<CardMarket, 'proposal'> & Partial<CardMark
   return result === null ? `${proposal!.disputed ? 'Disputed' : 'Proposed'}: ${answer}` : answer;
 };
 
-export const payoutWords = (amount: string): string =>
-  Number(amount) ? `${dollars(amount)} was paid into your cash` : 'Your shares did not win';
+export function payoutWords(amount: string, market?: Market): string {
+  const refund = market && refundOf(market);
+  if (refund) return refundWords(refund);
+  return Number(amount) ? `${dollars(amount)} was paid into your cash` : 'Your shares did not win';
+}
 
 export function chanceView(market: Market): TemplateResult {
   if (isOver(market)) return html`<p class="chance"><b>${answerOf(market)}</b></p>`;

@@ -48,7 +48,6 @@ export class PageNotices extends View {
       const payout = event;
       noteTold(payout.market);
       this.payouts = [...this.payouts, payout].slice(-MOST_SHOWN);
-      exchange.learn([payout.market]).catch(() => undefined);
       setTimeout(() => this.#drop(payout), SHOWN_MS);
     });
   }
@@ -61,10 +60,11 @@ export class PageNotices extends View {
     return html`<div class="notices" role="status">
       ${reloadNotice()}${loginNotice()}${orderNotices()}
       ${this.payouts.map((payout) => {
+        exchange.learn([payout.market]).catch(() => undefined);
         const market = exchange.markets.get(payout.market);
         return html`<div class="panel">
           <p>
-            <b>${payoutWords(payout.amount)}</b>
+            <b>${payoutWords(payout.amount, market)}</b>
             ${market ? html`<a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>` : ''}
           </p>
           <button class="close" aria-label="Dismiss" @click=${() => this.#drop(payout)}>✕</button>

@@ -234,7 +234,7 @@ export class OrderTicket extends View {
       aria-label="Order"
       ?data-answer=${Boolean(this.answer)}
       @submit=${submit}
-      @toggle=${({ newState }: ToggleEvent) => this.#keepFocus(newState === 'open')}
+      @toggle=${({ newState }: ToggleEvent) => this.#toggled(newState === 'open')}
     >
       <div class="bar">
         <div class="name">
@@ -487,10 +487,16 @@ export class OrderTicket extends View {
     if (!this.querySelector('form')?.getClientRects().length) this.#release(false);
   }
 
+  #toggled(open: boolean): void {
+    this.#keepFocus(open);
+    if (open || !this.sent) return;
+    if (this.sent.state === 'done') forgetOrder(this.sent);
+    else this.#release();
+  }
+
   /** While the sheet is open, the rest of the page cannot be reached. */
   #keepFocus(open: boolean): void {
     this.isSheet = open;
-    if (!open && this.sent && this.sent.state !== 'done') this.#release();
     document.querySelectorAll('.top, .split > div, .buy').forEach((part) => part.toggleAttribute('inert', open));
   }
 }

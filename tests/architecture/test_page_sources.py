@@ -1,0 +1,25 @@
+"""The page reaches storage, clock and network only through the files that handle their failures."""
+
+import re
+from pathlib import Path
+from typing import Final
+
+import pytest
+
+SOURCES: Final = Path(__file__).parents[2] / "cluster/web/page/src"
+
+
+@pytest.mark.parametrize(
+    ("pattern", "owner"),
+    [
+        (r"\b(local|session)Storage\b", "storage.ts"),
+        (r"Date\.now\(|new Date\(\)", "clock.ts"),
+        (r"(?<!#)\bfetch\(", "api.ts"),
+        (r"new WebSocket", "stream.ts"),
+        (r"(?<!onDemand\()(?<!typeof )(?<!\(\) => )\bimport\(", "on-demand.ts"),
+        (r"post(<\w+>)?\('/v1/orders'", "sent-orders.ts"),
+    ],
+)
+def test_only_one_file_uses(pattern: str, owner: str) -> None:
+    users = [file.name for file in SOURCES.glob("*.ts") if re.search(pattern, file.read_text())]
+    assert users == [owner]
