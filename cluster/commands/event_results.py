@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 import click
+from quorumbook.cluster.parsing.joiners import without_joiners
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.records import MarketRecord
@@ -128,7 +129,10 @@ def correct(
 def _resolve(
     data: Path, event: int, winners: Sequence[str], evidence: str, *, is_correction: bool
 ) -> Result:
-    if len(evidence) > _EVIDENCE_MAX or not evidence.replace("\n", " ").isprintable():
+    if (
+        len(evidence) > _EVIDENCE_MAX
+        or not without_joiners(evidence).replace("\n", " ").isprintable()
+    ):
         raise click.UsageError(f"--evidence is plain text of up to {_EVIDENCE_MAX:,} characters")
 
     async def plan(client: Client) -> Decision:

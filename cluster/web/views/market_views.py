@@ -11,6 +11,7 @@ from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord, ScheduleRecord
 from quorumbook.client.streams.tickers import Ticker
+from quorumbook.cluster.catalogue.cancellation import CANCELLED
 from quorumbook.cluster.web.views.about import MS as MS  # noqa: PLC0414 - other views take it from here
 from quorumbook.cluster.web.views.about import About, Evidence, SeriesPeriod, TextChange
 from quorumbook.cluster.web.views.amounts import (
@@ -48,6 +49,8 @@ class Proposal(msgspec.Struct, frozen=True):
     price: str
     final_at: int | None
     disputed: bool
+    cancels: bool = False
+    """Whether a moderator has cancelled the question, so that a refund follows the payout."""
 
 
 class TickerView(msgspec.Struct, frozen=True):
@@ -242,7 +245,7 @@ def market_view(known: Known) -> MarketView:
     """Return a market as the API shows it."""
     record, event, ticker, details, schedule, about, change, about_event = known
     newest = ticker or record
-    state = newest.state
+    state, evidence = newest.state, _evidence(known)
     rules, times, terms = details.rules, details.times, details.terms
     return MarketView(
         id=record.number,
@@ -269,7 +272,7 @@ def market_view(known: Known) -> MarketView:
         closes_at=time_ms(times.closes_at_ns) if times else None,
         starts_at=time_ms((times.starts_at_ns if times else 0) or about.game_start_ns),
         result=price_text(record.price) if record.state in _FINAL else None,
-        proposal=_proposal(details.resolution),
+        proposal=_proposal(details.resolution, evidence),
         challenge_seconds=terms.challenge_seconds if terms else None,
         resolver_quorum=terms.quorum if terms else None,
         rules_hash=terms.rules_hash.hex() if terms and any(terms.rules_hash) else None,
@@ -285,7 +288,7 @@ def market_view(known: Known) -> MarketView:
         text_changes=about.changes,
         series=about.series,
         price_to_beat=about.price_to_beat,
-        evidence=_evidence(known),
+        evidence=evidence,
         up_or_down=about.up_or_down,
         sides=about.sides,
         postponed=about.postponed,
@@ -343,11 +346,12 @@ def _kind(kind: int) -> str:
     return EventKind(kind).name.lower()
 
 
-def _proposal(found: ResolutionRecord | None) -> Proposal | None:
+def _proposal(found: ResolutionRecord | None, evidence: Evidence | None) -> Proposal | None:
     if found is None or found.stage == ResolutionStage.ATTESTING:
         return None
     is_disputed = found.stage == ResolutionStage.DISPUTED
-    return Proposal(price_text(found.price), time_ms(found.final_at_ns), is_disputed)
+    cancels = evidence is not None and evidence.text == CANCELLED
+    return Proposal(price_text(found.price), time_ms(found.final_at_ns), is_disputed, cancels)
 
 
 def _fee(record: MarketRecord, schedule: ScheduleRecord | None) -> Fee:

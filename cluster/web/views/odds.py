@@ -32,6 +32,8 @@ def odds_text(markets: Sequence[MarketView]) -> str:
 def _result_text(ranked: Sequence[MarketView]) -> str:
     if all(one.state == "voided" for one in ranked):
         return "Cancelled."
+    if any(one.proposal and one.proposal.cancels for one in ranked):
+        return "Being cancelled, with a refund."
     decided = [one for one in ranked if one.result is not None or one.proposal]
     winners = [one for one in decided if _chance(one) == 1]
     if not winners and len(decided) < len(ranked):

@@ -38,7 +38,7 @@ function explanation(market: Market): string {
   if (state !== 'closed') return 'The answer is final. One moment…';
   if (!proposal) return 'Trading is over. The answer has not been proposed yet.';
   if (proposal.disputed) return 'The proposed answer is disputed. Somebody else decides.';
-  return `It becomes final${proposal.final_at ? ` on ${closing(proposal.final_at)}` : ''}, unless it is disputed or corrected.`;
+  return `${proposal.cancels ? 'All bets are refunded' : 'It becomes final'}${proposal.final_at ? ` on ${closing(proposal.final_at)}` : ''}, unless this is disputed or corrected.`;
 }
 
 export function resultView(market: Market, markets: Market[]): TemplateResult {

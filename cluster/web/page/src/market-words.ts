@@ -105,6 +105,7 @@ export const isCancelled = (market: Pick<CardMarket, 'id' | 'state' | 'result'>)
 export const answerOf = (market: Omit<CardMarket, 'proposal'> & Partial<CardMarket>): string => {
   const { result, proposal } = market;
   if (isCancelled(market)) return 'Cancelled';
+  if (result === null && proposal?.cancels) return 'Being cancelled';
   const price = result ?? proposal?.price;
   if (!price) return 'Answer to come';
   const winner = winnerOf(price);

@@ -1,0 +1,58 @@
+"""A first bet at the guide's liquidity, and what the page says when its question is cancelled."""
+
+from playwright.sync_api import expect
+
+from tests.cluster.play.test_page import (
+    SIGN_UP,
+    NewPhone,
+    chromium,
+    exchange,
+    new_phone,
+    pytestmark,
+)
+from tests.support.web.moderators import Moderator, soon
+from tests.support.web.play_exchange import PlayExchange
+
+__all__ = ["chromium", "exchange", "new_phone", "pytestmark"]
+
+
+def test_default_bet_fills_whole_and_its_refund_is_told(
+    exchange: PlayExchange, new_phone: NewPhone
+) -> None:
+    moderator, phone = Moderator(exchange), new_phone()
+    event, (market,) = moderator.ask("Will it hail?", liquidity=2_000, challenge_seconds=0)
+
+    def on_offer() -> float:
+        asks = moderator.browser("GET", f"/v1/markets/{market}/book").json["asks"]
+        return sum(float(price) * float(shares) for price, shares in asks)
+
+    soon(lambda: on_offer() > 100)
+    page = phone.page
+    page.goto(f"/events/{event}?side=yes")
+    phone.tap("Buy YES with play money")
+    phone.tap(SIGN_UP)
+    phone.expect_bet()
+    phone.check("bet")
+    soon(lambda: page.evaluate("Object.keys(localStorage).some(one => /^payouts from/.test(one))"))
+    page.goto("/licenses.txt")
+
+    moderator.do("cancel", event)
+    soon(lambda: b"bets were refunded" in moderator.browser("GET", f"/events/{event}").content)
+    page.goto(f"/events/{event}")
+    expect(page.locator(".last-visit")).to_contain_text("Cancelled. All bets were refunded")
+    expect(page.locator(".outcome")).to_contain_text("All bets were refunded")
+    expect(page.locator(".cash")).to_contain_text("1,000.00")
+    phone.check("refund")
+
+
+def test_cancellation_that_is_not_final_does_not_look_like_a_result(
+    exchange: PlayExchange, new_phone: NewPhone
+) -> None:
+    moderator, phone = Moderator(exchange), new_phone(color_scheme="dark")
+    event, _ = moderator.ask("Who cooks?", "Kim", "Lee")
+    moderator.do("cancel", event)
+    soon(lambda: b"Being cancelled" in moderator.browser("GET", f"/events/{event}").content)
+
+    phone.page.goto(f"/events/{event}")
+    expect(phone.page.locator(".outcome h2")).to_have_text("Being cancelled")
+    phone.check("cancellation")
