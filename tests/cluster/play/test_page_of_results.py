@@ -1,5 +1,6 @@
 """A first bet at the guide's liquidity, and what the page says when its question is cancelled."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.cluster.play.test_page import (
@@ -8,19 +9,19 @@ from tests.cluster.play.test_page import (
     chromium,
     exchange,
     new_phone,
-    pytestmark,
 )
 from tests.support.web.moderators import Moderator, soon
 from tests.support.web.play_exchange import PlayExchange
 
-__all__ = ["chromium", "exchange", "new_phone", "pytestmark"]
+__all__ = ["chromium", "exchange", "new_phone"]
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
 
 def test_default_bet_fills_whole_and_its_refund_is_told(
     exchange: PlayExchange, new_phone: NewPhone
 ) -> None:
     moderator, phone = Moderator(exchange), new_phone()
-    event, (market,) = moderator.ask("Will it hail?", liquidity=2_000, challenge_seconds=0)
+    event, (market,) = moderator.ask("Will it hail?", liquidity=2_000, challenge_seconds=1)
 
     def on_offer() -> float:
         asks = moderator.browser("GET", f"/v1/markets/{market}/book").json["asks"]
