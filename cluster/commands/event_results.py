@@ -5,7 +5,6 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 import click
-from quorumbook.cluster.parsing.joiners import without_joiners
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.records import MarketRecord
@@ -26,6 +25,7 @@ from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.market_table import RESOLVED
 from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.parsing.joiners import without_joiners
 from quorumbook.cluster.venue.results import Step, proposed_price, steps_for, take
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
 from quorumbook.node.domain.terms import MarketState

@@ -2275,6 +2275,8 @@ export interface components {
       price: string;
       final_at: number | null;
       disputed: boolean;
+      /** @default false */
+      cancels: boolean;
     };
     /**
      * Fee

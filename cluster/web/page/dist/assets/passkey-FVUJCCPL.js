@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-YGYATRER.js";import"./chunk-BB5EMAZ2.js";import"./chunk-4UBO2FPT.js";import"./chunk-SKM5VICX.js";import"./chunk-DCOJFSUZ.js";import"./chunk-CWLRGC5B.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
