@@ -284,7 +284,11 @@ def _report(exchange: Started) -> Result:
         f"node {leader.node} leads in term {leader.term}; core {leader.build.form}; data in {root}",
         *([traits.line()] if traits else []),
         *(line.replace("USDC", currency or "USDC") for line in lines),
-        *([f"play money: {currency}; see `quorumbook play --help`"] if currency else []),
+        *(
+            [f"play money: {currency}; `quorumbook play founder` prints your link"]
+            if currency
+            else []
+        ),
         *(f"open {one.url}" for one in web if one.process),
     )
 

@@ -119,7 +119,8 @@ def test_founder_gets_an_exchange_with_its_own_name_behind_tls(
         with caddy(proxy):
             settle(stranger.is_served)
             join_and_bet(stranger, type_in(invite, base_port)[0].strip())
-            *_, shown, status = type_in(run, base_port)
+            link, shown, status = type_in(run, base_port)
+        assert f"{stranger.url}/login" in link
         assert "users: 1;" in shown
         assert "First season" in shown
         assert "granter" in status

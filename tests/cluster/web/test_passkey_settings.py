@@ -97,7 +97,14 @@ def proxy(venue: Venue, tmp_path: Path) -> Iterator[Browser]:
 def test_proxy_serves_the_page_itself_and_no_script_of_a_web_process_can_run(
     proxy: Browser,
 ) -> None:
-    for path in ("/", "/portfolio", "/events/1", "/.well-known/webauthn"):
+    for path in (
+        "/",
+        "/portfolio",
+        "/events/1",
+        "/account",
+        "/moderate/new",
+        "/.well-known/webauthn",
+    ):
         page = proxy("GET", path)
         assert b'<meta name="vault"' in page.content, path
         assert page.headers["content-security-policy"] == POLICY
