@@ -73,7 +73,7 @@ async def edit(job: Job) -> None:
     if asked.closes_at is not None:
         await _move_close(job, question, asked.closes_at * 10**6)
     await job.store.write(partial(_write_texts, question=question, asked=asked))
-    await job.save(summary=f'edited "{question.title}"')
+    await job.save(summary=f'edited "{asked.title or question.title}"')
 
 
 def _write_texts(transaction: Transaction, question: Question, asked: QuestionEdit) -> None:

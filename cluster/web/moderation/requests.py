@@ -16,6 +16,7 @@ from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request, Rol
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, not_found
 from quorumbook.cluster.web.routes.play import require_play_money
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.web.trading.acting import is_stopped
 
 operations: Final = Operations("Moderators")
 ANSWER_SECONDS: Final = 5.0
@@ -62,7 +63,8 @@ async def get_own_role(call: Call) -> OwnRole:
     if caller.access is Access.OPERATOR:
         return OwnRole("founder")
     role_of = partial(tables.role_of, address=caller.address)
-    return OwnRole(await call.services.store.read(role_of) if caller.session else "member")
+    role = await call.services.store.read(role_of) if caller.session else "member"
+    return OwnRole("member" if role == "member" or await is_stopped(call) else role)
 
 
 @operations.get("/v1/moderation/requests", Access.TRADE)

@@ -14,7 +14,7 @@ from quorumbook.client.history.queries import History
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.cluster.backups.contents import Contents
 from quorumbook.cluster.backups.web_tables import load_tables
-from quorumbook.cluster.catalogue import play_tables, reward_terms
+from quorumbook.cluster.catalogue import moderation_tables, play_tables, reward_terms, webhook
 from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day, statement_of
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.catalogue.tables import Kind, write_entry, write_picture
@@ -26,7 +26,7 @@ from quorumbook.cluster.machines.server_settings import database_setup
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.rewards import dues
 from quorumbook.cluster.rewards.calculator import Calculator
-from quorumbook.cluster.web.leader_names import _note_change
+from quorumbook.cluster.web.leader_names import note_change
 from quorumbook.node.domain.terms import Intent
 from tests.support.history.exchange import ME, Exchange
 from tests.support.history.postgresql_server import PostgresqlServer
@@ -97,7 +97,7 @@ class Site:
         migrate_web(self.of["web"])
         record(self.exchange, self.of["recorder"])
         with closing(open_database(self.of["web"])) as web, web.transaction() as transaction:
-            _note_change(transaction, b"a table that no migration creates")
+            note_change(transaction, b"a table that no migration creates")
 
 
 @pytest.fixture(scope="module", params=["new", "older", "restored"])
@@ -164,6 +164,23 @@ def test_operator_and_payer_of_rewards_work_with_their_roles(site: Site, tmp_pat
         for role, knows_cost in (("operator", True), ("recorder", False)):
             patch.setenv("QUORUMBOOK_HISTORY", site.of[role])
             assert ("rewards" in Terminal(tmp_path)("history", "revenue")) == knows_cost
+
+
+@pytest.mark.slow
+def test_granter_serves_moderators_with_its_role(site: Site) -> None:
+    with closing(open_database(site.of["web"])) as database, database.transaction() as one:
+        moderation_tables.set_role(one, b"m" * 20, "moderator")
+        asked = moderation_tables.add_request(one, b"m" * 20, "ask", "", {"title": "Rain?"})
+        webhook.set_webhook(one, "unused", "site")
+    with closing(open_database(site.of["granter"])) as database, database.transaction() as one:
+        done, hook = asked._replace(state="done"), webhook.Webhook("unused", "site", "{}")
+        assert moderation_tables.waiting_requests(one) == [asked]
+        assert moderation_tables.update_request(one, asked, done)
+        assert moderation_tables.requests_after(one, "ask", 0, 1) == [done]
+        assert moderation_tables.last_requests(one, 1) == [done]
+        reward_terms.exclude(one, b"q" * 20, 1)
+        webhook.note_posted(one, hook)
+        assert webhook.read_webhook(one) == hook
 
 
 @pytest.mark.slow

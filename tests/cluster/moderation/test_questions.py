@@ -12,13 +12,12 @@ import pytest
 from PIL import Image
 
 from quorumbook.cluster.catalogue.moderation_tables import set_role
-from quorumbook.cluster.catalogue.webhook import set_webhook
 from quorumbook.cluster.deploy.play import start_granter
 from quorumbook.cluster.local.process_table import signal_lock_holder
 from quorumbook.cluster.local.side_processes import lock_file, running
 from quorumbook.cluster.service.probe import OK
 from quorumbook.cluster.venue.clients import read
-from quorumbook.cluster.web.moderation import questions, requests, webhook
+from quorumbook.cluster.web.app import OPERATIONS
 from tests.support.web.browser import Browser
 from tests.support.web.moderators import QUESTIONS, Moderator, soon, tables_of
 from tests.support.web.play_exchange import PlayExchange, play_exchange
@@ -26,6 +25,8 @@ from tests.support.web_server import answers, web_server
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 BODIES = {
+    "MemberChange": {"action": "ban"},
+    "NewSeason": {"name": "Mine"},
     "NewQuestion": {"title": "Mine?"},
     "QuestionResult": {"winner": 0},
     "NewPicture": {"content": ""},
@@ -54,22 +55,34 @@ def cash(member: Browser) -> float:
     return float(member("GET", "/v1/balances").json["cash"])
 
 
-def statuses_of_all_operations(caller: Browser) -> set[int]:
+def statuses_of_all_operations(caller: Browser, but: str = "") -> set[int]:
     return {
-        caller(one.method, re.sub(r"\{.*\}", "1", one.path), one.body and BODIES.get(one.body.__name__, {})).status
-        for module in (questions, requests, webhook)
-        for one in module.operations.all
-        if one.path != "/v1/moderation"
+        caller(
+            one.method,
+            re.sub(r"\{.*\}", "1", one.path),
+            one.body and BODIES.get(one.body.__name__, {}),
+        ).status
+        for one in OPERATIONS
+        if one.path.startswith("/v1/moderation/") and one.path != but
     }
 
 
-def test_nobody_but_a_moderators_login_may_moderate(exchange: PlayExchange, moderator: Moderator) -> None:
+def test_nobody_but_a_moderators_login_may_moderate(
+    exchange: PlayExchange, moderator: Moderator
+) -> None:
     made = moderator.browser("POST", "/v1/api-keys", {"scopes": ["read", "trade"]}).json
     program = Browser(exchange.url)
     assert statuses_of_all_operations(program) == {401}
     program.key = (made["key"]["id"], made["secret"])
-    assert statuses_of_all_operations(program) == statuses_of_all_operations(exchange.user()) == {403}
+    assert (
+        statuses_of_all_operations(program) == statuses_of_all_operations(exchange.user()) == {403}
+    )
     assert moderator.browser("PUT", "/v1/moderation/webhook", {"url": ""}).status == 403
+
+    stopped = Moderator(exchange).browser
+    account = stopped("GET", "/v1/session").json["account"]
+    exchange.terminal("risk", "stop", "account", str(account))
+    assert statuses_of_all_operations(stopped) == {403}
 
     with tables_of(exchange) as transaction:
         set_role(transaction, moderator.address, "member")
@@ -98,17 +111,27 @@ def test_title_can_be_asked_again_and_edited_and_keeps_its_quotes(moderator: Mod
     soon(lambda: moderator.shown(first, "ask") + moderator.shown(event, "ask") == ["0.51", "0.81"])
     Image.new("RGB", (2_000, 1_000), "red").save(file, "PNG")
     good, bad = (
-        moderator.browser("POST", "/v1/moderation/pictures", {"content": base64.b64encode(one).decode()})
+        moderator.browser(
+            "POST", "/v1/moderation/pictures", {"content": base64.b64encode(one).decode()}
+        )
         for one in (file.getvalue(), b"<svg/>")
     )
     closes_at = int(time.time() + 86_400) * 1_000
 
     moderator.do("edit", event, title="Patch?", closes_at=closes_at, **good.json)
 
-    soon(lambda: moderator.shown(event, "name") + moderator.shown(event, "closes_at") == ["Patch?", closes_at])
+    soon(
+        lambda: (
+            moderator.shown(event, "name") + moderator.shown(event, "closes_at")
+            == ["Patch?", closes_at]
+        )
+    )
     shown = moderator.event(event)
     assert (shown["name"], shown["text_changes"][0]["before"], bad.status) == ("Patch?", title, 422)
-    assert Image.open(BytesIO(moderator.browser("GET", shown["picture"]).content)).size == (400, 200)
+    assert Image.open(BytesIO(moderator.browser("GET", shown["picture"]).content)).size == (
+        400,
+        200,
+    )
     soon(lambda: moderator.shown(event, "ask") == ["0.81"])
     assert moderator.do("close", event) == 'closed "Patch?"'
     assert "ended for good" in moderator.do("edit", event, closes_at=0)
@@ -119,7 +142,9 @@ def test_wrong_winner_is_corrected_and_then_cancelled(moderator: Moderator) -> N
     bet(moderator.browser, red)
     assert "no result to correct" in moderator.do("correct", event, winner=red)
     assert "choose one" in moderator.do("resolve", event, winner=0)
-    assert re.search(r": Red, while holding 100\S* YES of Red", moderator.do("resolve", event, winner=red))
+    assert re.search(
+        r": Red, while holding 100\S* YES of Red", moderator.do("resolve", event, winner=red)
+    )
     assert "proposed already" in moderator.do("resolve", event, winner=blue)
 
     moderator.do("correct", event, winner=blue, evidence="Blue won 2:1.")
@@ -135,7 +160,9 @@ def test_wrong_winner_is_corrected_and_then_cancelled(moderator: Moderator) -> N
 
 
 @pytest.mark.parametrize("is_paid", [False, True])
-def test_cancel_returns_every_stake(exchange: PlayExchange, moderator: Moderator, *, is_paid: bool) -> None:
+def test_cancel_returns_every_stake(
+    exchange: PlayExchange, moderator: Moderator, *, is_paid: bool
+) -> None:
     event, (market, *_) = moderator.ask("Who is first?", "A", "B", "C", challenge_seconds=1)
     winner, loser = exchange.user(), exchange.user()
     bet(winner, market)
@@ -150,19 +177,23 @@ def test_cancel_returns_every_stake(exchange: PlayExchange, moderator: Moderator
     soon(lambda: cash(winner) == cash(loser) == 1_000)
 
 
-def test_nothing_happens_twice_after_a_retry_or_a_crash(exchange: PlayExchange, moderator: Moderator) -> None:
+def test_nothing_happens_twice_after_a_retry_or_a_crash(
+    exchange: PlayExchange, moderator: Moderator
+) -> None:
     root, (decided, (market,)) = exchange.terminal.data, moderator.ask("Before the crash?")
     moderator.do("resolve", decided, winner=market)
     proposal = read(root, lambda client: client.queries.resolution(market))
-    signal_lock_holder(lock_file(root, "granter"), running(root / "granter") or 0, signal.SIGKILL)
+    signal_lock_holder(lock_file(root, "granter"), signal.SIGKILL)
     soon(lambda: not running(root / "granter"))
     with tables_of(exchange) as transaction:  # As if it had died before it noted their ends.
         transaction.execute(
-            "UPDATE web_moderation_requests SET state = 'waiting', progress = '{}' WHERE asked_by = ?",
+            "UPDATE web_moderation_requests SET state = 'waiting', progress = '{}' "
+            "WHERE asked_by = ?",
             (moderator.address,),
         )
     first, second = (
-        moderator.browser("POST", QUESTIONS, {"title": "Meanwhile?"}, Idempotency_Key="k") for _ in range(2)
+        moderator.browser("POST", QUESTIONS, {"title": "Meanwhile?"}, Idempotency_Key="k")
+        for _ in range(2)
     )
     start_granter(exchange.terminal.deployment)
 
@@ -175,20 +206,22 @@ def test_nothing_happens_twice_after_a_retry_or_a_crash(exchange: PlayExchange, 
 def test_webhook_gets_each_piece_of_news_once(exchange: PlayExchange) -> None:
     founder = Moderator(exchange, "founder")
     old, (old_market,) = founder.ask("Old news?")
-    with web_server(answers(404)) as gone, web_server(answers(429, Retry_After="1"), answers(204, b"")) as chat:
+    with (
+        web_server(answers(404)) as gone,
+        web_server(answers(429, Retry_After="1"), answers(204, b"")) as chat,
+    ):
 
         def posted() -> list[str]:
             texts = [json.loads(one.body)["content"].split("\n")[0] for one in chat.asked[1:]]
             return [one for one in texts if "news?" in one or "appear here" in one]
 
         def connect(url: str) -> None:
-            with tables_of(exchange) as transaction:
-                set_webhook(transaction, url, exchange.url)
+            assert exchange.terminal("play", "webhook", url)["host"] == "127.0.0.1"
 
         assert founder.browser("PUT", "/v1/moderation/webhook", {"url": chat.url}).status == 422
         connect(f"{gone.url}/secret")
         soon(lambda: "404" in founder.browser("GET", "/v1/moderation/webhook").json["trouble"])
-        assert "make a new webhook" in exchange.granter_health()
+        soon(lambda: "make a new webhook" in exchange.granter_health())
         assert "secret" not in exchange.granter_health()
         connect(f"{chat.url}/secret")
         soon(posted)

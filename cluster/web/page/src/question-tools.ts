@@ -5,7 +5,7 @@ import { exchange, RELOAD_MS } from './exchange';
 import { Loading } from './loading';
 import { isOver, titleOf } from './market-words';
 import { lastRequests, requestView, Sender } from './moderator-requests';
-import { duration, shares } from './numbers';
+import { shares } from './numbers';
 import './question-form';
 import { go } from './routes';
 import { choice } from './tabs';
@@ -20,6 +20,19 @@ const ACTIONS = {
 };
 type Action = keyof typeof ACTIONS;
 const NEWS_MS = 1_200; // the server reads changed texts once a second
+
+const UNITS = [
+  ['day', 86_400],
+  ['hour', 3_600],
+  ['minute', 60],
+  ['second', 1],
+] as const;
+
+/** "in 5 minutes" */
+function after(seconds: number): string {
+  const [unit, size] = UNITS.find(([, size]) => seconds % size === 0)!;
+  return new Intl.RelativeTimeFormat('en').format(seconds / size, unit);
+}
 
 /** A moderator's buttons on an event's page. It dispatches `changed` when the event should be read again. */
 @customElement('question-tools')
@@ -127,7 +140,7 @@ export class QuestionTools extends View {
   #consequence(action: Action): string {
     if (action === 'close') return 'Nobody can bet after this, and betting cannot open again.';
     const seconds = Math.max(...this.#markets.map((one) => (one.result === null && one.challenge_seconds) || 0));
-    const when = seconds ? `in ${duration(seconds * 1_000)}` : 'at once';
+    const when = seconds ? after(seconds) : 'at once';
     if (action === 'cancel') return `Losses are returned and gains are taken back ${when}. You cannot undo this.`;
     const end = this.#markets.every(isOver) ? '' : 'Betting ends now. ';
     return `${end}Winners are paid ${when}. ${seconds ? 'Until then, you can correct the result.' : ''}`;
