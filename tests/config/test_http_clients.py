@@ -163,8 +163,11 @@ def imports_client(path: Path) -> bool:
     """Return whether a source imports a library that sends HTTP requests."""
     names: set[str] = set()
     for node in ast.walk(ast.parse(path.read_text())):
-        if isinstance(node, ast.Import | ast.ImportFrom):
-            names |= {getattr(node, "module", None) or "", *(one.name for one in node.names)}
+        if isinstance(node, ast.Import):
+            names |= {one.name for one in node.names}
+        elif isinstance(node, ast.ImportFrom):
+            names |= {node.module or "", *(f"{node.module}.{one.name}" for one in node.names)}
+            names |= {one.name for one in node.names} & _CONNECTIONS
     return bool((names | {one.partition(".")[0] for one in names}) & (_LIBRARIES | _CONNECTIONS))
 
 
