@@ -113,6 +113,13 @@ def refunded_totals(
     }
 
 
+def refunding_request(transaction: Transaction, market: int) -> str:
+    """Return the id of the request that has recorded a market's refund; "" if none has."""
+    query = f"SELECT request FROM web_member_refunds r WHERE market = ? AND {_VALID} LIMIT 1"  # noqa: S608
+    row = transaction.row(query, (market,))
+    return str(row[0]) if row else ""
+
+
 def refunds_of(transaction: Transaction, address: bytes, markets: Sequence[int]) -> dict[int, int]:
     """Return those of the markets that are refunded, with what was due to an address."""
     return {

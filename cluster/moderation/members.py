@@ -9,10 +9,12 @@ from quorumbook.client import RejectedError
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.catalogue.member_tables import inactive_members
+from quorumbook.cluster.catalogue.moderation_tables import find_request
 from quorumbook.cluster.catalogue.play_tables import read_settings
-from quorumbook.cluster.catalogue.refunds import MEMBER_ACCOUNTS, note_refund
+from quorumbook.cluster.catalogue.refunds import MEMBER_ACCOUNTS, note_refund, refunding_request
 from quorumbook.cluster.moderation import payments
 from quorumbook.cluster.moderation.jobs import Action, Job, NotYetError, RequestError
+from quorumbook.cluster.output.console import usdc
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState, Scope, StopReason
@@ -31,6 +33,7 @@ async def refund(job: Job, markets: Sequence[int]) -> None:
         if any(one.state not in _DECIDED or one.sweeps for one in records):
             raise NotYetError("the refund follows when the shares are paid out")
         await payments.await_turn(job)
+        await job.store.write(partial(_require_no_broken_refund, markets=records))
         due: Counter[int] = Counter()
         for one in records:
             note = partial(note_refund, market=one, request=job.request.id)
@@ -90,6 +93,20 @@ MEMBER_ACTIONS: Final[Mapping[str, Action]] = {
     "give": give,
     "top_up": top_up,
 }
+
+
+def _require_no_broken_refund(transaction: Transaction, markets: Sequence[MarketRecord]) -> None:
+    """Raise RequestError if a restore has ended an earlier refund: it may have paid a part."""
+    due: Counter[int] = Counter()
+    for market in markets:
+        earlier = find_request(transaction, refunding_request(transaction, market.number))
+        if earlier and earlier.state == "failed" and earlier.progress.get("due") != []:
+            due.update(note_refund(transaction, market, earlier.id))
+    if owed := [f"{usdc(amount)} to account {one}" for one, amount in sorted((+due).items())]:
+        raise RequestError(
+            "an earlier refund was interrupted, and may have paid a part. Give what is missing of: "
+            + "; ".join(owed)
+        )
 
 
 def _missing_cash(transaction: Transaction) -> tuple[Counter[int], list[Row]]:

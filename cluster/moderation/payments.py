@@ -14,10 +14,13 @@ from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.source import read_source, require_readable
 from quorumbook.cluster.catalogue.moderation_tables import waiting_requests
-from quorumbook.cluster.moderation.jobs import Job, NotYetError
+from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
+from quorumbook.cluster.output.console import usdc
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.protocol.messages import EXECUTIONS
 
+AT_ONCE: Final = 50
+"""Then grants and other requests have their turn."""
 _LOOK_SECONDS: Final = 0.05
 _LOOKS: Final = 100
 _BEHIND: Final = "the history is behind: `quorumbook status` shows whether its recorder runs"
@@ -48,41 +51,53 @@ async def plan(job: Job, due: Mapping[int, int]) -> None:
 
 
 async def pay(job: Job) -> None:
-    """Pay what is left of the plan. Raises NotYetError."""
+    """Pay the next part of the plan. Raises NotYetError until all is paid."""
     client, progress = job.client, job.request.progress
     if not progress["due"]:
         return
-    # The number is read before the history. So if a deposit from before a crash arrives after
-    # that reading, the engine rejects the next one, and the history is read again.
-    cursor = (await client.queries.treasury()).deposit_cursor
-    await _await_history(job)
+    # The number of deposits is read before the history. So if a deposit from before a crash
+    # arrives after that reading, the engine rejects the next one, and the history is read again.
+    treasury = await client.queries.treasury()
+    log_index = await _await_history(job)
+    if log_index < progress["after_index"] or treasury.withdrawals < progress["after_withdrawal"]:
+        raise RequestError("the exchange was restored to a time before this payment")
+    cursor, kept = treasury.deposit_cursor, progress.get("kept", 0)
     try:
-        for account, amount in progress["due"]:
-            is_sent = await job.store.read(
-                partial(_is_sent, account=account, amount=amount, after=progress["after_index"])
+        for account, amount in progress["due"][:AT_ONCE]:
+            sent = await job.store.read(
+                partial(_sent, account=account, amount=amount, after=progress["after_index"])
             )
             if amount < 0:
-                if not is_sent:
-                    await _request_cash(client, account, -amount)
+                kept += -amount - (sent or await _request_cash(client, account, -amount))
                 await _confirm_one(client, account, progress["after_withdrawal"])
-            elif not is_sent:
+            elif not sent:
                 cursor += 1
                 await client.admin.deposit(account, amount, cursor)
     except RejectedError as error:  # To fail would leave some members paid, and others not.
         raise NotYetError(error.explanation) from error
-    await job.save(due=[])
+    if rest := progress["due"][AT_ONCE:]:
+        await job.save(due=rest, kept=kept)
+        raise NotYetError(f"accounts still to be paid: {len(rest):,}")
+    summary = (
+        f"{progress.get('summary', 'refunded')}; gains of {usdc(kept)} could not be taken back"
+    )
+    await job.save(due=[], **({"summary": summary} if kept else {}))
 
 
-async def _request_cash(client: Client, account: int, most: int) -> None:
+async def _request_cash(client: Client, account: int, most: int) -> int:
+    """Request a withdrawal of up to `most`, and return its amount."""
     if any(await client.queries.withdrawal_terms()):  # A gain may be below the usual minimum.
         await client.admin.set_withdrawal_terms(minimum=0, fee=0, per_day=0)
     record = await client.queries.account(account)
-    if record and record.cash_free:
-        try:
-            await client.accounts.request_withdrawal(min(most, record.cash_free), account=account)
-        except RejectedError as error:
-            if error.code not in _OUT_OF_REACH:
-                raise
+    amount = min(most, record.cash_free) if record else 0
+    try:
+        if amount:
+            await client.accounts.request_withdrawal(amount, account=account)
+    except RejectedError as error:
+        if error.code not in _OUT_OF_REACH:
+            raise
+        return 0
+    return amount
 
 
 async def _confirm_one(client: Client, account: int, after: int) -> None:
@@ -95,20 +110,21 @@ async def _confirm_one(client: Client, account: int, after: int) -> None:
         await client.admin.confirm_withdrawal(numbers[0])
 
 
-def _is_sent(transaction: Transaction, account: int, amount: int, after: int) -> bool:
+def _sent(transaction: Transaction, account: int, amount: int, after: int) -> int:
     kind, most = (EntryType.DEPOSIT, amount) if amount > 0 else (EntryType.WITHDRAWAL, -1)
     query = (
-        "SELECT 1 FROM history_entries WHERE account = ? AND market = 0 AND log_index > ? "
+        "SELECT amount FROM history_entries WHERE account = ? AND market = 0 AND log_index > ? "
         "AND kind = ? AND amount BETWEEN ? AND ? LIMIT 1"
     )
-    return transaction.row(query, (account, after, int(kind), amount, most)) is not None
+    row = transaction.row(query, (account, after, int(kind), amount, most))
+    return abs(int(row[0])) if row else 0
 
 
-async def _await_history(job: Job) -> None:
+async def _await_history(job: Job) -> int:
     log_index = (await job.client.queries.status(linearizable=True)).log_index
     for _ in range(_LOOKS):
         if await job.store.read(_complete_index) >= log_index:
-            return
+            return log_index
         await asyncio.sleep(_LOOK_SECONDS)
     raise NotYetError(_BEHIND)
 

@@ -9,7 +9,7 @@ from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request, rol
 from quorumbook.cluster.catalogue.seasons import begin_season
 from quorumbook.cluster.web.http.problems import Problem, invalid
 from quorumbook.cluster.web.leader_names import note_change, remove_name
-from quorumbook.cluster.web.members.links import add_link, end_access
+from quorumbook.cluster.web.members.links import add_link, end_access, end_founders_links
 from quorumbook.cluster.web.views.amounts import money_text
 
 Change = Literal["ban", "unban", "give", "forget", "appoint", "dismiss"]
@@ -61,6 +61,8 @@ def add_recovery_link(transaction: Transaction, by: bytes, member: Target) -> tu
     """Return the path and the end of a link that replaces a member's devices. Raises Problem."""
     transaction.lock(SCHEMA)
     _require_member(transaction, member)
+    if by not in {FOUNDER, member.address} and role_of(transaction, member.address) == "founder":
+        raise Problem(403, "operator_required", "only the command line changes a founder")
     subject = f"account {member.account}"
     moderation_tables.add_request(transaction, by, "recover", subject, {}, state="done")
     return add_link(transaction, "recovery", member.address)
@@ -112,6 +114,8 @@ def _require_right(transaction: Transaction, by: bytes, change: Change, address:
 
 
 def _apply(transaction: Transaction, change: Change, address: bytes) -> None:
+    if change not in {"give", "unban"}:
+        end_founders_links(transaction, address)
     if change == "appoint":
         if state_of(transaction, address) == "banned":
             raise Problem(409, "account_stopped", "this member is banned: lift the ban first")

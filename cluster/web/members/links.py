@@ -11,7 +11,7 @@ from typing import Final, Literal, NamedTuple
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.catalogue import play_tables
 from quorumbook.cluster.catalogue.member_tables import SCHEMA, state_of
-from quorumbook.cluster.catalogue.moderation_tables import add_request, set_role
+from quorumbook.cluster.catalogue.moderation_tables import add_request, role_of, set_role
 from quorumbook.cluster.catalogue.store import now_ms
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.login.tables import KEYS, LOGINS
@@ -112,6 +112,7 @@ def confirm_wallet(transaction: Transaction, wallet: bytes) -> None:
 def end_access(transaction: Transaction, address: bytes, *, but_link: str = "") -> None:
     """End a member's wallets, links, logins and API keys, also the keys of its agents."""
     transaction.lock(SCHEMA)
+    end_founders_links(transaction, address)
     _set_wallet(transaction, address, address, has_ended=True)
     transaction.execute(
         "UPDATE web_member_wallets SET has_ended = 1, changed_ns = ? WHERE address = ?",
@@ -125,6 +126,13 @@ def end_access(transaction: Transaction, address: bytes, *, but_link: str = "") 
     KEYS.end(transaction, [one.id for one in keys], now_ms())
     logins = LOGINS.select(transaction, "address = ?", (address,))
     LOGINS.end(transaction, [one.name for one in logins], now_ms())
+
+
+def end_founders_links(transaction: Transaction, address: bytes) -> None:
+    """End the recovery links that a founder, or whoever had the founder's phone, may have made."""
+    if role_of(transaction, address) == "founder":
+        statement = "DELETE FROM web_member_links WHERE kind = 'recovery' AND address <> ?"
+        transaction.execute(statement, (address,))
 
 
 def _make_founder(transaction: Transaction, address: bytes) -> None:

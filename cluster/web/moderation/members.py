@@ -95,14 +95,15 @@ async def list_members(call: Call, query: MembersQuery) -> Page[MemberView]:
 
 
 @operations.get("/v1/moderation/partners", Access.TRADE)
-async def list_trading_partners(call: Call) -> TradingPartners:
-    """List with which other member each one trades most."""
-    await require_moderator(call)
-    found = await call.services.play.read(partial(listing.find_partners, now_ms=now_ms()))
+async def list_trading_partners(call: Call, query: MembersQuery) -> TradingPartners:
+    """List with whom the members of a page trade most, as of up to two minutes ago."""
+    shown = {one.account for one in (await list_members(call, query)).data}
+    found = await call.services.play.partners()
     return TradingPartners(
         [
             TradingPartner(account, one.account, one.name or None, one.percent)
             for account, one in found.items()
+            if account in shown
         ]
     )
 

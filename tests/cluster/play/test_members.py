@@ -11,12 +11,18 @@ import pytest
 from quorumbook.client import Client
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, add_request, waiting_requests
+from quorumbook.cluster.catalogue.moderation_tables import (
+    FOUNDER,
+    add_request,
+    last_requests,
+    waiting_requests,
+)
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.deploy.play import start_granter
 from quorumbook.cluster.deploy.programs import GRANTER
 from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.moderation.jobs import run_requests
+from quorumbook.cluster.moderation import payments
+from quorumbook.cluster.moderation.jobs import Job, run_requests
 from quorumbook.cluster.moderation.members import MEMBER_ACTIONS, refund
 from quorumbook.cluster.venue.clients import trade
 from tests.cluster.play.test_exchange import cash, new_wallet
@@ -119,7 +125,7 @@ async def run_with_kills(client: Client, store: Store, market: int) -> int:
     def killing(step: Callable[..., Awaitable[Any]], *, is_write: bool) -> Any:
         async def run(*values: Any, **options: Any) -> Any:
             result = await step(*values, **options)
-            if is_write and next(writes) % 2:
+            if is_write and next(writes) % 4:
                 return result
             if not is_write:
                 next(commands)
@@ -129,6 +135,7 @@ async def run_with_kills(client: Client, store: Store, market: int) -> int:
 
     actions = {**MEMBER_ACTIONS, "cancel": lambda job: refund(job, [market])}
     with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(payments, "AT_ONCE", 2)
         for owner, name in (
             (client.admin, "deposit"),
             (client.admin, "confirm_withdrawal"),
@@ -236,7 +243,7 @@ def test_forgotten_member_has_no_name_login_or_place(
 
 
 def test_top_up_counts_shares_and_orders_and_the_list_names_partners(
-    exchange: PlayExchange,
+    exchange: PlayExchange, founder: Browser
 ) -> None:
     rich, poor, third = (named(exchange, name) for name in ("Rich", "Poor", "Third"))
     decided, running = new_market(exchange), new_market(exchange)
@@ -250,6 +257,8 @@ def test_top_up_counts_shares_and_orders_and_the_list_names_partners(
     settle(lambda: [cash(one) for one in (rich, poor, third)] == ["1300", "850", "900"])
     (listed,) = exchange.terminal("play", "members", "poor")["members"]
     assert listed["partner"] == {"account": account(rich), "name": "Rich", "percent": 75}
+    (shown,) = founder("GET", "/v1/moderation/partners?search=third").json["data"]
+    assert (shown["name"], shown["percent"]) == ("Poor", 100)
 
 
 def test_refund_of_a_paid_result_and_gifts_are_paid_once_through_kills(
@@ -270,12 +279,55 @@ def test_refund_of_a_paid_result_and_gifts_are_paid_once_through_kills(
             for action in ("give", "cancel", "give", "cancel"):
                 add_request(transaction, FOUNDER, action, "", gift)
         sent = trade(exchange.terminal.data, lambda client: run_with_kills(client, store, market))
+        with store.database.transaction() as transaction:
+            ended = last_requests(transaction, 4)
 
     assert sent == 7  # Three deposits, and two withdrawals of two commands each.
     settle(lambda: [cash(one) for one in members] == ["1000", "0", "1600"])
+    assert any("gains of 150.0" in one.progress.get("summary", "") for one in ended)
     refunds = winner("GET", f"/v1/play/refunds?markets={market},{market + 1}").json["data"]
     assert refunds == [{"market": market, "amount": "-0.5"}]
     settle(lambda: leaders(loser)["Wrong"] == leaders(loser)["Won"] == ("0", "0"))
     assert leaders(loser, f"?season={season}")["Wrong"] == ("0", "0")
     exchange.terminal("play", "season", "Later")
     assert leaders(loser, f"?season={season + 1}")["Wrong"] == ("0", "0")
+
+
+def test_refund_from_after_a_restored_log_fails_and_the_next_says_what_is_owed(
+    exchange: PlayExchange,
+) -> None:
+    loser, market = exchange.user(), new_market(exchange)
+    bet(market, exchange.user(), loser, 20)
+    pay_yes(exchange, market)
+
+    async def plan_in_lost_log(job: Job, due: dict[int, int]) -> None:
+        await job.save(due=[*due.items()], after_index=1 << 50, after_withdrawal=0)
+
+    with without_granter(exchange) as store, pytest.MonkeyPatch.context() as patch:
+        patch.setattr(payments, "plan", plan_in_lost_log)
+        with store.database.transaction() as transaction:
+            for _ in range(2):
+                add_request(transaction, FOUNDER, "cancel", "event 0", {})
+        sent = trade(exchange.terminal.data, lambda client: run_with_kills(client, store, market))
+        with store.database.transaction() as transaction:
+            second, first = last_requests(transaction, 2)
+
+    assert (sent, first.state, second.state) == (0, "failed", "failed")
+    assert second.reason.endswith(f"10.000000 to account {account(loser)}")
+
+
+def test_founder_cannot_take_another_and_a_dismissal_ends_the_links(
+    exchange: PlayExchange, founder: Browser
+) -> None:
+    wallet, member = new_wallet(), exchange.user()
+    use(exchange.url, exchange.terminal("play", "founder")["link"], wallet)
+    second = exchange.user(wallet)
+    refused, made = (
+        second("POST", f"/v1/moderation/members/{account(one)}/recovery")
+        for one in (founder, member)
+    )
+    assert refused.status == 403
+
+    exchange.terminal("play", "moderator", str(account(second)), "--dismiss")
+
+    assert use(exchange.url, made.json["path"], new_wallet()) == "link_unknown"

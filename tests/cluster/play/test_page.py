@@ -89,7 +89,7 @@ class Phone:
         assert self.errors == []
 
 
-COUNT_PROMPTS = """{
+COUNT_PROMPTS = """if (navigator.credentials) {
   window.prompts = 0;
   for (const name of ['create', 'get']) {
     const ask = navigator.credentials[name].bind(navigator.credentials);
@@ -303,6 +303,23 @@ def test_account_of_a_browser_moves_to_a_passkey_that_outlasts_cleared_data(
     expect(new.page.locator(".cash")).to_be_visible()
     assert new.get("/v1/session")["account"] == old.get("/v1/session")["account"]
     assert len(new.device.passkeys()) == 1
+
+
+def test_member_who_has_joined_twice_replaces_the_browsers_key(
+    exchange: PlayExchange, new_phone: NewPhone
+) -> None:
+    play(exchange, "set", "--everybody")
+    first, phone = exchange.user(), new_phone()
+    phone.page.goto(first("POST", "/v1/play/links").json["path"])
+    phone.tap("Join")
+    phone.tap("Sign up without a passkey")
+    expect(phone.page.get_by_text("You are logged in to another account.")).to_be_visible()
+
+    phone.tap("Continue without a passkey")
+    phone.tap("Replace the key")
+
+    expect(phone.page).to_have_url(re.compile("portfolio"))
+    assert phone.get("/v1/session")["account"] == first("GET", "/v1/session").json["account"]
 
 
 def test_leaderboard_shows_the_season_that_runs_and_offers_the_others(

@@ -18,6 +18,7 @@ _REAL: Final = {
     "test_money",
     "test_order_lookups",
     "test_order_states",
+    "test_own_account",
     "test_polymarket_api",
     "test_public_positions",
     "test_request_input",

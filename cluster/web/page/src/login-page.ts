@@ -8,6 +8,7 @@ import { Loading } from './loading';
 import { sentence } from './order-words';
 import { CHAT_APP, getGrant, knownWallet, newWallet, openDialog, STORED } from './play-join';
 import { entitle, go } from './routes';
+import { stored } from './storage';
 import { hasPasskeys, logIn, passkeyWallet, storedWallet, type Wallet } from './wallet';
 
 type Offer = Schemas['LinkOffer'];
@@ -25,11 +26,17 @@ async function check(): Promise<Offer | string> {
   });
 }
 
+function newStoredWallet(): Wallet {
+  delete stored.storedSecret;
+  return storedWallet;
+}
+
 /** The page of a link that works once. Only a tap uses the link. */
 @customElement('login-page')
 export class LoginPage extends ActingView {
   readonly #offer = new Loading(check);
   readonly #opened = (): void => void this.#offer.start();
+  #isKeyTaken = false; // this browser's key has another account
   #unanswered?: Wallet; // the link may be used, and then works only with this wallet
 
   override connectedCallback(): void {
@@ -72,6 +79,12 @@ export class LoginPage extends ActingView {
       </p>
       ${own && account && own !== account ? html`<p><b>You are logged in to another account.</b> This logs you out of it.</p>` : ''}
       ${this.alert()}
+      ${
+        this.#isKeyTaken
+          ? html`<p>You can also replace this browser’s key. <b>Its other account is then lost.</b></p>
+              ${this.button('Replace the key', use(newStoredWallet))}`
+          : ''
+      }
       ${this.button(
         known || !hasPasskeys() ? 'Continue' : 'Continue with a new passkey',
         use(() => known ?? newWallet()),
@@ -100,6 +113,7 @@ export class LoginPage extends ActingView {
     const wallet = this.#unanswered ?? (await choose());
     await logIn(wallet, token()).catch((error) => {
       if (error instanceof Failure) this.#unanswered = error.status === 'rejected' ? undefined : wallet;
+      this.#isKeyTaken = wallet === storedWallet && error.code === 'wallet_in_use';
       throw error;
     });
     await getGrant();

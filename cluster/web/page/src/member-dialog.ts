@@ -42,7 +42,7 @@ export async function sendOnce(path: string, body: object, done: string): Promis
   const request = path + JSON.stringify(body);
   if (!unanswered.has(request)) unanswered.set(request, newKey());
   const answer = await post<Schemas['ModerationRequest']>(path, body, unanswered.get(request)).catch((error) => {
-    if (error instanceof Failure && error.status === 'rejected') unanswered.delete(request);
+    if (error instanceof Failure && error.code === 'request_failed') unanswered.delete(request);
     throw error;
   });
   unanswered.delete(request);

@@ -23,11 +23,12 @@ export class MembersPage extends View {
   #cursors: string[] = []; // of the pages up to this one
   #typing?: ReturnType<typeof setTimeout>;
   #timer?: ReturnType<typeof setInterval>;
-  readonly #partners = new Loading(() => get<Schemas['TradingPartners']>('/v1/moderation/partners'));
-  readonly #members = new Loading(() => {
-    const cursor = this.#cursors.length ? `&cursor=${this.#cursors.at(-1)}` : '';
-    return get<List<Member>>(`/v1/moderation/members?search=${encodeURIComponent(this.#search)}${cursor}`);
-  });
+  readonly #partners = new Loading(() => get<Schemas['TradingPartners']>(`/v1/moderation/partners?${this.#query}`));
+  readonly #members = new Loading(() => get<List<Member>>(`/v1/moderation/members?${this.#query}`));
+
+  get #query(): string {
+    return `search=${encodeURIComponent(this.#search)}${this.#cursors.length ? `&cursor=${this.#cursors.at(-1)}` : ''}`;
+  }
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -60,7 +61,7 @@ export class MembersPage extends View {
         maxlength="100"
         @input=${search}
       />
-      <p class="news" role="status">${this.news}</p>
+      <p class="success" role="status">${this.news}</p>
       ${this.#members.show((page) => this.#list(page))} ${this.#partners.show(() => html``, 0)}
       <invitation-panel class="panel stack"></invitation-panel>
       ${this.isFounder ? html`<season-panel></season-panel>` : ''}
@@ -69,6 +70,7 @@ export class MembersPage extends View {
 
   #turnTo(cursors: string[]): void {
     this.#cursors = cursors;
+    void this.#partners.start();
     void this.#members.start();
   }
 
@@ -147,7 +149,7 @@ export class SeasonPanel extends ActingView {
         shares</label
       >
       <button ?disabled=${this.isBusy}>${this.isBusy ? 'One moment…' : 'Begin the season'}</button>
-      <p class="news" role="status">${this.news}</p>
+      <p class="success" role="status">${this.news}</p>
       ${this.alert()}
     </form>`;
   }

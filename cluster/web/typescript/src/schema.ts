@@ -1568,7 +1568,7 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** List with which other member each one trades most */
+    /** List with whom the members of a page trade most, as of up to two minutes ago */
     get: operations['list_trading_partners'];
     put?: never;
     post?: never;
@@ -7585,7 +7585,11 @@ export interface operations {
   };
   list_trading_partners: {
     parameters: {
-      query?: never;
+      query?: {
+        cursor?: number;
+        limit?: number;
+        search?: string;
+      };
       header?: never;
       path?: never;
       cookie?: never;
