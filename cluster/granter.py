@@ -6,6 +6,7 @@ Whether somebody has had a grant is read from the exchange, so no crash or resto
 """
 
 import asyncio
+import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, suppress
 from dataclasses import dataclass
@@ -41,6 +42,8 @@ from quorumbook.node.domain.codes import Code
 PREFIX: Final = "quorumbook_granter"
 LOOK_SECONDS: Final = 0.25
 _AGAIN_SECONDS: Final = 1.0
+_WAITING_SECONDS: Final = 2.0
+"""Between two tries of the same requests. A cancellation may wait for a day."""
 _AT_ONCE: Final = 100
 _RACES: Final = frozenset({Code.ACCOUNT_EXISTS, Code.DEPOSIT_ALREADY_CREDITED})
 """Another granter, an operator, or a command from before a crash was faster."""
@@ -103,6 +106,8 @@ class Granter:
         self._client = client
         self._store = store
         self._status = status
+        self._tried: list[str] = []
+        self._try_again_at = 0.0
 
     async def run(self) -> None:
         """Serve for ever. Raises DeploymentError if the exchange's money may be real."""
@@ -148,7 +153,8 @@ class Granter:
 
     async def _moderate(self) -> None:
         """Run the moderators' requests, unless another granter does."""
-        if not await self._store.read(waiting_requests):
+        waiting = [one.id for one in await self._store.read(waiting_requests)]
+        if not waiting or (waiting == self._tried and time.monotonic() < self._try_again_at):
             return
         await self._require_play_money()
         release = await asyncio.to_thread(self._store.database.claim, "moderation")
@@ -158,6 +164,7 @@ class Granter:
                 await run_requests(self._client, self._store, requests, ACTIONS)
             finally:
                 release()
+        self._tried, self._try_again_at = waiting, time.monotonic() + _WAITING_SECONDS
 
 
 def _work(transaction: Transaction) -> tuple[int, list[Waiting]]:

@@ -41,7 +41,6 @@ _OTHER_SCHEMAS: Final = (
     member_tables,
 )
 """Modules with tables and migrations of their own, which a database may lack."""
-_RESTORED: Final = "a backup was restored: check whether this has happened, and ask again if not"
 _ROWS: Final = 200
 """In memory at a time; a picture is a row."""
 
@@ -111,9 +110,6 @@ def load_tables(file: Path, database: Database, *, only: str = "") -> None:
         for other in _OTHER_SCHEMAS:
             for one in (database, copy) if copy.version(other.SCHEMA) else ():
                 one.migrate(other.SCHEMA, other.MIGRATIONS)
-        if copy.version(moderation_tables.SCHEMA):
-            with copy.transaction() as changed:  # They may have run since the backup.
-                moderation_tables.fail_waiting(changed, _RESTORED)
         with (
             copy.transaction(read_only=True) as source,
             database.transaction(limits=MAINTENANCE_LIMITS) as target,
@@ -132,6 +128,9 @@ def load_tables(file: Path, database: Database, *, only: str = "") -> None:
                 )
                 for rows in _rows_of(source, table, columns):
                     target.execute_many(statement, rows)
+            if not only and target.has_table(moderation_tables.REQUESTS):
+                # The copy's may have run since. The database's own may be ahead of the log.
+                moderation_tables.fail_waiting(target)
 
 
 def _take_changes(source: Transaction, target: Transaction) -> None:
@@ -145,6 +144,11 @@ def _take_changes(source: Transaction, target: Transaction) -> None:
         source.rows("SELECT kind, number, changed_at FROM web_catalogue"),
     )
     member_tables.drop_older_rows(source, target)
+    if source.has_table("web_moderators"):
+        target.execute_many(
+            "DELETE FROM web_moderators WHERE address = ? AND changed_ns < ?",
+            source.rows("SELECT address, changed_ns FROM web_moderators"),
+        )
     if source.has_table("web_play_seasons"):  # A season or an invitation ends only once.
         target.execute_many(
             "UPDATE web_play_seasons SET ended_at = ? WHERE number = ? AND ended_at = 0",

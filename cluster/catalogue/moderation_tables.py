@@ -16,6 +16,7 @@ SCHEMA: Final = "web_moderation"
 REQUESTS: Final = "web_moderation_requests"
 FOUNDER: Final = b""
 """Stands for the operator's login and the command line, which have no wallet."""
+RESTORED: Final = "a backup was restored: check whether this has happened, and ask again if not"
 Role = Literal["founder", "moderator", "member"]
 """A founder is a moderator who may also appoint others."""
 State = Literal["waiting", "done", "failed"]
@@ -23,7 +24,10 @@ State = Literal["waiting", "done", "failed"]
 
 def _create(transaction: Transaction) -> None:
     for statement in (
-        "TABLE web_moderators (address BYTEA PRIMARY KEY, role TEXT NOT NULL)",
+        (
+            "TABLE web_moderators (address BYTEA PRIMARY KEY, role TEXT NOT NULL, "
+            "changed_ns BIGINT NOT NULL)"
+        ),
         (
             f"TABLE {REQUESTS} (id TEXT PRIMARY KEY, asked_ns BIGINT NOT NULL, "
             "asked_by BYTEA NOT NULL, action TEXT NOT NULL, subject TEXT NOT NULL, "
@@ -77,7 +81,8 @@ def all_moderators(transaction: Transaction) -> dict[bytes, Role]:
 
 def set_role(transaction: Transaction, address: bytes, role: Role) -> None:
     """Change a role. "member" is stored too, so that a backup's older role never wins."""
-    transaction.upsert("web_moderators", ("address", "role"), [(address, role)], key=("address",))
+    row = (address, role, time.time_ns())
+    transaction.upsert("web_moderators", ("address", "role", "changed_ns"), [row], key=("address",))
 
 
 def add_request(
@@ -153,11 +158,11 @@ def update_request(transaction: Transaction, before: Request, after: Request) ->
     )
 
 
-def fail_waiting(transaction: Transaction, reason: str) -> None:
-    """End all requests that wait."""
+def fail_waiting(transaction: Transaction) -> None:
+    """End all requests that wait, after a restore."""
     transaction.execute(
         "UPDATE web_moderation_requests SET state = 'failed', reason = ? WHERE state = 'waiting'",
-        (reason,),
+        (RESTORED,),
     )
 
 

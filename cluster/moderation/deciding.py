@@ -7,19 +7,21 @@ import msgspec
 
 from quorumbook.client import RejectedError
 from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.catalogue.cancellation import CANCELLED
 from quorumbook.cluster.catalogue.questions import QuestionResult
+from quorumbook.cluster.catalogue.refunds import refunds_of
 from quorumbook.cluster.catalogue.tables import write_evidence
 from quorumbook.cluster.markets.model import evidence_hash
 from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
 from quorumbook.cluster.moderation.members import refund
 from quorumbook.cluster.moderation.question import Question, question_of
-from quorumbook.cluster.output.console import shares
+from quorumbook.cluster.output.console import shares, usdc
 from quorumbook.cluster.venue.results import Step, proposed_price, steps_for, take
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
+from quorumbook.node.domain.terms import ResolutionStage
 from quorumbook.node.domain.units import PRICE_SCALE
 
-_CANCELLED: Final = "A moderator has cancelled this question. Bets are refunded after the payout."
 _FINAL: Final = "the result is paid and final: if it is wrong, cancel and refund the question"
 _PASSING: Final = frozenset(
     {
@@ -64,28 +66,37 @@ async def resolve(job: Job) -> None:
 
 async def cancel(job: Job) -> None:
     """Pay a question out at its last prices unless it is paid, and then refund it."""
-    if "markets" not in job.request.progress:
-        await _close(job, await question_of(job))
-        question = await question_of(job)  # Now its last prices stay.
-        stake, before = await _own_stake(job, question), await _proposed(job, question)
-        last = {one.number: one.last_price for one in question.unsettled}
-        if question.event.exclusive:
-            prices = divide(PRICE_SCALE - question.event.price_sum, last)
-        else:
-            prices = {market: price or PRICE_SCALE // 2 for market, price in last.items()}
-        steps = await steps_for(job.client, prices, exclusive=False)
-        # A proposed winner comes first: it must not become final beside the new prices.
-        steps.sort(key=lambda one: -before.get(one.market, 0))
-        await _take(job, question, steps, _CANCELLED)
-        await job.save(
-            markets=[one.number for one in question.markets],
-            title=question.title,
-            summary=f'cancelled "{question.title}"{stake}',
-        )
-    await refund(job, job.request.progress["markets"])
+    question, is_new = await question_of(job), "title" not in job.request.progress
+    stake = await _own_stake(job, question) if is_new else job.request.progress["stake"]
+    pending = [await job.client.queries.resolution(one.number) for one in question.unsettled]
+    # A proposal that was disputed since would never be paid.
+    if is_new or not all(one and one.stage == ResolutionStage.PROPOSED for one in pending):
+        await _close(job, question)
+        await _propose_last_prices(job, await question_of(job))
+    summary = f'cancelled "{question.title}"{stake}'
+    if is_new:
+        await job.save(title=question.title, stake=stake, summary=summary)
+    markets = [one.number for one in question.markets]
+    await refund(job, markets)
+    own = await job.store.read(lambda one: refunds_of(one, job.request.asked_by, markets))
+    if (returned := sum(own.values())) > 0:
+        await job.save(summary=f"{summary}, and got a loss of {usdc(returned)} back")
 
 
-def divide(total: int, last_prices: Mapping[int, int]) -> dict[int, int]:
+async def _propose_last_prices(job: Job, question: Question) -> None:
+    last = {one.number: one.last_price for one in question.unsettled}
+    if question.event.exclusive:
+        prices = _divide(PRICE_SCALE - question.event.price_sum, last)
+    else:
+        prices = {market: price or PRICE_SCALE // 2 for market, price in last.items()}
+    before = await _proposed(job, question)
+    steps = await steps_for(job.client, prices, exclusive=False)
+    # A proposed winner comes first: it must not become final beside the new prices.
+    steps.sort(key=lambda one: -before.get(one.market, 0))
+    await _take(job, question, steps, CANCELLED)
+
+
+def _divide(total: int, last_prices: Mapping[int, int]) -> dict[int, int]:
     """Return prices near the last ones that add up to `total`. A last price of 0 is none."""
     untraded = sum(not one for one in last_prices.values())
     usual = max(1, (total - sum(last_prices.values())) // max(1, untraded))

@@ -8,16 +8,17 @@ from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
-from typing import Any
+from typing import Any, Final
 
 import structlog
 
 from quorumbook.client import ArgumentError, Client, ClientError, RejectedError
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.catalogue.moderation_tables import Request, State, update_request
+from quorumbook.cluster.catalogue.moderation_tables import RESTORED, Request, State, update_request
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.output.failure import DeploymentError
 
+_DATABASE_FAILS: Final = "the database fails; the granter's log says why"
 _log = structlog.get_logger()
 
 
@@ -79,6 +80,9 @@ async def run_requests(
 async def _run(job: Job, actions: Mapping[str, Action]) -> tuple[State, str]:
     if job.request.action not in actions:
         return "failed", "the granter does not know this action: upgrade it"
+    planned_at = job.request.progress.get("after_index")  # Of a payment.
+    if planned_at and planned_at > (await job.client.queries.status(linearizable=True)).log_index:
+        return "failed", RESTORED
     try:
         await actions[job.request.action](job)
     except NotYetError as error:
@@ -87,7 +91,11 @@ async def _run(job: Job, actions: Mapping[str, Action]) -> tuple[State, str]:
         return "waiting" if error.wait_ns else "failed", error.explanation
     except (RequestError, DeploymentError, ArgumentError) as error:
         return "failed", str(error)
-    except (ClientError, DatabaseError, OtherGranterError):
+    except DatabaseError as error:  # It may concern only this request, such as a slow query.
+        if job.request.reason != _DATABASE_FAILS:
+            _log.warning("request_waits", id=job.request.id, reason=str(error))
+        return "waiting", _DATABASE_FAILS
+    except (ClientError, OtherGranterError):
         raise
     except Exception:  # noqa: BLE001 - one bad row must not keep everybody from their grants
         _log.exception("request_failed", id=job.request.id, action=job.request.action)

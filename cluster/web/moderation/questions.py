@@ -103,7 +103,7 @@ async def _submit(
     event = services.markets.events.get(await services.find(Kind.EVENT, str(call.path["event"])))
     if event is None:
         raise not_found("question")
-    subject = subject_of(event)
+    subject = f"{subject_of(event)} texts"  # So an edit does not wait for a cancellation.
     if not isinstance(body, QuestionEdit):
         if has_parts(event) and not body.market:
             raise invalid("market", "each market of this event has its own result: name one")

@@ -74,6 +74,8 @@ async def list_moderation_requests(call: Call, query: SubjectQuery) -> Moderatio
 
     def read(transaction: Transaction) -> list[ModerationRequest]:
         found = tables.last_requests(transaction, _SHOWN, query.subject)
+        if query.subject:
+            found = [one for one in found if not _is_of_lost_event(call, one)]
         return [_view(call, transaction, one) for one in found]
 
     return ModerationRequests(await call.services.store.read(read))
@@ -158,6 +160,12 @@ async def _read(call: Call, request_id: str) -> ModerationRequest:
         for market in markets.of_event.get(int(found.subject.split()[1]), ()):
             markets.invalidate(market)
     return found
+
+
+def _is_of_lost_event(call: Call, one: Request) -> bool:
+    """Return whether a restore has given the number of a request's event to another."""
+    event = call.services.markets.events.get(one.arguments.get("event", 0))
+    return event is not None and event.name != one.arguments["name"]
 
 
 def _view(call: Call, transaction: Transaction, one: Request) -> ModerationRequest:

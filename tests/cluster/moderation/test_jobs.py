@@ -9,7 +9,7 @@ import pytest
 from nacl.signing import SigningKey
 
 from quorumbook.client import Client, NotConnectedError
-from quorumbook.client.history.database import open_database
+from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.cluster.backups.web_tables import copy_tables, load_tables
 from quorumbook.cluster.catalogue import moderation_tables as tables
 from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request
@@ -85,6 +85,33 @@ def test_request_goes_on_from_its_progress_after_a_lost_connection(store: Store)
     (found,) = run(store, {"count": count})
 
     assert (found.state, found.progress) == ("done", {"runs": 2})
+
+
+def test_failing_query_delays_only_its_own_request(store: Store) -> None:
+    ask(store, "slow")
+    ask(store, "count")
+
+    found = run(store, {"slow": raising(DatabaseError("too slow")), "count": count})
+
+    assert [one.state for one in found] == ["waiting", "done"]
+
+
+def test_restore_into_an_older_database_ends_its_requests_and_roles(
+    store: Store, tmp_path: Path
+) -> None:
+    with closing(Store(open_database(tmp_path / "older.sqlite"))) as older:
+        older.migrate()
+        ask(older, "count")
+        with older.database.transaction() as one:
+            tables.set_role(one, b"m" * 20, "moderator")
+        with store.database.transaction() as one:
+            tables.set_role(one, b"m" * 20, "member")
+        copy_tables(store.database, tmp_path / "copy")
+
+        load_tables(tmp_path / "copy", older.database)
+
+        assert [one.reason for one in run(older, {"count": count})] == [tables.RESTORED]
+        assert asyncio.run(older.read(tables.all_moderators)) == {}
 
 
 def test_restore_keeps_moderators_and_repeats_no_request(store: Store, tmp_path: Path) -> None:

@@ -115,7 +115,7 @@ def test_question_with_answers_is_closed_resolved_corrected_and_cancelled(
             phone.tap("Confirm")
             expect(dialog).to_have_count(0)
             expect(page.get_by_role("link", name=record)).to_be_visible()
-        expect(page.locator("question-tools button")).to_have_text(["Ask again"])
+        expect(page.locator("question-tools button")).to_have_text(["Edit", "Ask again"])
         check(phone, tmp_path, "cancelled")
 
 

@@ -16,8 +16,9 @@ from quorumbook.cluster.deploy.play import start_granter
 from quorumbook.cluster.local.process_table import signal_lock_holder
 from quorumbook.cluster.local.side_processes import lock_file, running
 from quorumbook.cluster.service.probe import OK
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.web.app import OPERATIONS
+from quorumbook.node.domain.terms import ResolutionStage
 from tests.support.web.browser import Browser
 from tests.support.web.moderators import QUESTIONS, Moderator, soon, tables_of
 from tests.support.web.play_exchange import PlayExchange, play_exchange
@@ -55,7 +56,7 @@ def cash(member: Browser) -> float:
     return float(member("GET", "/v1/balances").json["cash"])
 
 
-def statuses_of_all_operations(caller: Browser, but: str = "") -> set[int]:
+def statuses_of_all_operations(caller: Browser) -> set[int]:
     return {
         caller(
             one.method,
@@ -63,7 +64,7 @@ def statuses_of_all_operations(caller: Browser, but: str = "") -> set[int]:
             one.body and BODIES.get(one.body.__name__, {}),
         ).status
         for one in OPERATIONS
-        if one.path.startswith("/v1/moderation/") and one.path != but
+        if one.path.startswith("/v1/moderation/")
     }
 
 
@@ -137,7 +138,9 @@ def test_title_can_be_asked_again_and_edited_and_keeps_its_quotes(moderator: Mod
     assert "ended for good" in moderator.do("edit", event, closes_at=0)
 
 
-def test_wrong_winner_is_corrected_and_then_cancelled(moderator: Moderator) -> None:
+def test_wrong_winner_is_corrected_and_then_cancelled(
+    exchange: PlayExchange, moderator: Moderator
+) -> None:
     event, (red, blue, _) = moderator.ask("Who wins?", "Red", "Blue", "Green")
     bet(moderator.browser, red)
     assert "no result to correct" in moderator.do("correct", event, winner=red)
@@ -154,6 +157,15 @@ def test_wrong_winner_is_corrected_and_then_cancelled(moderator: Moderator) -> N
     moderator.do("cancel", event)
     soon(lambda: all(0.2 < float(one or 0) < 0.5 for one in moderator.proposed(event)))
     assert moderator.do("correct", event, winner=red) == "this question is cancelled"
+    assert moderator.do("edit", event, title="Removed") == 'edited "Removed"'
+    root = exchange.terminal.data
+    trade(root, lambda client: client.resolving.dispute(red, bytes(32)))
+    soon(
+        lambda: (
+            (one := read(root, lambda client: client.queries.resolution(red)))
+            and one.stage == ResolutionStage.PROPOSED
+        )
+    )
     record = moderator.browser("GET", f"/v1/moderation/requests?subject=event+{event}").json["data"]
     account = moderator.browser("GET", "/v1/session").json["account"]
     assert {one["asked_by"] for one in record} == {f"account {account}"}
@@ -164,7 +176,7 @@ def test_cancel_returns_every_stake(
     exchange: PlayExchange, moderator: Moderator, *, is_paid: bool
 ) -> None:
     event, (market, *_) = moderator.ask("Who is first?", "A", "B", "C", challenge_seconds=1)
-    winner, loser = exchange.user(), exchange.user()
+    winner, loser = exchange.user(), moderator.browser
     bet(winner, market)
     bet(loser, market, "no")
     if is_paid:
@@ -175,6 +187,9 @@ def test_cancel_returns_every_stake(
     moderator.do("cancel", event)
 
     soon(lambda: cash(winner) == cash(loser) == 1_000)
+    if is_paid:
+        record = f"/v1/moderation/requests?subject=event+{event}"
+        soon(lambda: "and got a loss of" in loser("GET", record).json["data"][0]["summary"])
 
 
 def test_nothing_happens_twice_after_a_retry_or_a_crash(

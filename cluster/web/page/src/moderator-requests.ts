@@ -7,6 +7,8 @@ import { redrawNow } from './view';
 
 export type Request = Schemas['ModerationRequest'];
 const LOOK_MS = 1_000;
+/** Other rejections, such as for an ended login, do not show that an earlier try was lost. */
+const USE_UP_THE_KEY = ['request_failed', 'idempotency_key_reused', 'field_invalid', 'question_cancelled', 'not_found'];
 const WORDS: Record<string, string> = {
   ask: 'new question',
   ban: 'banned',
@@ -50,7 +52,7 @@ export class Sender {
 
   #fail(error: unknown): void {
     const { status, code } = error instanceof Failure ? error : { status: 'unknown', code: '' };
-    if (status === 'rejected') this.#key = newKey();
+    if (USE_UP_THE_KEY.includes(code)) this.#key = newKey();
     if (code === 'idempotency_key_reused') this.#show('Your first try has arrived. Check it before you send this.');
     else if (status === 'unknown') this.#show('No answer came. Tap again: it will not happen twice.');
     else this.#show(sentence(reason(error)));

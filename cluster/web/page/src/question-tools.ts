@@ -76,10 +76,13 @@ export class QuestionTools extends View {
 
   protected override render(): TemplateResult {
     const [markets, requests] = [this.#markets, this.#requests.value ?? []];
-    const isCancelled = requests.some(({ action, state }) => action === 'cancel' && state !== 'failed');
     const unpaid = markets.filter(({ result }) => result === null);
+    const cancels = requests.filter(({ action }) => action === 'cancel').map(({ state }) => state);
+    const isCancelled = cancels.includes('waiting') || (cancels.includes('done') && !unpaid.length); // a restore undoes it
     const button = (action: Action, isShown = true) =>
-      isShown && !isCancelled ? html`<button @click=${() => this.#open(action)}>${ACTIONS[action]}</button>` : '';
+      isShown && (!isCancelled || action === 'edit')
+        ? html`<button @click=${() => this.#open(action)}>${ACTIONS[action]}</button>`
+        : '';
     const again = `/moderate/new?like=${this.about.id}${this.#isPart ? `&market=${this.market.id}` : ''}`;
     return html`<section class="panel" aria-label="For moderators">
       ${this.#isPart ? html`<b>${this.market.name}</b>` : ''}
