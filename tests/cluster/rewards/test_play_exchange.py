@@ -167,9 +167,8 @@ def test_friend_comes_by_a_link_and_sees_earnings_on_a_phone(
     alice = exchange.user()
     with closing(Phone(chromium, exchange.url)) as phone:
         phone.open_order("/?" + own(alice)["referral_link"].partition("?")[2])
+        phone.first_bet()
         assert "ref=" not in phone.page.url
-        phone.tap("Buy YES with play money")
-        phone.expect_bet()
         assert own(alice)["friends"] == 1
         friend = bytes.fromhex(phone.page.request.get("/v1/session").json()["address"][2:])
         earn(database, Earning(friend, "liquidity", 1, 12_340_000, 10**8))

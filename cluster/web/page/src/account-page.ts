@@ -117,6 +117,7 @@ export class BreakPanel extends ActingView {
       ${this.button(end ? 'Extend the break' : 'Take a break', ask)}`;
   }
 
+  /** "Back" comes first, where a double tap would land. */
   #confirmation(): TemplateResult {
     const take = async (): Promise<void> => {
       this.#break.value = await put('/v1/break', { ends_at: this.asked });
@@ -126,7 +127,7 @@ export class BreakPanel extends ActingView {
     return html`<p role="alert">
         It lasts until ${closing(this.asked)}, and cancels your open orders. <b>It cannot be shortened or undone.</b>
       </p>
-      ${this.button(this.isBusy ? 'One moment…' : 'Begin the break', take, 'main')}
-      ${this.button('Back', async () => (this.asked = 0))}`;
+      ${this.button('Back', async () => (this.asked = 0))}
+      ${this.button(this.isBusy ? 'One moment…' : 'Begin the break', take, 'main')}`;
   }
 }

@@ -31,5 +31,5 @@ import"./chunk-S4HXWJS3.js";import"./chunk-6F2GYNBI.js";import{j as _}from"./chu
       ${this.button(e?"Extend the break":"Take a break",s)}`},B=function(){let e=async()=>{u(this,r).value=await E("/v1/break",{ends_at:this.asked}),this.asked=0,dispatchEvent(new Event("access-changed"))};return t`<p role="alert">
         It lasts until ${T(this.asked)}, and cancels your open orders. <b>It cannot be shortened or undone.</b>
       </p>
-      ${this.button(this.isBusy?"One moment\u2026":"Begin the break",e,"main")}
-      ${this.button("Back",async()=>this.asked=0)}`},a([g()],h.prototype,"asked",2),h=a([d("break-panel")],h);export{f as AccountPage,h as BreakPanel,p as DevicePanel,w as StatementPanel};
+      ${this.button("Back",async()=>this.asked=0)}
+      ${this.button(this.isBusy?"One moment\u2026":"Begin the break",e,"main")}`},a([g()],h.prototype,"asked",2),h=a([d("break-panel")],h);export{f as AccountPage,h as BreakPanel,p as DevicePanel,w as StatementPanel};
