@@ -23,8 +23,12 @@ SHIFT_CLOCK: Final = "(ms => { const now = Date.now; Date.now = () => now() + ms
 AGE_ORDERS: Final = """sessionStorage.sentOrders = JSON.stringify(
   JSON.parse(sessionStorage.sentOrders)
     .map((sent) => ({ ...sent, lastSentAt: sent.lastSentAt - 60e3 })))"""
-BLOCK_STORAGE: Final = """for (const name of ['localStorage', 'sessionStorage'])
+BLOCK_STORAGE: Final = """for (const name of ['localStorage', 'sessionStorage', 'indexedDB'])
   Object.defineProperty(window, name, { get() { throw new DOMException('Denied'); } });"""
+HANG_PREVIEWS: Final = """() => {
+  const send = fetch;
+  window.fetch = (path, more) => (/preview/.test(path) ? new Promise(() => {}) : send(path, more));
+}"""
 SOCKETS: Final = """{
   const sockets = [];
   window.WebSocket = class extends WebSocket {
@@ -121,6 +125,33 @@ def test_server_rejects_a_write_after_its_deadline(venue: Venue, deadline: str, 
     }
     answer = venue.trader()("POST", "/v1/orders", order, X_Not_After=deadline)
     assert (answer.status, answer.json["code"]) == (422, code)
+
+
+def test_order_keeps_the_price_of_the_sums_that_are_shown(phone: Visitor) -> None:
+    page, market = phone.page, open_ticket(phone, "Jumps?")
+    page.evaluate(HANG_PREVIEWS)
+    other = phone.venue.trader()
+    offer(phone.venue.trader(), market, "no", "0.2")
+    offer(other, market, "yes", "0.5")
+    expect(page.get_by_label("Worst price")).to_have_value("82¢")
+    buy(page)
+    expect(page.get_by_role("heading", name="✕ Not filled")).to_be_visible()
+
+
+def test_withdrawal_without_an_answer_is_not_offered_again(phone: Visitor) -> None:
+    page = phone.page
+    page.get_by_role("button", name="Log out").click()
+    page.get_by_role("button", name="Connect wallet").first.click()
+    phone.choose_wallet("Test wallet")
+    page.get_by_role("tab", name="Withdraw").click()
+    page.route(
+        "**/v1/withdrawals",
+        lambda route: lose_answer(route) if route.request.method == "POST" else route.continue_(),
+    )
+    page.get_by_role("button", name="Withdraw $200.00").click()
+    expect(page.get_by_text("may have gone through")).to_be_visible()
+    expect(page.get_by_label("Amount in USDC")).to_be_empty()
+    expect(page.locator(".cash")).to_contain_text("$800.00")
 
 
 def test_result_of_an_order_outlasts_its_market(phone: Visitor) -> None:

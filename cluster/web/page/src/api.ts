@@ -22,7 +22,9 @@ export class Failure extends Error {
 
 const PATIENCE_MS = 10_000;
 /** How long after its tap a write may reach the server. */
-export const WRITE_LASTS_MS = 20_000;
+const WRITE_LASTS_MS = 20_000;
+/** After this long, a write without an answer has been executed or never will be. */
+export const SETTLED_MS = WRITE_LASTS_MS + 10_000;
 const MOST_TRIES = 6;
 const LONGEST_PAUSE_MS = { read: 30_000, write: 5_000 };
 const BUSY = ['overloaded', 'too_many_requests', 'http_429'];

@@ -19,6 +19,7 @@ const INTERVALS = { '1s': 1, '10s': 10, '1m': 60, '5m': 300, '15m': 900, '1h': 3
 const MOST_CANDLES = 750;
 type Range = keyof typeof RANGES;
 const MOST_LINES = 5; // more cannot be told apart
+const ASK_AGAIN_MS = 5_000;
 const GROWS_EVERY_MS = 1_000;
 
 interface Candles {
@@ -50,7 +51,10 @@ export class EventChart extends View {
     this.#wanted = wanted;
     const end = endOf(this.chosen);
     void loadCandles(ids, end - RANGES[this.range ?? 'All'], end, isOver(this.chosen) && end === this.chosen.closes_at)
-      .catch(() => NO_CANDLES) // the last trades are drawn
+      .catch(() => {
+        if (exchange.status?.history) setTimeout(() => wanted === this.#wanted && (this.#wanted = ''), ASK_AGAIN_MS);
+        return NO_CANDLES; // the last trades are drawn
+      })
       .then((candles) => wanted === this.#wanted && (this.candles = candles));
   }
 

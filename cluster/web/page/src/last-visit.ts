@@ -13,6 +13,7 @@ const MOST_READ = 50;
 const MOST_SHOWN = 5;
 const ASK_AGAIN_MS = 15_000;
 
+const fromName = (): string => `payouts from ${exchange.session?.address}`;
 const toldName = (): string => `payouts told ${exchange.session?.address}`;
 
 /** Notes that a notice has shown a market's payout. */
@@ -20,16 +21,20 @@ export function noteTold(market: number): void {
   stored[toldName()] = JSON.stringify([...listIn(stored[toldName()]), market].slice(-MOST_READ));
 }
 
-/** Returns the payouts that this browser has not shown, and counts them as shown. On a first visit there are none. */
+/** Returns the payouts that this browser has not shown. On a first visit there are none. */
 async function newPayouts(address: string): Promise<Activity[]> {
-  const name = `payouts from ${address}`;
-  const from = stored[name];
+  const from = stored[fromName()];
   const query = `kind=redeem&from=${Number(from) || 0}&limit=${from ? MOST_READ : 1}`;
   const { data } = await get<List<Activity>>(`/v1/activity?${query}`);
   if (address !== exchange.session?.address) return [];
-  stored[name] = String(data[0] ? data[0].time + 1 : (from ?? 0));
   const told = listIn(stored[toldName()]);
-  return from ? data.filter(({ market }) => !told.includes(market)) : [];
+  const found = from ? data.filter(({ market }) => !told.includes(market)) : [];
+  if (!found.length) noteSeen(data);
+  return found;
+}
+
+function noteSeen(payouts: Activity[]): void {
+  stored[fromName()] = String(Math.max(Number(stored[fromName()]) || 0, ...payouts.map(({ time }) => time + 1)));
 }
 
 @customElement('last-visit')
@@ -58,6 +63,17 @@ export class LastVisit extends View {
     );
   }
 
+  /** They count as seen only on the screen: a phone may wake scrolled down, or with the sheet open. */
+  protected override updated(): void {
+    const top = this.querySelector('section')?.getBoundingClientRect().top ?? -1;
+    if (top >= 0 && !document.hidden && !document.querySelector(':popover-open, dialog[open]')) noteSeen(this.payouts);
+  }
+
+  readonly #dismiss = (): void => {
+    noteSeen(this.payouts);
+    this.payouts = [];
+  };
+
   protected override render(): TemplateResult | string {
     if (!this.payouts.length) return '';
     const shown = this.payouts.slice(0, MOST_SHOWN);
@@ -65,7 +81,7 @@ export class LastVisit extends View {
     return html`<section class="panel last-visit" aria-labelledby="last-visit">
       <div class="bar">
         <h2 id="last-visit">Since your last visit</h2>
-        <button class="close" aria-label="Dismiss" @click=${() => (this.payouts = [])}>✕</button>
+        <button class="close" aria-label="Dismiss" @click=${this.#dismiss}>✕</button>
       </div>
       <ul>
         ${shown.map(payoutView)}

@@ -12,7 +12,7 @@ import './last-visit';
 import './leaderboard-page';
 import { memberNotice, memberPages, visitorButtons } from './member-parts';
 import { moderatorLink, moderatorPages } from './moderator-parts';
-import './notices';
+import { logOut } from './notices';
 import { bare, playCurrency, shortAddress } from './numbers';
 import { lazyView } from './on-demand';
 import { joining, playNotice } from './play';
@@ -92,8 +92,7 @@ export class Page extends View {
   #account(): TemplateResult | string {
     const { session, balances } = exchange;
     if (!session) return '';
-    if (session.scopes.includes('operator'))
-      return html`<button class="plain link" @click=${() => exchange.leave()}>Log out</button>`;
+    if (session.scopes.includes('operator')) return html`<button class="plain link" @click=${logOut}>Log out</button>`;
     if (playCurrency && !session.account) return visitorButtons();
     if (!session.address)
       return html`<button

@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { get, post } from './api';
+import { Failure, get, newKey, post, SETTLED_MS } from './api';
 import { askApproval, obtainApproval } from './approval-dialog';
 import { approvals, DAY_MS, endApproval, loadApprovals, pageApproval } from './approvals';
 import { elapsed } from './clock';
@@ -29,6 +29,11 @@ const EVERY_MS = 2_000;
 const APPROVALS_EVERY_MS = 15_000;
 const TERMS_EVERY_MS = 10_000;
 
+const UNSURE = 'The connection broke, and your withdrawal may have gone through. Check your cash before you try again.';
+
+/** Until then, a withdrawal without an answer may still be executed. */
+let unsureUntil = 0;
+
 type Tab = 'deposit' | 'withdraw' | 'send';
 
 type Terms = Schemas['WithdrawalTerms'];
@@ -38,10 +43,22 @@ type Terms = Schemas['WithdrawalTerms'];
  * at the last moment, and may throw.
  */
 async function withdraw(wallet: Wallet, owner: string, amount: string, check: () => Promise<void>): Promise<boolean> {
+  let tappedAt = elapsed();
   const { available } = await loadApprovals();
-  if (available && !pageApproval()?.may_withdraw && !(await obtainApproval())) return false;
+  if (available && !pageApproval()?.may_withdraw) {
+    if (!(await obtainApproval())) return false;
+    tappedAt = elapsed();
+  }
   await check();
-  await (available ? post('/v1/withdrawals', { amount }) : withdrawWithKey(wallet, owner, amount));
+  try {
+    await (available
+      ? post('/v1/withdrawals', { amount }, newKey(), tappedAt)
+      : withdrawWithKey(wallet, owner, amount, tappedAt));
+  } catch (error) {
+    if (!(error instanceof Failure && error.status === 'unknown')) throw error;
+    unsureUntil = elapsed() + SETTLED_MS;
+    throw new Error(UNSURE, { cause: error });
+  }
   return true;
 }
 
@@ -164,11 +181,13 @@ export class MoneyPanel extends View {
   async #readWithdrawals(): Promise<void> {
     if (!exchange.session?.account || !exchange.status?.vault) return;
     const balances = `${exchange.session.account} ${exchange.balances?.cash}`;
-    if (!this.#withdrawals.length && !this.#isListOld && balances === this.#listedAt) return;
+    if (!this.#withdrawals.length && !this.#isListOld && !unsureUntil && balances === this.#listedAt) return;
+    const askedAt = elapsed();
     const list = await get<Schemas['Withdrawals']>('/v1/withdrawals').catch(() => undefined);
     this.#withdrawals = list?.data ?? this.#withdrawals;
     if (this.tab === 'withdraw' && list?.paid[0] && list.paid[0].id !== this.#paid[0]?.id) this.done = '';
     this.#paid = list?.paid ?? this.#paid;
+    if (list && askedAt > unsureUntil) unsureUntil = 0;
     this.#isListOld = !list;
     this.#listedAt = balances;
     this.requestUpdate();
@@ -255,6 +274,7 @@ export class MoneyPanel extends View {
     const wanted = read(this.amount) ?? 0;
     const isAll = wanted >= cash && !Number(exchange.balances?.locked);
     const obstacles: [boolean, string][] = [
+      [unsureUntil > 0, 'Checking your last withdrawal…'],
       [!wanted, 'Enter an amount'],
       [wanted > cash, 'More than your cash'],
       [wanted < minimum && !isAll, 'Less than the minimum'],
@@ -302,6 +322,7 @@ export class MoneyPanel extends View {
       }
     } catch (error) {
       this.trouble = walletTrouble(error);
+      if (this.trouble === UNSURE) this.amount = '';
     }
     this.step = 0;
     this.works = false;

@@ -1,5 +1,6 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
+import { reason } from './api';
 import { now } from './clock';
 import type { Schemas } from './contract';
 import { exchange } from './exchange';
@@ -15,6 +16,27 @@ const OLD_MS = 30_000;
 const MOST_SHOWN = 3;
 
 type Payout = Schemas['PayoutEvent'];
+
+let logoutTrouble = '';
+
+function tellOfLogout(trouble = ''): void {
+  logoutTrouble = trouble;
+  redrawNow();
+}
+
+/** Logs out, or says that it has failed. */
+export const logOut = (): Promise<void> =>
+  exchange.leave().then(
+    () => tellOfLogout(),
+    (error) => tellOfLogout(reason(error)),
+  );
+
+const logoutNotice = (): TemplateResult | string =>
+  logoutTrouble &&
+  html`<div class="panel">
+    <p><b>You may still be logged in</b> ${logoutTrouble}</p>
+    <button class="close" aria-label="Dismiss" @click=${() => tellOfLogout()}>✕</button>
+  </div>`;
 
 function loginNotice(): TemplateResult | string {
   if (!exchange.hasLostLogin) return '';
@@ -58,7 +80,7 @@ export class PageNotices extends View {
 
   protected override render(): TemplateResult {
     return html`<div class="notices" role="status">
-      ${reloadNotice()}${loginNotice()}${orderNotices()}
+      ${reloadNotice()}${loginNotice()}${logoutNotice()}${orderNotices()}
       ${this.payouts.map((payout) => {
         exchange.learn([payout.market]).catch(() => undefined);
         const market = exchange.markets.get(payout.market);

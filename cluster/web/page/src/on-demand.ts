@@ -4,7 +4,7 @@ import { html, type TemplateResult } from 'lit';
 import { bars } from './loading';
 import { redrawNow } from './view';
 
-const MISSING = 'A part of this page did not load. Load the page again.';
+export const MISSING = 'A part of this page did not load. Load the page again.';
 const parts = new Map<string, 'loading' | 'loaded' | 'failed'>();
 let isIncomplete = false;
 

@@ -11,12 +11,13 @@ import { exchange } from './exchange';
 import { eventNameOf, isOver, priceText, sideName } from './market-words';
 import { afterBet } from './member-parts';
 import { cents, dollars, playCurrency, shares, shortTime, typed } from './numbers';
+import { MISSING } from './on-demand';
 import { type Draft, firstPrice, type Kind, orderOf, stepPrice, type Unit } from './order-draft';
 import { joining, mayJoin } from './play';
 import { REJECTIONS } from './rejections';
 import { go } from './routes';
 import { delayOf, isShort, previewRows, sentence, totals } from './order-words';
-import { forgetOrder, type Report, sendAgain, sendOrder, type SentOrder } from './sent-orders';
+import { forgetOrder, maySendAgain, type Report, reportOf, sendAgain, sendOrder, type SentOrder } from './sent-orders';
 import { periodView } from './series';
 import { choice } from './tabs';
 import { redrawNow, View } from './view';
@@ -91,7 +92,7 @@ export class OrderTicket extends View {
   }
 
   private get answer(): Report | undefined {
-    return this.sent?.report ?? this.failure;
+    return this.sent ? reportOf(this.sent) : this.failure;
   }
 
   private get sending(): string {
@@ -163,6 +164,7 @@ export class OrderTicket extends View {
   #askPreview(): void {
     const order = orderOf(this.#draft);
     if (typeof order === 'string' || this.#asked.waits || this.answer) return;
+    if (!exchange.books.has(this.market.id)) return; // the worst price depends on it
     const about = { order: previewKey(order), approval: approvalKey(), price: order.price };
     const text = JSON.stringify(about);
     const now = `${exchange.books.get(this.market.id)?.version} ${exchange.balances?.cash} ${this.market.state}`;
@@ -200,15 +202,15 @@ export class OrderTicket extends View {
   #previewOf(order: NewOrder): Preview | undefined {
     const known = this.#preview;
     if (!known || (needsApproval(known.value) && known.approval !== approvalKey())) return undefined;
-    // At another price, an order that filled in part would cost more than the button says.
-    const stays = this.kind === 'market' && !this.#isPriceFixed && !(order.spend && isShort(order, known.value));
-    const price = stays ? known.price : order.price;
+    const price = this.kind === 'market' && !this.#isPriceFixed ? known.price : order.price;
     return known.order === previewKey({ ...order, price }) ? known.value : undefined;
   }
 
-  /** The sum on the button is that of the preview. An order for shares has no other bound than the price of then. */
+  /** The sums are those of the preview, and the field may have moved on. The order gets the stricter price of the two. */
   #asShown(order: NewOrder): NewOrder {
-    return order.shares && this.#previewOf(order) ? { ...order, price: this.#preview!.price } : order;
+    const { price } = this.#previewOf(order) ? this.#preview! : order;
+    const isLower = Number(price) < Number(order.price);
+    return isLower === (order.side === 'buy') ? { ...order, price } : order;
   }
 
   protected override render(): TemplateResult {
@@ -221,7 +223,8 @@ export class OrderTicket extends View {
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
       if (typeof order === 'string' || this.sending || this.answer) return; // Enter in a field submits, too
-      if (testWalletOnOffer() || mayJoin()) void this.#sendWithPlayMoney(order);
+      if (!exchange.hasLostLogin && (testWalletOnOffer() || mayJoin()))
+        void this.#sendWithPlayMoney(this.#asShown(order));
       else if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
       else if (!exchange.session.account) go('/portfolio');
       else if (needsApproval(preview)) void this.#approve(preview!);
@@ -286,11 +289,16 @@ export class OrderTicket extends View {
   #answerView({ title, text, next = 'New order' }: Report): TemplateResult {
     const { sent } = this;
     const period = sent?.market.id !== this.market.id && sent?.market.series;
-    const act = (): void => (sent?.state === 'unknown' ? sendAgain(sent) : this.#startAgain());
+    const [label, act] =
+      sent && maySendAgain(sent)
+        ? ['Send again (it counts once)', () => sendAgain(sent)]
+        : text === MISSING
+          ? ['Load the page again', () => location.reload()]
+          : [next, () => this.#startAgain()];
     return html`<h3 aria-level=${this.isSheet ? 2 : nothing}>${title}</h3>
       <p>${text} ${period ? `This order was for the period until ${shortTime(period.ends_at)}.` : ''}</p>
       ${/^[✓◐]/.test(title) ? afterBet() : ''}
-      <button type="button" class="main" @click=${act}>${next}</button>`;
+      <button type="button" class="main" @click=${act}>${label}</button>`;
   }
 
   #amountView(name: string): TemplateResult {
@@ -367,6 +375,7 @@ export class OrderTicket extends View {
 
   /** What the button does. */
   #offer(preview: Preview | undefined, order: string): string {
+    if (exchange.hasLostLogin) return 'Log in to trade';
     if (preview?.code === NEEDS_TERMS) return 'Read the terms to trade';
     if (needsApproval(preview)) return UNAPPROVED.includes(preview!.code) ? 'Set a limit to trade' : 'Raise your limit';
     if (testWalletOnOffer() || mayJoin()) return `Buy ${sideName(this.market, this.outcome)} with play money`;
@@ -385,12 +394,13 @@ export class OrderTicket extends View {
       return order === 'Set a price' && this.kind === 'market'
         ? `Nobody ${this.side === 'buy' ? 'sells' : 'buys'} now`
         : order;
-    // The worst price depends on the book.
-    if (!exchange.session || !exchange.status || !exchange.books.has(this.market.id)) return 'One moment…';
-    if (!exchange.session.account) return this.side === 'sell' ? 'You hold no shares' : '';
+    if (!exchange.session || !exchange.status) return 'One moment…';
+    if (exchange.hasLostLogin) return '';
+    if (!exchange.session.account && this.side === 'sell') return 'You hold no shares';
     if (this.side === 'sell' && Number(order.shares) > this.#held)
       return `You hold ${shares(this.#held)} ${sideName(this.market, this.outcome)}`;
     if (!preview) return this.#trouble ? 'Waiting for the exchange' : 'One moment…';
+    if (!exchange.session.account) return '';
     if (preview.code === 'insufficient_funds') return 'Not enough cash';
     if (needsApproval(preview)) return '';
     if (isBlocked(preview.code)) return 'You can only sell';
@@ -400,6 +410,7 @@ export class OrderTicket extends View {
 
   #note(order: NewOrder | string, preview?: Preview): TemplateResult | string {
     if (exchange.stream.state !== 'live') return 'The connection broke. Your open orders stay as they are.';
+    if (exchange.hasLostLogin) return REJECTIONS.login_required!;
     // A preview would count the money that the waiting order has locked.
     if (this.sending.startsWith('Waiting')) return 'Orders wait briefly here, so that speed gives nobody an advantage.';
     if (typeof order === 'string')
@@ -470,11 +481,12 @@ export class OrderTicket extends View {
       if (isTest) await connect(testWalletOnOffer()!);
       else if (!(await this.#join())) return;
       const hasMoved = this.market.event !== market.event && 'The period ended while you joined.';
+      const hasLeft = (!this.isConnected || this.market.id !== market.id) && 'You left the order while you joined.';
       const isOld = elapsed() - tappedAt > JOINING_MS && 'You have joined, but prices may have moved meanwhile.';
       // A test wallet's deposit takes some blocks, and the demo's prices move each second.
       const shown = isTest && orderOf(this.#draft);
       const isSame = typeof shown === 'object' && previewKey({ ...shown, price: order.price }) === previewKey(order);
-      this.#show(sendOrder(isSame ? shown : order, market, hasMoved || isOld || ''));
+      this.#show(sendOrder(isSame ? shown : order, market, hasMoved || hasLeft || isOld || ''));
     } catch (error) {
       this.failure = { title: '✕ Not placed', text: walletTrouble(error), next: 'Try again' };
     } finally {

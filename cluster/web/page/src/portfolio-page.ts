@@ -9,6 +9,7 @@ import { exchange, RECORDED_MS } from './exchange';
 import { Loading } from './loading';
 import { answerOf, bid, isOver, sideName, winnerOf, worthOf } from './market-words';
 import './money-panel';
+import { logOut } from './notices';
 import { average, bare, cents, gain, playCurrency, shortAddress, when } from './numbers';
 import { marketLink, sharesView } from './open-orders';
 import { joining } from './play';
@@ -113,7 +114,7 @@ export class PortfolioPage extends View {
         <section>
           <div class="bar">
             <h1>Portfolio</h1>
-            ${session?.address ? html`<small>Wallet ${shortAddress(session.address)} · <a href="/account">Your account</a> · <a href="/agents">Your agents</a> · <button class="plain link" @click=${() => exchange.leave()}>Log out</button></small>` : ''}
+            ${session?.address ? html`<small>Wallet ${shortAddress(session.address)} · <a href="/account">Your account</a> · <a href="/agents">Your agents</a> · <button class="plain link" @click=${logOut}>Log out</button></small>` : ''}
           </div>
           <dl class="totals">
             ${total('All together', bare((cash || 0) + (locked || 0) + (leaving || 0) + worth + withAgents), 'live')}

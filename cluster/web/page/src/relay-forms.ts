@@ -9,7 +9,18 @@ import { networkName } from './network';
 import { decimal, dollars, read, shortAddress, typed } from './numbers';
 import { qrCode } from './qr-code';
 import { hasSavedWords, showWords } from './recovery-words';
-import { isPaying, lastNews, pay, type Payment, payments, readWallet, sentence, walletView } from './relays';
+import {
+  isHeld,
+  isPaying,
+  lastNews,
+  pay,
+  type Payment,
+  payments,
+  readWallet,
+  sendAgain,
+  sentence,
+  walletView,
+} from './relays';
 import { depositWait, steps } from './transfers';
 import { View } from './view';
 import { currentWallet, isTestWallet, passkeyWallet, type Wallet, wallets, walletTrouble } from './wallet';
@@ -192,7 +203,8 @@ export class WalletTransfer extends Form {
   }
 }
 
-function progress({ amount, to, wait }: Payment): TemplateResult {
+function progress(payment: Payment): TemplateResult {
+  const { amount, to, wait } = payment;
   const names = ['Signed', 'The exchange sends it', 'The network confirms'];
   const hint = {
     waiting: 'This takes a few seconds. Keep this page open.',
@@ -203,7 +215,14 @@ function progress({ amount, to, wait }: Payment): TemplateResult {
   return html`<div class="payment">
     <h2>${to ? `Sending ${dollars(amount)} to ${shortAddress(to)}` : `Depositing ${dollars(amount)}`}</h2>
     ${steps(to ? names : [...names, depositWait()], { waiting: 1, unreachable: 1, sent: 2, booking: 3 }[wait])}
-    <small>${hint}</small>
+    ${
+      isHeld(payment)
+        ? html`<p>
+              The exchange has not confirmed this. It is sent once at most, and expires ten minutes after you signed.
+            </p>
+            <button @click=${() => sendAgain(payment)}>Send again</button>`
+        : html`<small>${hint}</small>`
+    }
   </div>`;
 }
 

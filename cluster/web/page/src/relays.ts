@@ -1,7 +1,7 @@
 // Deposits and transfers that take one signature and no ETH. The browser keeps each until its outcome is known.
 import { withTerms } from './access';
 import { Failure, get, post } from './api';
-import { now } from './clock';
+import { isClockSet, now } from './clock';
 import type { Decimal, Schemas } from './contract';
 import { exchange } from './exchange';
 import { prepareWallet } from './network';
@@ -29,8 +29,12 @@ export interface Payment {
   signedAt: number;
   wait: 'waiting' | 'sent' | 'unreachable' | 'booking';
   entry?: number;
+  /** Of a transfer that the server has not acknowledged. */
+  tappedAt?: number;
 }
 
+const TAP_LASTS_MS = 60_000;
+const EXPIRED_MS = 11 * 60_000;
 const GIVE_UP_MS = 15 * 60_000; // a signature lasts ten minutes
 
 const views = new Map<string, WalletView>();
@@ -57,6 +61,12 @@ function keep(whose: string, payment: Payment, ending?: string): void {
   stored[`payments ${whose}`] = JSON.stringify(all);
   redrawNow();
 }
+
+/** Whether a transfer needs a new tap. Once its signature has expired, sending it only asks what became of it. */
+export const isHeld = ({ tappedAt, signedAt }: Payment): boolean =>
+  tappedAt !== undefined && (!isClockSet() || (now() > tappedAt + TAP_LASTS_MS && now() < signedAt + EXPIRED_MS));
+
+export const sendAgain = (payment: Payment): void => keep(owner(), { ...payment, tappedAt: now() });
 
 /** Reads the wallet, and goes on with the payments of an earlier visit. */
 export async function readWallet(): Promise<WalletView> {
@@ -101,6 +111,7 @@ export async function pay(wallet: Wallet, amount: Decimal, to?: string): Promise
   const signature = await sign(wallet, whose, prepared.typed_data);
   const { authorization } = prepared;
   const payment: Payment = { authorization, signature, amount, to, signedAt: now(), wait: 'waiting' };
+  if (to) payment.tappedAt = now();
   keep(whose, payment);
   void follow(whose, payment, true);
 }
@@ -113,7 +124,9 @@ async function follow(whose: string, payment: Payment, isNew: boolean): Promise<
 }
 
 /** Sends a payment, or asks how far it is: the request is the same. Returns whether it has ended. */
-async function ask(whose: string, payment: Payment, isFirst: boolean): Promise<boolean> {
+async function ask(whose: string, signed: Payment, isFirst: boolean): Promise<boolean> {
+  const payment = payments(whose).find(({ authorization }) => authorization === signed.authorization) ?? signed;
+  if (!isFirst && isHeld(payment)) return false;
   const { authorization, signature, amount, to } = payment;
   const end = (text: string): true => (keep(whose, payment, text), true);
   let relay: Relay;
@@ -130,7 +143,7 @@ async function ask(whose: string, payment: Payment, isFirst: boolean): Promise<b
   }
   if (relay.state === 'failed') return end(`${sentence(relay.message!)} Your money is still in your wallet.`);
   if (relay.state !== 'done') {
-    keep(whose, { ...payment, wait: relay.state });
+    keep(whose, { ...payment, wait: relay.state, tappedAt: undefined });
     return false;
   }
   await readWallet().catch(() => undefined); // or the form would offer the same money again

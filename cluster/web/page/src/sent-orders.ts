@@ -1,6 +1,6 @@
 // Orders from the tap until their result has been shown. Only a tap sends one. A lost answer is looked up.
 import { html, type TemplateResult } from 'lit';
-import { Failure, get, newKey, post, reason, WRITE_LASTS_MS } from './api';
+import { Failure, get, newKey, post, reason, SETTLED_MS } from './api';
 import { elapsed, now, sleep } from './clock';
 import type { Market, NewOrder, PlacedOrder } from './contract';
 import { exchange } from './exchange';
@@ -32,12 +32,12 @@ export interface SentOrder {
 }
 
 const LOOK_EVERY_MS = 2_000;
-const SETTLED_MS = WRITE_LASTS_MS + 10_000; // by then the server has executed or refused it
+const REPEATABLE_MS = 100_000; // the server recognises a repetition for two minutes
 const REMEMBERED_MS = 600_000; // nodes may have dropped older events
 const UNKNOWN: Report = {
   title: '? We don’t know yet',
   text: 'The connection broke before the answer came. Your order may have gone through. We keep asking until we know.',
-  next: 'Send again (it counts once)',
+  next: 'Keep asking in the background',
 };
 const NOT_FOUND: Report = {
   title: '✕ Order not found',
@@ -85,13 +85,24 @@ export function sendOrder(order: NewOrder, market: Market, obstacle = ''): SentO
   return sent;
 }
 
+export const maySendAgain = (sent: SentOrder): boolean =>
+  sent.state === 'unknown' && sent.account === exchange.session?.account && now() - sent.firstSentAt < REPEATABLE_MS;
+
+/** What is known of an order. Without its login, nothing more can be learned. */
+export const reportOf = (sent: SentOrder): Report | undefined =>
+  sent.state === 'unknown' && sent.account !== exchange.session?.account
+    ? { ...UNKNOWN, text: 'Your order may have gone through. Log in again to see what became of it.' }
+    : sent.report;
+
 /** For a new tap. The key is the same, so the order runs once. */
 export function sendAgain(sent: SentOrder): void {
-  if (sent.state === 'unknown' && sent.account === exchange.session?.account) void transmit(sent, false);
+  if (maySendAgain(sent)) void transmit(sent, false);
+  else redrawNow(); // the button is out of date
 }
 
 async function transmit(sent: SentOrder, isFirst: boolean): Promise<void> {
   const tappedAt = elapsed();
+  sent.lastSentAt = now();
   note(sent, 'sending');
   try {
     await linkReferrer(); // after the first trade, it is too late
@@ -101,7 +112,6 @@ async function transmit(sent: SentOrder, isFirst: boolean): Promise<void> {
     // That a repetition has failed says nothing about the first request.
     if (isFirst && error instanceof Failure && error.status !== 'unknown')
       return note(sent, 'done', notPlaced(reason(error), error.status === 'refused' ? undefined : 'Change the order'));
-    sent.lastSentAt = now();
     note(sent, 'unknown', UNKNOWN);
     void lookUp(sent);
   }
@@ -135,9 +145,11 @@ async function lookUp(sent: SentOrder): Promise<void> {
 /** The orders that no ticket shows. */
 export const orderNotices = (): TemplateResult[] =>
   orders
-    .filter(({ isInTicket, account }) => !isInTicket && account === exchange.session?.account)
+    .filter(
+      ({ isInTicket, account }) => !isInTicket && (account === exchange.session?.account || exchange.hasLostLogin),
+    )
     .map((sent) => {
-      const { order, market, report } = sent;
+      const [{ order, market }, report] = [sent, reportOf(sent)];
       const name = sideName(market, order.outcome);
       const what = order.spend ? `${name} for ${dollars(order.spend)}` : `${shares(order.shares!)} ${name}`;
       return html`<div class="panel">

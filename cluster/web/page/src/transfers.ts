@@ -72,8 +72,12 @@ export async function deposit(wallet: Wallet, amount: string, reached: (step: St
   const arrived = exchange.session?.account ? exchange.next('deposited') : undefined;
   await withTerms(() => send(wallet, '/v1/deposits/prepare', { amount }, () => reached(Step.Network)));
   reached(Step.Exchange);
-  if (arrived) await arrived;
-  else while (!(await exchange.loadSession()).account) await pause();
+  if (arrived) return arrived;
+  // The deposit is in a block, so a lost request must not look like its failure.
+  for (; !exchange.session?.account; await exchange.checkLogin()) {
+    if (!exchange.session?.address) throw new Error('Your deposit is on its way. Log in again to see it.');
+    await pause();
+  }
 }
 
 const BALANCE_OF = '0x70a08231';

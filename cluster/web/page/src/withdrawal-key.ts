@@ -1,6 +1,6 @@
 // Withdrawals at an exchange whose rules have no approvals: a key that never leaves the browser signs them.
-import { get, post } from './api';
-import { now } from './clock';
+import { get, newKey, post } from './api';
+import { elapsed, now } from './clock';
 import type { Schemas } from './contract';
 import { exchange } from './exchange';
 import { prepareWallet } from './network';
@@ -9,7 +9,13 @@ import { fromHex, toHex, type Wallet } from './wallet';
 const DATABASE = 'quorumbook';
 
 /** Deletes the keys of this browser. Such a key may also trade, without a budget. */
-export const forgetWithdrawalKeys = (): void => void globalThis.indexedDB?.deleteDatabase(DATABASE);
+export function forgetWithdrawalKeys(): void {
+  try {
+    indexedDB.deleteDatabase(DATABASE);
+  } catch {
+    // Storage is blocked, so there are none.
+  }
+}
 
 const withStore = <T>(mode: IDBTransactionMode, use: (store: IDBObjectStore) => IDBRequest<T>): Promise<T> =>
   new Promise((resolve, reject) => {
@@ -25,7 +31,10 @@ const withStore = <T>(mode: IDBTransactionMode, use: (store: IDBObjectStore) => 
   });
 
 /** Returns the key of this browser for withdrawals of `owner`, registered by the wallet. */
-async function withdrawalKey(wallet: Wallet, owner: string): Promise<{ key: CryptoKey; publicKey: string }> {
+async function withdrawalKey(
+  wallet: Wallet,
+  owner: string,
+): Promise<{ key: CryptoKey; publicKey: string; isNew: boolean }> {
   if (!globalThis.crypto.subtle) throw new Error('Withdrawals need a page that was opened with https.');
   let pair = await withStore<CryptoKeyPair | undefined>('readonly', (store) => store.get(owner));
   if (!pair) {
@@ -45,17 +54,23 @@ async function withdrawalKey(wallet: Wallet, owner: string): Promise<{ key: Cryp
     const signature = await wallet.request({ method: 'eth_signTypedData_v4', params: [owner, typed] });
     await post('/v1/withdrawal-keys', { registration: prepared.registration, signature });
   }
-  return { key: pair.privateKey, publicKey };
+  return { key: pair.privateKey, publicKey, isNew: !usable };
 }
 
 /** Asks the exchange to pay `amount` to the wallet. */
-export async function withdrawWithKey(wallet: Wallet, owner: string, amount: string): Promise<void> {
-  const { key, publicKey } = await withdrawalKey(wallet, owner);
+export async function withdrawWithKey(
+  wallet: Wallet,
+  owner: string,
+  amount: string,
+  tappedAt = elapsed(),
+): Promise<void> {
+  const { key, publicKey, isNew } = await withdrawalKey(wallet, owner);
+  const confirmedAt = isNew ? elapsed() : tappedAt;
   const { id, challenge } = await post<Schemas['PreparedWithdrawal']>('/v1/withdrawals/prepare', {
     amount,
     public_key: publicKey,
   });
   const bytes = fromHex(challenge);
   const signature = toHex(new Uint8Array(await crypto.subtle.sign('Ed25519', key, bytes)));
-  await post('/v1/withdrawals', { id, signature });
+  await post('/v1/withdrawals', { id, signature }, newKey(), confirmedAt);
 }
