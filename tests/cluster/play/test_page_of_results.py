@@ -17,7 +17,7 @@ __all__ = ["chromium", "exchange", "new_phone"]
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
 
-def test_default_bet_fills_whole_and_its_refund_is_told(
+def test_default_bet_fills_whole_and_its_refund_is_shown(
     exchange: PlayExchange, new_phone: NewPhone
 ) -> None:
     moderator, phone = Moderator(exchange), new_phone()

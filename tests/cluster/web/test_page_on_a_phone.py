@@ -191,7 +191,7 @@ def test_order_works_without_storage_with_a_wrong_clock_and_on_a_new_network(
     assert int(order.value.headers["x-not-after"]) > began_ms
 
 
-def test_ended_login_is_told_and_can_be_renewed(phone: Visitor) -> None:
+def test_ended_login_is_shown_and_can_be_renewed(phone: Visitor) -> None:
     page = phone.page
     token = page.request.get("/v1/session").json()["csrf_token"]
     assert page.request.post("/v1/logout", data={}, headers={"X-CSRF-Token": token}).ok

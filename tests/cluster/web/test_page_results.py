@@ -77,7 +77,7 @@ def test_proposed_winner_is_on_each_answer_the_card_and_the_preview(phone: Visit
     assert_accessible(page)
 
 
-def test_payout_of_a_cancelled_market_is_told_once_at_the_next_visit(phone: Visitor) -> None:
+def test_payout_of_a_cancelled_market_is_shown_once_at_the_next_visit(phone: Visitor) -> None:
     page, venue = phone.page, phone.venue
     market, path = new_market(venue, "Called off?")
     offer(venue.trader(), market, "no", "0.75")

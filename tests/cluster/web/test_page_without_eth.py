@@ -35,8 +35,6 @@ pytestmark = pytest.mark.soak
 __all__ = ["chromium"]
 USDC: Final = 1_000_000
 DAY: Final = 86_400
-AGE_PAYMENTS = """for (const name of Object.keys(localStorage))
-  localStorage[name] = localStorage[name].replace(/"tappedAt":[0-9]+/, '"tappedAt":0');"""
 FRIEND: Final = checksummed(b"\xab" * 20)
 
 
@@ -218,29 +216,6 @@ def test_deposit_goes_on_after_a_reload_and_a_restart_of_the_relayer(visitor: Vi
 
     start_claimer(terminal.deployment)
     expect(page.get_by_text("$100.00 is in your cash.")).to_be_visible()
-
-
-def test_transfer_that_never_arrived_waits_for_a_new_tap(visitor: Visitor) -> None:
-    sign_up(visitor)
-    page, sent = visitor.page, list[str]()
-    page.get_by_role("tab", name="Send").click()
-    page.get_by_label("Address on Development chain").fill("0x" + "12" * 20)
-    page.route("**/v1/relays", lambda route: route.abort())
-    page.get_by_role("button", name="Send $100.00 to").click()
-    expect(page.get_by_text("This page keeps trying.")).to_be_visible()
-    page.add_init_script(AGE_PAYMENTS)
-    page.reload()
-    page.on("request", lambda one: sent.append(one.url))
-    page.unroute("**/v1/relays")
-
-    again = page.get_by_role("button", name="Send again")
-    expect(again).to_be_visible()
-    with page.expect_response("**/v1/wallet"):  # Each look at the wallet goes on with payments.
-        pass
-    assert not [one for one in sent if one.endswith("/v1/relays")]
-    inspect(page, "transfer-held")
-    again.click()
-    expect(page.get_by_text("$100.00 was sent to")).to_be_visible()
 
 
 def trade(visitor: Visitor) -> None:

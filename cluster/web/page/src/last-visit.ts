@@ -14,11 +14,11 @@ const MOST_SHOWN = 5;
 const ASK_AGAIN_MS = 15_000;
 
 const fromName = (): string => `payouts from ${exchange.session?.address}`;
-const toldName = (): string => `payouts told ${exchange.session?.address}`;
+const shownName = (): string => `payouts shown ${exchange.session?.address}`;
 
 /** Notes that a notice has shown a market's payout. */
-export function noteTold(market: number): void {
-  stored[toldName()] = JSON.stringify([...listIn(stored[toldName()]), market].slice(-MOST_READ));
+export function noteShown(market: number): void {
+  stored[shownName()] = JSON.stringify([...listIn(stored[shownName()]), market].slice(-MOST_READ));
 }
 
 /** Returns the payouts that this browser has not shown. On a first visit there are none. */
@@ -27,8 +27,8 @@ async function newPayouts(address: string): Promise<Activity[]> {
   const query = `kind=redeem&from=${Number(from) || 0}&limit=${from ? MOST_READ : 1}`;
   const { data } = await get<List<Activity>>(`/v1/activity?${query}`);
   if (address !== exchange.session?.address) return [];
-  const told = listIn(stored[toldName()]);
-  const found = from ? data.filter(({ market }) => !told.includes(market)) : [];
+  const shown = listIn(stored[shownName()]);
+  const found = from ? data.filter(({ market }) => !shown.includes(market)) : [];
   if (!found.length) noteSeen(data);
   return found;
 }

@@ -4,7 +4,7 @@ import { reason } from './api';
 import { now } from './clock';
 import type { Schemas } from './contract';
 import { exchange } from './exchange';
-import { type LastVisit, noteTold } from './last-visit';
+import { type LastVisit, noteShown } from './last-visit';
 import { fullNameOf, payoutWords } from './market-words';
 import { reloadNotice } from './on-demand';
 import { orderNotices } from './sent-orders';
@@ -68,7 +68,7 @@ export class PageNotices extends View {
       if (exchange.status?.history && (document.hidden || now() - event.time > OLD_MS))
         return document.querySelector<LastVisit>('last-visit')?.readAgain();
       const payout = event;
-      noteTold(payout.market);
+      noteShown(payout.market);
       this.payouts = [...this.payouts, payout].slice(-MOST_SHOWN);
       setTimeout(() => this.#drop(payout), SHOWN_MS);
     });

@@ -1,4 +1,4 @@
-import{i as a}from"./chunk-35HFKBLV.js";function $(n,s,r,l,i){let e=Object.keys(r);return a`<div class="choice" role="tablist" aria-label=${s} @keydown=${t=>{let c={ArrowRight:1,ArrowLeft:e.length-1}[t.key];if(!c)return;let d=(e.indexOf(l)+c)%e.length;i(e[d]),t.currentTarget.children[d].focus()}}>
+import{i as a}from"./chunk-6YXEL2WO.js";function $(n,s,r,l,i){let e=Object.keys(r);return a`<div class="choice" role="tablist" aria-label=${s} @keydown=${t=>{let c={ArrowRight:1,ArrowLeft:e.length-1}[t.key];if(!c)return;let d=(e.indexOf(l)+c)%e.length;i(e[d]),t.currentTarget.children[d].focus()}}>
     ${e.map(t=>a`<button
           type="button"
           role="tab"

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-EOHVCPA2.js";import"./chunk-BNJGUBYE.js";import"./chunk-DKZMGHHE.js";import"./chunk-CGMUSXY2.js";import"./chunk-DT2EU6QP.js";import"./chunk-35HFKBLV.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
