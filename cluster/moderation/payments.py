@@ -133,5 +133,7 @@ def _complete_index(transaction: Transaction) -> int:
     if not read_source(transaction).is_current:  # New members must not wait for the recorder.
         raise NotYetError(_BEHIND)
     require_readable(transaction)
-    indexes = dict(transaction.rows("SELECT feed, complete_index FROM history_streams"))
+    indexes: dict[int, int] = dict(
+        transaction.rows("SELECT feed, complete_index FROM history_streams")
+    )
     return int(min(indexes.values())) if EXECUTIONS in indexes else 0

@@ -87,7 +87,7 @@ def find_partners(transaction: Transaction, now_ms: int) -> dict[int, Partner]:
         if one != other:  # The largest pairs come last.
             largest[one], largest[other] = (other, int(lots)), (one, int(lots))
     query = "SELECT account, name FROM web_leaderboard JOIN history_accounts USING (address)"
-    names = dict(transaction.rows(query))
+    names: dict[int, str] = dict(transaction.rows(query))
     return {
         account: Partner(other, names.get(other, ""), 100 * lots // totals[account])
         for account, (other, lots) in largest.items()
