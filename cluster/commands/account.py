@@ -18,6 +18,7 @@ from quorumbook.cluster.commands.options.subjects import (
     typed_address,
 )
 from quorumbook.cluster.commands.options.values import USDC, is_key_name, is_number, owner_of
+from quorumbook.cluster.commands.reporting.currency import money
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.pages import Page, page_options
@@ -27,7 +28,6 @@ from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.local.deployment import ensure_key, open_deployment
 from quorumbook.cluster.local.own_key import require_operator
 from quorumbook.cluster.local.status import find_other_processes
-from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit_lock, owner_address

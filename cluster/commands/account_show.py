@@ -10,11 +10,11 @@ from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.subjects import account_at, typed_address
 from quorumbook.cluster.commands.options.values import owner_of
+from quorumbook.cluster.commands.reporting.currency import money
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.vault_options import rpc_option
 from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.output.console import shares, usdc
-from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.settlement.bound_vault import bound_vault

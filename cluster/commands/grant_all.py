@@ -13,7 +13,7 @@ from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.roles import Roles, read_roles, write_roles
-from quorumbook.cluster.output.currency import CURRENCY_FILE
+from quorumbook.cluster.output.console import CURRENCY_FILE
 from quorumbook.cluster.venue.clients import read
 from quorumbook.cluster.venue.roles import grant_role, record_replica_keys
 from quorumbook.node.domain.terms import Role

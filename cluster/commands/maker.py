@@ -16,12 +16,12 @@ from quorumbook.client.transport.connection import Address
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.reporting.currency import money
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.markets.maker.wallet import wallet_file
 from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.wallet.registration import NO_VAULT
 

@@ -26,11 +26,11 @@ from quorumbook.cluster.commands.options.values import (
     SHARES,
     owner_of,
 )
+from quorumbook.cluster.commands.reporting.currency import currency, money
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import price, shares, usdc
-from quorumbook.cluster.output.currency import currency, money
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, Side
 from quorumbook.node.domain.units import PRICE_SCALE

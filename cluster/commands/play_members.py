@@ -20,11 +20,11 @@ from quorumbook.cluster.commands.options.member_names import account_named
 from quorumbook.cluster.commands.options.subjects import account_record, typed_address
 from quorumbook.cluster.commands.options.values import is_number
 from quorumbook.cluster.commands.options.web_settings import web_settings_option
+from quorumbook.cluster.commands.reporting.currency import money
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.deploy.play import currency_of
 from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.installation import find_installation, find_settings

@@ -14,11 +14,11 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
 from quorumbook.cluster.commands.options.subjects import subject_number
 from quorumbook.cluster.commands.options.values import NUMBER, SHARES, USDC
+from quorumbook.cluster.commands.reporting.currency import money
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.risk_agents import COMMANDS
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import shares
-from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope, StopReason
 

@@ -10,9 +10,9 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.market_names import MARKET
 from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
 from quorumbook.cluster.commands.options.values import NUMBER, SHARES, owner_of
+from quorumbook.cluster.commands.reporting.currency import money
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.venue_access import trade
-from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.output.failure import DeploymentError
 
 

@@ -20,8 +20,7 @@ from quorumbook.cluster.deploy.web import choose_site, choose_url
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.currency import CURRENCY_FILE
+from quorumbook.cluster.output.console import CURRENCY_FILE, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.roles import protect_cluster
 

@@ -18,6 +18,8 @@ import orjson
 from quorumbook.cluster.output import failure
 from quorumbook.cluster.output.visible_text import visible, visible_json
 
+CURRENCY_FILE: Final = "currency"
+"""In a cluster's folder. It names the play money."""
 FAILED: Final = failure.FAILED
 BROKEN_PIPE: Final = 128 + signal.SIGPIPE
 WIDE: Final = ContextVar[bool | None]("wide", default=None)

@@ -4,8 +4,7 @@ from typing import Any
 
 from quorumbook.client.record_types.life_records import TermsRecord, TimersRecord, TimesRecord
 from quorumbook.client.record_types.records import MarketRecord, RulesRecord
-from quorumbook.cluster.output.console import price, shares
-from quorumbook.cluster.output.currency import money
+from quorumbook.cluster.output.console import price, shares, usdc
 from quorumbook.cluster.output.times import at_text
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -79,7 +78,7 @@ def grid_text(tick: int, rules: RulesRecord) -> str:
     if rules.min_lots:
         parts.append(f"smallest order {shares(rules.min_lots)} shares")
     if rules.min_value:
-        parts.append(f"orders that trade at once are worth at least {money(rules.min_value)}")
+        parts.append(f"orders that trade at once are worth at least {usdc(rules.min_value)} USDC")
     return ", ".join(parts)
 
 

@@ -122,6 +122,7 @@ def test_what_moved_inside_cluster_keeps_its_released_names() -> None:
 
 
 @pytest.mark.parametrize("package", ["contracts", "quorumbook.contracts"])
+@pytest.mark.integration
 def test_functions_that_left_contracts_keep_their_released_names(package: str) -> None:
     """In a process of its own, because a released program need not import `cluster` first."""
     names = "await_receipt, deploy_usdc, deploy_vault, send_signed, usdc_of"

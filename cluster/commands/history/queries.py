@@ -16,12 +16,12 @@ from quorumbook.cluster.commands.options.durations import Duration
 from quorumbook.cluster.commands.options.subjects import account_number
 from quorumbook.cluster.commands.options.timestamps import TIME
 from quorumbook.cluster.commands.options.values import NUMBER_OR_ALL
+from quorumbook.cluster.commands.reporting.currency import money
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
 from quorumbook.cluster.history import views
 from quorumbook.cluster.output.console import price as price_text
 from quorumbook.cluster.output.console import print_json, print_lines, print_table, shares
-from quorumbook.cluster.output.currency import money
 
 if TYPE_CHECKING:
     from quorumbook.client.history.paging import Page

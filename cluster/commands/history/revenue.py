@@ -15,11 +15,11 @@ from quorumbook.cluster.commands.history.queries import FOREVER_NS
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.subjects import account_record, typed_address
 from quorumbook.cluster.commands.options.timestamps import TIME
+from quorumbook.cluster.commands.reporting.currency import money
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.output.console import print_lines, shares, usdc
-from quorumbook.cluster.output.currency import money
 
 _COLUMNS = ("fees", "rebates", "net", "maker", "shares", "users")
 _REWARD_COLUMNS = ("day", "net", "liquidity rewards", "referrals", "net after rewards")

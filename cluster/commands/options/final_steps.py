@@ -10,9 +10,9 @@ import click
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.commands.options.titles import Titles, read_titles
+from quorumbook.cluster.commands.reporting.currency import money
 from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.output.console import price, print_lines, shares
-from quorumbook.cluster.output.currency import money
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.market_table import RESOLVED
 from quorumbook.node.domain.units import PRICE_SCALE

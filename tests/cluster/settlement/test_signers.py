@@ -255,6 +255,7 @@ def test_missing_signer_socket_fails_at_once(tmp_path: Path) -> None:
         asyncio.run(open_signer(f"unix:{tmp_path / 'nobody'}"))
 
 
+@pytest.mark.integration
 def test_record_on_a_nearly_full_disk_is_not_healthy(small_disk: Path) -> None:  # noqa: F811
     record, filler = SignedBatches(small_disk / "signed"), small_disk / "filler"
     filler.write_bytes(bytes(shutil.disk_usage(small_disk).free - 8_192))

@@ -106,6 +106,7 @@ def test_cached_answer_can_be_read_by_each_allowed_site(venue: Venue, tmp_path: 
         f"/v1/markets/{venue.market}?max_age=60",
     )
     web = OtherWeb(venue.terminal.data, tmp_path, cors_origins=sites)
+    answers = []
     with web.running(), caching_proxy(tmp_path, [web.url.removeprefix("http://")]) as port:
         for site in (None, *sites, None):
             for encoding in ("gzip", "identity"):
@@ -115,7 +116,8 @@ def test_cached_answer_can_be_read_by_each_allowed_site(venue: Venue, tmp_path: 
                     headers = connection.getresponse().headers
                 assert headers["Access-Control-Allow-Origin"] == site
                 assert headers.get("Content-Encoding", "identity") == encoding
-    assert headers["X-Cache"] == "HIT"
+                answers.append(headers["X-Cache"])
+    assert answers[-1] == "HIT"
 
 
 @pytest.mark.slow

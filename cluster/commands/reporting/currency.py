@@ -5,13 +5,10 @@ DATA/currency   the name of play money, so that a command need not ask the nodes
 
 from contextlib import suppress
 from pathlib import Path
-from typing import Final
 
 import click
 
-from quorumbook.cluster.output.console import usdc
-
-CURRENCY_FILE: Final = "currency"
+from quorumbook.cluster.output.console import CURRENCY_FILE, usdc
 
 
 def currency() -> str:
