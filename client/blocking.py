@@ -200,6 +200,7 @@ class BlockingQueries(Blocking[Queries]):
     market_restrictions = blocking(Queries.market_restrictions)
     kill_switches = blocking(Queries.kill_switches)
     keys = blocking(Queries.keys)
+    own_key = blocking(Queries.own_key)
     withdrawals = blocking(Queries.withdrawals)
     withdrawal_terms = blocking(Queries.withdrawal_terms)
     trading_limits = blocking(Queries.trading_limits)
