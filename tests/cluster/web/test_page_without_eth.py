@@ -218,6 +218,38 @@ def test_deposit_goes_on_after_a_reload_and_a_restart_of_the_relayer(visitor: Vi
     expect(page.get_by_text("$100.00 is in your cash.")).to_be_visible()
 
 
+def test_old_transfer_waits_for_a_new_tap(visitor: Visitor) -> None:
+    sign_up(visitor)
+    page, chain, friend = visitor.page, Chain(visitor.venue), "0x" + "12" * 20
+    page.get_by_role("button", name="Deposit $100.00").click()  # Only accounts can send.
+    expect(page.get_by_text("$100.00 is in your cash.")).to_be_visible()
+    chain.pay(address_of(visitor), 100)
+    page.reload()
+    page.get_by_role("tab", name="Send").click()
+    page.get_by_label("Address on Development chain").fill(friend)
+    page.route("**/v1/relays", lambda route: route.abort())
+    page.get_by_role("button", name="Send $100.00 to").click()
+    expect(page.get_by_text("This page keeps trying.")).to_be_visible()
+
+    page.goto(on_localhost(visitor.venue.url) + "/licenses.txt")
+    page.evaluate("""() => {
+        const key = Object.keys(localStorage).find((one) => one.startsWith('payments'));
+        const [payment] = JSON.parse(localStorage[key]);
+        localStorage[key] = JSON.stringify([{ ...payment, tappedAt: payment.tappedAt - 120_000 }]);
+    }""")
+    page.unroute("**/v1/relays")
+    asked: list[str] = []
+    page.on("request", lambda one: asked.append(one.url))
+    page.goto(on_localhost(visitor.venue.url) + "/portfolio")
+    expect(page.get_by_role("button", name="Send again")).to_be_visible()
+    page.wait_for_timeout(3_000)  # The page would have tried by now.
+    assert not [one for one in asked if one.endswith("/v1/relays")]
+
+    page.get_by_role("button", name="Send again").click()
+    expect(page.get_by_text("$100.00 was sent to")).to_be_visible()
+    assert chain.holds(friend) == 100 * USDC
+
+
 def trade(visitor: Visitor) -> None:
     """Buy 40 YES for $20."""
     venue, page, maker = visitor.venue, visitor.page, Browser(visitor.venue.url)
