@@ -2,6 +2,8 @@
 
 A node that is still writing a snapshot takes the next one later than the others. Then no two of
 them have the same hash, and a node that needs a snapshot would have to wait for the next.
+
+All times, `wall_ns` too, are by the leader's clock: the nodes' own can differ by seconds.
 """
 
 from collections.abc import Callable

@@ -254,7 +254,7 @@ class Confirmations:
             return
         if message.snapshot_at_ns:
             stamp_ns = self._machine.venue.stamp_ns
-            self._common.ask(message.snapshot_at_ns, stamp_ns, self._surroundings.wall_ns())
+            self._common.ask(message.snapshot_at_ns, stamp_ns, self._log_time_ns())
         keys = {one.public_key for one in history.replicas}
         statement = read_statement(message.statement, self._genesis_hash, keys)
         if statement is not None and self._is_of_this_restore(history, statement):
@@ -286,7 +286,7 @@ class Confirmations:
                 self.accept(accepted)
         except (OSError, ValueError) as error:
             log.warning("point_not_accepted", reason=str(error))
-        self._common.look(self._surroundings.wall_ns())
+        self._common.look(self._log_time_ns())
         self._ask_for_snapshot()
         if not self._step():
             self._send()
@@ -351,13 +351,17 @@ class Confirmations:
 
     def _ask_for_snapshot(self) -> None:
         """After a refusal, ask for a snapshot that all have, if enough others run to state it."""
-        wall_ns = self._surroundings.wall_ns()
-        if self._snapshot_at_ns < wall_ns:
+        now_ns = self._log_time_ns()
+        if self._snapshot_at_ns < now_ns:
             self._snapshot_at_ns = 0
         if self._refusals != self.snapshots.refusals:
             self._refusals = self.snapshots.refusals
             if self._others_running() >= WITNESSES:
-                self._snapshot_at_ns = wall_ns + NOTICE_NS
+                self._snapshot_at_ns = now_ns + NOTICE_NS
+
+    def _log_time_ns(self) -> int:
+        assert self._guard is not None
+        return self._guard.clock.log_time_ns
 
     def _others_running(self) -> int:
         since_ns = self._surroundings.monotonic_ns() - _HEARD_NS

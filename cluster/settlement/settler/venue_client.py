@@ -103,7 +103,6 @@ class SdkVenueClient:
 
     async def key(self) -> int:
         """Return the number of this settler's key. A lying leader could name another replica's."""
-        await self._commands()  # The session is open before the first report is due.
         return await self._questions.queries.own_key()
 
     async def state(self) -> VaultRecord | None:

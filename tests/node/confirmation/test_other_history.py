@@ -1,31 +1,11 @@
 """A node must not let clients take another history for the one that it has stated."""
 
-from collections.abc import Iterator
-
-import pytest
-import structlog
 from msgspec import structs
 
-from quorumbook.chaos.simulation import quiet_logs
 from quorumbook.chaos.simulation.host import ROOT, restart_host
 from quorumbook.chaos.simulation.signed.signed_cluster import SignedCluster
 from quorumbook.client.record_types.confirmation_records import parse_confirmation
 from quorumbook.node.confirmation.saved import FILE, decode_saved, encode_saved
-
-
-@pytest.fixture
-def cluster() -> Iterator[SignedCluster]:
-    """Return three simulated nodes that have stated some entries."""
-    quiet_logs.silence()
-    made = SignedCluster(0, 3, (), record=False)
-    made.prepare()
-    made.run(0.1)
-    yield made
-    for loop in made.network.loops:
-        loop.kill()
-    for loop in made.network.loops:
-        loop.release_pending()
-    structlog.reset_defaults()
 
 
 def test_node_with_another_history_tells_clients_that_it_has_stated_nothing(

@@ -1,12 +1,14 @@
 """A leader's snapshot needs two other replicas' statements, and nodes take a common one."""
 
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from random import Random
 
 import pytest
 
 from quorumbook.chaos.simulation.disk import SimulatedDisk
+from quorumbook.chaos.simulation.signed.signed_cluster import SignedCluster
 from quorumbook.chaos.simulation.state_store import SimulatedStore
 from quorumbook.node.confirmation.common_snapshot import NOTICE_NS, CommonSnapshot
 from quorumbook.node.confirmation.snapshot_check import CheckedSnapshots
@@ -74,3 +76,27 @@ def test_common_snapshot_is_taken_once_at_the_wanted_time(*, is_busy: bool) -> N
             common.applied(now_ns)
         common.look(now_ns)
     assert taken == [NOTICE_NS if is_busy else 2 * NOTICE_NS]
+
+
+@pytest.mark.parametrize(("own", "others"), [(-2, 0), (3_600, 0), (0, 2)])
+def test_refusal_leads_to_a_common_snapshot_whatever_the_clocks_show(
+    cluster: SignedCluster, monkeypatch: pytest.MonkeyPatch, own: int, others: int
+) -> None:
+    leader, other, asker = sorted(
+        cluster.hosts.values(), key=lambda host: not (host.node and host.node.replica.is_leader)
+    )
+    asker.set_clock(own * NOTICE_NS)
+    other.set_clock(others * NOTICE_NS)
+    cluster.run(0.2)
+    taken: list[int] = []  # Not from the stores: the traders cause regular snapshots, too.
+    for host in (leader, other):
+        assert host.node is not None
+        note = partial(lambda venue: taken.append(venue.log_index), host.node.machine.venue)
+        monkeypatch.setattr(host.node.confirmations, "_common", CommonSnapshot(note))
+    assert asker.node is not None
+
+    asker.node.confirmations.snapshots.refusals += 1
+    cluster.run_until(lambda: len(taken) == 2, 3)
+
+    assert len(taken) == 2
+    assert taken[0] == taken[1]
