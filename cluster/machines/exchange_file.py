@@ -1,0 +1,302 @@
+"""`exchange.toml`: the saved description of an exchange on several machines. It has no secrets.
+
+Reading it needs no other file and no variable, so all machines understand the same.
+"""
+
+import json
+import re
+import tomllib
+from collections.abc import Callable, Iterator, Mapping
+from difflib import get_close_matches
+from pathlib import Path
+from typing import Any, Final
+
+import msgspec
+
+from quorumbook.cluster.deploy.description import Description
+from quorumbook.cluster.deploy.kinds import Kind
+from quorumbook.cluster.deploy.settlement import SettlementOptions
+from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, Plan
+from quorumbook.cluster.machines import exchange_fields as fields
+from quorumbook.cluster.machines.placement import is_address
+from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.parsing.toml_lines import key_lines
+from quorumbook.config import profile_names
+from quorumbook.config.text_files import TextFileError, printable, read_text, toml_fault
+from quorumbook.node.domain.limits import LIMIT_RANGES, Limit
+
+FILE: Final = "exchange.toml"
+LEAST_OPERATORS: Final = 3
+USDC: Final = {
+    42_161: "0xaf88d065e77c8cC2239327C5EDb3A432268e5831",
+    421_614: "0x75faf114eafb1BDbe2F0316DF893fd58CE46AA4d",
+}
+DEVELOPMENT_CHAINS: Final = frozenset({1_337, 31_337})
+"""Both are as in `contracts.deploy`, whose import takes seconds. A test compares them."""
+_LEAST_DELAY: Final = 600
+_MOST_DELAY: Final = 3 * 86_400
+_DEFAULT_LIMITS: Final = {"challenge_seconds": 3_600, "rate_refill": 1_000}
+_NAME: Final = re.compile(r"[a-z][a-z0-9-]{0,62}")
+
+
+class Hosts(msgspec.Struct, frozen=True, kw_only=True):
+    """Where the programs run. An empty host means none, or for markets the usual one."""
+
+    nodes: tuple[str, ...]
+    web: tuple[str, ...]
+    proxy: str = ""
+    database: str = ""
+    recorder: str = ""
+    prometheus: str = ""
+    scheduler: str = ""
+    maker: str = ""
+    claimer: str = ""
+    payer: str = ""
+    audit: str = ""
+    resolvers: tuple[str, ...] = ()
+
+    @property
+    def all(self) -> tuple[str, ...]:
+        """Every machine once, the nodes first."""
+        lists = ([one] if isinstance(one, str) else one for one in msgspec.structs.astuple(self))
+        return tuple(dict.fromkeys(host for hosts in lists for host in hosts if host))
+
+
+class VaultTerms(msgspec.Struct, frozen=True, kw_only=True):
+    """The vault's terms. Amounts are in USDC, the delay in seconds."""
+
+    chain_id: int = 42_161
+    guardian: str
+    fee_owner: str
+    usdc: str = ""
+    threshold: int = 0
+    least_amount: int = 1
+    least_cap: int = 10_000
+    withdrawal_delay: int = _LEAST_DELAY
+    providers: int = 3
+    """How many chain providers each machine and operator must have."""
+    address: str = ""
+    """Only an exchange that has written its own file names its vault."""
+
+
+class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
+    """The whole file, with its defaults filled in."""
+
+    kind: str = Kind.REAL.value
+    url: str
+    release: str
+    backups: str
+    encrypt_backups: bool = True
+    markets: str = ""
+    """A path from this file's folder."""
+    base_port: int = DEFAULT_BASE_PORT
+    profile: str = "production"
+    operators: dict[str, str]
+    """Public keys by name."""
+    hosts: Hosts
+    vault: VaultTerms
+    limits: dict[str, int] = {}
+
+    def description(self, providers: str, vault: str) -> Description:
+        """Return what it describes, with a machine's own providers and the deployed vault."""
+        nodes = self.hosts.nodes
+        return Description(
+            Plan(len(nodes), self.base_port, self.profile, client_tls=True, hosts=nodes),
+            Kind(self.kind),
+            SettlementOptions(providers, vault),
+            url=self.url,
+            claimer=bool(self.hosts.claimer),
+            payer=bool(self.hosts.payer),
+            backups=self.backups,
+        ).completed()
+
+
+_Readers = Mapping[str, Callable[[object], object]]
+_AMOUNT: Final = fields.number(1, 10**12)
+_READERS: Final[Mapping[str, _Readers]] = {
+    "": {
+        "kind": fields.choice([kind.value for kind in Kind]),
+        "url": fields.url,
+        "release": fields.release,
+        "backups": fields.store,
+        "encrypt_backups": fields.flag,
+        "markets": fields.text,
+        "base_port": fields.number(1_024, 65_000),
+        "profile": fields.choice(profile_names()),
+    },
+    "hosts": dict.fromkeys(Hosts.__struct_fields__, fields.optional(fields.host))
+    | dict.fromkeys(("nodes", "web", "resolvers"), fields.hosts),
+    "vault": {
+        "chain_id": fields.number(1, 2**63 - 1),
+        "guardian": fields.address,
+        "fee_owner": fields.address,
+        "usdc": fields.optional(fields.address),
+        "threshold": fields.number(2, 5),
+        "least_amount": _AMOUNT,
+        "least_cap": _AMOUNT,
+        "withdrawal_delay": fields.seconds(0, _MOST_DELAY),
+        "providers": fields.number(1, 9),
+        "address": fields.optional(fields.address),
+    },
+    "limits": {
+        limit.name.lower(): (fields.seconds if limit.name.endswith("SECONDS") else fields.number)(
+            LIMIT_RANGES[limit].least, LIMIT_RANGES[limit].most
+        )
+        for limit in Limit
+    },
+}
+_TABLES: Final = ("operators", "hosts", "vault", "limits")
+_REQUIRED: Final = {
+    "": ("url", "release", "backups"),
+    "hosts": ("nodes", "web"),
+    "vault": ("guardian", "fee_owner"),
+}
+_Mistake = tuple[str, str]
+"""A key's dotted name, and what is wrong with it."""
+
+
+def read_exchange(file: Path) -> ExchangeFile:
+    """Return the exchange in a file, whichever editor saved it. Raises DeploymentError."""
+    try:
+        return parse_exchange(read_text(file), str(file))
+    except (OSError, TextFileError) as error:
+        raise DeploymentError(reason_of(error)) from None
+
+
+def parse_exchange(text: str, origin: str) -> ExchangeFile:
+    """Return the exchange in a text. Raises DeploymentError, with each mistake and its line."""
+    text = text.removeprefix("\ufeff").replace("\r\n", "\n")
+    try:
+        document = tomllib.loads(text)
+    except tomllib.TOMLDecodeError as error:
+        raise DeploymentError(f"{origin} is not valid TOML: {toml_fault(text, error)}") from None
+    mistakes: list[_Mistake] = []
+    tables = {name: _read(name, document.pop(name, {}), mistakes) for name in _TABLES}
+    top = _read("", document, mistakes)
+    if not mistakes:
+        exchange = _completed(top, tables)
+        mistakes = [*_of_operators(exchange), *_of_hosts(exchange), *_of_vault(exchange)]
+        if not mistakes:
+            return exchange
+    raise mistakes_error(text, origin, mistakes)
+
+
+def mistakes_error(text: str, origin: str, mistakes: list[_Mistake]) -> DeploymentError:
+    """Return the error that names each mistake's line. A missing key has that of its table."""
+    lines = key_lines(text)
+    found = sorted(
+        (lines.get(name) or lines.get(name.partition(".")[0], 1), name, reason)
+        for name, reason in mistakes
+    )
+    told = (f"{origin}, line {line}, {name}: {reason}" for line, name, reason in found)
+    return DeploymentError(printable(". ".join(told)))
+
+
+def exchange_text(exchange: ExchangeFile) -> str:
+    """Return the file of an exchange."""
+    top = msgspec.to_builtins(exchange)
+    tables = {name: top.pop(name) for name in _TABLES}
+    lines = ["# The public description of an exchange. It must never contain a secret."]
+    for table, values in {"": top, **tables}.items():
+        lines += ["", f"[{table}]"] if table else []
+        for name, value in values.items():
+            if value not in ("", (), []) or name in _REQUIRED.get(table, ()):
+                lines.append(f"{name} = {json.dumps(value, ensure_ascii=False)}")
+    return "\n".join(lines) + "\n"
+
+
+def _read(table: str, values: object, mistakes: list[_Mistake]) -> dict[str, Any]:
+    if not isinstance(values, dict):
+        mistakes.append((table, f"write it as a table: [{table}]"))
+        return {}
+    prefix, found = f"{table}." if table else "", {}
+    readers = _READERS.get(table) or dict.fromkeys(values, fields.public_key)
+    for name, value in values.items():
+        if name not in readers:
+            mistakes.append((prefix + name, _unknown(table, name)))
+            continue
+        try:
+            found[name] = readers[name](value)
+        except ValueError as error:
+            mistakes.append((prefix + name, str(error)))
+    missing = (name for name in _REQUIRED.get(table, ()) if name not in values)
+    mistakes.extend((prefix + name, "it is missing") for name in missing)
+    return found
+
+
+def _unknown(table: str, name: str) -> str:
+    for other, readers in _READERS.items():
+        if name in readers:
+            return f"it belongs {f'under [{other}]' if other else 'above the first table'}"
+    if re.search("rpc|secret|passw|private|aws", name.lower()):
+        return "the file is public: providers and keys belong in each machine's variables"
+    known = [*_READERS[table], *(() if table else _TABLES)]
+    similar = get_close_matches(name.lower(), known, 1)
+    hint = f"is it {similar[0]}?" if similar else f"there are {', '.join(known)}"
+    return f"there is no such key here; {hint}"
+
+
+def _completed(top: dict[str, Any], tables: dict[str, dict[str, Any]]) -> ExchangeFile:
+    hosts, vault = tables["hosts"], tables["vault"]
+    for name in ("proxy", "database"):
+        hosts[name] = hosts.get(name) or next(iter(hosts["web"]), "")
+    for name in ("recorder", "prometheus"):
+        hosts[name] = hosts.get(name) or hosts["database"]
+    vault.setdefault("threshold", len(hosts["nodes"]) // 2 + 1)
+    return ExchangeFile(
+        **top,
+        operators=tables["operators"],
+        hosts=Hosts(**hosts),
+        vault=VaultTerms(**vault),
+        limits=_DEFAULT_LIMITS | tables["limits"],
+    )
+
+
+def _of_operators(exchange: ExchangeFile) -> Iterator[_Mistake]:
+    if len(exchange.operators) < LEAST_OPERATORS:
+        yield "operators", "name at least three: two must agree, also when one has lost a key"
+    names: dict[str, str] = {}
+    for name, key in exchange.operators.items():
+        if not _NAME.fullmatch(name):
+            yield f"operators.{name}", "a name has only the small letters a to z, digits and '-'"
+        if name in exchange.hosts.all:
+            yield f"operators.{name}", "a host has the same name"
+        if names.setdefault(key, name) != name:
+            yield f"operators.{name}", f"{names[key]} has the same key"
+
+
+def _of_hosts(exchange: ExchangeFile) -> Iterator[_Mistake]:
+    hosts = exchange.hosts
+    if len(hosts.nodes) not in {3, 5}:
+        yield "hosts.nodes", f"a cluster has 3 or 5 nodes, not {len(hosts.nodes)}"
+    for host in sorted({one for one in hosts.nodes if hosts.nodes.count(one) > 1}):
+        yield "hosts.nodes", f"{host} is there twice, and each node needs its own machine"
+    if not hosts.web:
+        yield "hosts.web", "name at least one"
+    elif not is_address(hosts.proxy):
+        yield "hosts.proxy", f"web processes know the proxy by its IP address: give {hosts.proxy}'s"
+    for name in ("scheduler", "maker", "resolvers"):
+        if getattr(hosts, name) and not exchange.markets:
+            yield f"hosts.{name}", "it needs `markets`, the path of a markets file"
+
+
+def _of_vault(exchange: ExchangeFile) -> Iterator[_Mistake]:
+    vault, nodes = exchange.vault, len(exchange.hosts.nodes)
+    if nodes and not nodes // 2 < vault.threshold <= nodes:
+        yield "vault.threshold", f"it must be a majority of the {nodes} nodes"
+    token = USDC.get(vault.chain_id, vault.usdc)
+    for name in ("guardian", "fee_owner"):
+        if getattr(vault, name) == token:
+            yield f"vault.{name}", "this is the address of USDC itself"
+    if not token:
+        yield "vault.chain_id", f"chain {vault.chain_id} needs `usdc`. Arbitrum One is 42161"
+    elif vault.usdc not in {"", token}:
+        yield "vault.usdc", f"Circle's USDC is {token} on this chain"
+    if vault.chain_id in DEVELOPMENT_CHAINS:
+        return
+    if vault.withdrawal_delay < _LEAST_DELAY:
+        yield "vault.withdrawal_delay", f"the guardian needs at least {_LEAST_DELAY} seconds"
+    if vault.providers < 2:
+        yield "vault.providers", "two providers must agree on each deposit; three allow an outage"
+    if not exchange.backups.startswith("s3://"):
+        yield "backups", "write s3://BUCKET/PREFIX: a folder is only for a development chain"
