@@ -5,6 +5,7 @@ from pathlib import Path
 from nacl.signing import SigningKey
 
 from quorumbook.client.errors import KeyFileError
+from quorumbook.config.locked_files import PassphraseError, locked_public_key, unlock_key
 from quorumbook.config.text_files import read_text
 
 _OTHERS = 0o077
@@ -13,6 +14,7 @@ _OTHERS = 0o077
 def load_key(path: Path | str) -> SigningKey:
     """Return the Ed25519 key whose seed is in the file `path`, as 64 hexadecimal digits.
 
+    A key with a passphrase takes it from `QUORUMBOOK_PASSPHRASE`, or asks in the terminal.
     Raises KeyFileError if the file is missing, holds something else, or can be read by others than
     its owner.
     """
@@ -24,7 +26,12 @@ def read_seed(file: Path) -> bytes:
     try:
         mode = file.stat().st_mode
         text = read_text(file).strip()
-        seed = bytes.fromhex(text.removeprefix("0x"))
+        if locked_public_key(text):
+            seed = bytes(unlock_key(text, file))
+        else:
+            seed = bytes.fromhex(text.removeprefix("0x"))
+    except PassphraseError as error:
+        raise KeyFileError(str(error)) from None
     except FileNotFoundError as error:
         raise KeyFileError(f"there is no key file {file}") from error
     except (OSError, ValueError) as error:

@@ -19,10 +19,18 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.approve import approve
 from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.local.deployment import open_deployment, read_key, write_key
-from quorumbook.cluster.local.secret_files import make_folder
+from quorumbook.cluster.local.deployment import (
+    holds_cluster,
+    open_deployment,
+    read_key,
+    read_public_key,
+    write_key,
+)
+from quorumbook.cluster.local.passphrases import ask_passphrase
+from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.config.locked_files import lock_key
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.terms import Role
 
@@ -47,30 +55,65 @@ def command() -> None:
 
 @command.command("init", short_help="create a key")
 @click.argument("name")
+@click.option(
+    "--passphrase",
+    is_flag=True,
+    help="Encrypt it. Commands ask for the passphrase, or take it from QUORUMBOOK_PASSPHRASE.",
+)
 @data_option
 @prints_result
-def init(name: str, *, data: Path) -> Result:
+def init(name: str, *, passphrase: bool = False, data: Path) -> Result:
     """Create a key called NAME in the cluster's folder and print its public key.
+
+    Before a launch, each operator creates the key `operator` in a new folder.
 
     Example: quorumbook keys init alice
     """
     with failures_explained():
-        if not is_key_name(name):
-            raise DeploymentError(f"{name!r} is not a name of letters, digits, '-' and '_'")
-        if name == OPERATOR:
+        if name == OPERATOR and holds_cluster(data):
             raise DeploymentError("the operator already has a key; choose another name")
-        deployment = open_deployment(data)
-        file = deployment.key_file(name)
+        file = _file_of(name, data)
         key = SigningKey.generate()
+        is_asked = passphrase and not file.exists()
+        typed = ask_passphrase(str(file), is_new=True) if is_asked else ""
+        file.parent.parent.mkdir(parents=True, exist_ok=True)
         make_folder(file.parent)
         try:
-            write_key(file, key)
+            write_key(file, key, typed)
         except FileExistsError:
             raise DeploymentError(f"the key {file} already exists and was not changed") from None
     public = bytes(key.verify_key).hex()
     return Result(
         {"name": name, "file": str(file), "public_key": public}, f"{file}: public key {public}"
     )
+
+
+@command.command("passphrase", short_help="set or change a key's passphrase")
+@click.argument("name", default=OPERATOR)
+@data_option
+@prints_result
+def set_passphrase(name: str, *, data: Path) -> Result:
+    """Encrypt the key NAME, by default the operator's, with a new passphrase.
+
+    It is for people's keys: programs and `autostart` cannot ask for one. Scripts set
+    QUORUMBOOK_NEW_PASSPHRASE, and QUORUMBOOK_PASSPHRASE for the old one.
+
+    Example: quorumbook keys passphrase operator
+    """
+    with failures_explained():
+        file = _file_of(name, data).resolve()
+        key = read_key(file)
+        typed = ask_passphrase(str(file), is_new=True, variable="QUORUMBOOK_NEW_PASSPHRASE")
+        replace(file, lock_key(key, typed))
+    return Result(
+        {"name": name, "file": str(file)}, f"{file} has a new passphrase; replace its copies, too"
+    )
+
+
+def _file_of(name: str, data: Path) -> Path:
+    if not is_key_name(name):
+        raise DeploymentError(f"{name!r} is not a name of letters, digits, '-' and '_'")
+    return data / "operator.key" if name == OPERATOR else open_deployment(data).key_file(name)
 
 
 @command.command("show", short_help="list names and public keys")
@@ -238,9 +281,9 @@ def revoke(name: str, *, data: Path) -> Result:
 
 def _in_folder(data: Path) -> list[tuple[str, str, str]]:
     """Return the name, public key and file of each key in the cluster's folder."""
-    root = open_deployment(data).root
+    root = data if (data / "operator.key").exists() else open_deployment(data).root
     files = [*root.glob("operator.key"), *sorted((root / "keys").glob("*.key"))]
-    return [(file.stem, bytes(read_key(file).verify_key).hex(), str(file)) for file in files]
+    return [(file.stem, read_public_key(file).hex(), str(file)) for file in files]
 
 
 def _show_certificates(data: Path) -> Result:

@@ -25,6 +25,7 @@ from quorumbook.client.local_cluster import authorities_in
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.own_key import own_key_file
 from quorumbook.cluster.local.ownership import keep_owner_of_new_cluster
+from quorumbook.cluster.local.passphrases import unlock_key
 from quorumbook.cluster.local.placement import (
     has_own_files,
     is_spread,
@@ -36,6 +37,8 @@ from quorumbook.cluster.local.process_table import lock_holder
 from quorumbook.cluster.local.secret_files import create, sync_folder
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import ConfigError, Member, NodeConfig, load_node, load_profile
+from quorumbook.config.locked_files import lock_key, locked_public_key
+from quorumbook.config.text_files import read_text
 from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
@@ -408,24 +411,35 @@ def genesis_limits(profile: str) -> tuple[int, ...]:
 
 
 def read_key(file: Path) -> SigningKey:
-    """Return the Ed25519 key in `file`: 64 hexadecimal digits.
+    """Return the Ed25519 key in `file`: 64 hexadecimal digits, or a key with a passphrase.
 
     Raises DeploymentError for anything else.
     """
     try:
-        return SigningKey(bytes.fromhex(file.read_text().strip()))
+        text = read_text(file).strip()
+        if locked_public_key(text):
+            return unlock_key(text, file)
+        return SigningKey(bytes.fromhex(text))
     except FileNotFoundError:
         raise DeploymentError(f"there is no key {file}") from None
     except ValueError:
         raise DeploymentError(f"{file} is not a key: it must hold 64 hexadecimal digits") from None
 
 
-def write_key(file: Path, key: SigningKey) -> None:
+def read_public_key(file: Path) -> bytes:
+    """Return the public key of the key in `file`, without asking for a passphrase."""
+    with suppress(FileNotFoundError, ValueError):  # `read_key` explains them.
+        if public := locked_public_key(read_text(file)):
+            return public
+    return bytes(read_key(file).verify_key)
+
+
+def write_key(file: Path, key: SigningKey, passphrase: str = "") -> None:
     """Write `key` to a new file that only the owner may read.
 
     FileExistsError when there is one already.
     """
-    create(file, bytes(key).hex().encode() + b"\n")
+    create(file, lock_key(key, passphrase) if passphrase else bytes(key).hex().encode() + b"\n")
 
 
 def ensure_key(file: Path) -> SigningKey:

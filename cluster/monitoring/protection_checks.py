@@ -5,7 +5,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.key_records import KeyRecord
-from quorumbook.cluster.local.deployment import Deployment, read_key
+from quorumbook.cluster.local.deployment import Deployment, read_public_key
 from quorumbook.cluster.local.status import NodeStatus
 from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.cluster.monitoring.signing_checks import Signing, check_signing
@@ -49,7 +49,7 @@ def check_protection(
         state = "protected" if found.quorum else "not protected"
         return [Finding(_CHECK, "ok", f"{state}; no vault holds real money"), *more]
     files = [*root.glob("operator.key"), *root.glob("keys/*.key")]
-    return [*judge(found, {bytes(read_key(file).verify_key) for file in files}), *more]
+    return [*judge(found, {read_public_key(file) for file in files}), *more]
 
 
 async def _ask(client: Client) -> Protection:

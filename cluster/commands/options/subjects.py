@@ -12,7 +12,7 @@ from quorumbook.cluster.commands.options.market_names import MARKET
 from quorumbook.cluster.commands.options.values import NUMBER_MAX, is_number, owner_of
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.local.deployment import open_deployment, read_key
+from quorumbook.cluster.local.deployment import open_deployment, read_public_key
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.cluster.venue.holdings import accounts_of_owner
@@ -104,7 +104,7 @@ def _named_key(data: Path, name: str) -> bytes:
             )
         if not file.exists():
             raise DeploymentError(f"there is no key {name!r}; `quorumbook keys init` creates one")
-        return bytes(read_key(file).verify_key)
+        return read_public_key(file)
 
 
 def key_number(data: Path, key: str) -> int:
