@@ -1,10 +1,14 @@
 """`quorumbook upgrade`: takes a running cluster to the version whose command this is."""
 
+import os
+import signal
+from contextlib import suppress
 from pathlib import Path
 
 import click
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.deploy.autostart import autostart_state, use_this_installation
@@ -19,10 +23,16 @@ from quorumbook.cluster.local.same_state import await_same_state
 from quorumbook.cluster.local.signals import end_on_sigterm
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.domain.groups import NEWEST_RULES
+
+_WAIT_SECONDS = 600
 
 
 @click.command("upgrade", short_help="take a running cluster to this version, node by node")
+@click.argument(
+    "release", required=False, type=click.Path(exists=True, dir_okay=False, path_type=Path)
+)
 @click.option("--back", is_flag=True, help="Return to the version that ran before.")
 @click.option(
     "--all",
@@ -35,9 +45,29 @@ from quorumbook.node.domain.groups import NEWEST_RULES
     is_flag=True,
     help="Restart nothing: wait until all nodes have the same state and one accepts commands.",
 )
+@click.option(
+    "--wait",
+    type=Seconds(1),
+    help="With RELEASE: go back if the programs are not ready after this time. Default: 10m.",
+)
+@click.option(
+    "--now",
+    is_flag=True,
+    help="With RELEASE, in an outage: wait neither for other machines, nor for programs that "
+    "were not ready before. Trading may stop.",
+)
 @data_option
 @prints_result
-def command(*, back: bool, every: bool, check: bool, data: Path) -> Result:
+def command(
+    release: Path | None = None,
+    *,
+    back: bool,
+    every: bool,
+    check: bool,
+    data: Path,
+    wait: int | None = None,
+    now: bool = False,
+) -> Result:
     """Restart the nodes of a running cluster one by one with this version of Quorumbook.
 
     Install each version in a virtual environment of its own, and run the command of the new one.
@@ -47,11 +77,50 @@ def command(*, back: bool, every: bool, check: bool, data: Path) -> Result:
     After an interruption, run it again. Until `quorumbook config rules` switches to new rules,
     --back returns to the old version.
 
+    On machines with systemd, root gives RELEASE, a file that two operators have signed with
+    `quorumbook release sign`. The machine installs it, and switches when the others are well.
+
     Example: quorumbook upgrade --check
     """
     if back + every + check > 1:
         raise click.UsageError("give one of --back, --all and --check")
+    if (every or check) if release else (wait or now):
+        raise click.UsageError("--wait and --now need RELEASE; --all and --check do not go with it")
     end_on_sigterm()
+    if release:
+        return _to_release(release, data, wait or _WAIT_SECONDS, back=back, now=now)
+    return _to_this_version(data, back=back, every=every, check=check)
+
+
+def _to_release(file: Path, data: Path, wait: int, *, back: bool, now: bool) -> Result:
+    from quorumbook.cluster.releases.installing import InstallError, Releases, receipt_in
+    from quorumbook.cluster.releases.signing import read_release
+    from quorumbook.cluster.releases.upgrading import MachineUpgrade
+
+    def tell(line: str) -> None:
+        with suppress(OSError):
+            print_lines(line, err=True)
+
+    # A lost SSH connection must not leave the programs stopped.
+    signal.signal(signal.SIGHUP, signal.SIG_IGN)
+    releases = Releases()
+    with failures_explained(InstallError):
+        release = read_release(file)
+        if os.geteuid():
+            raise DeploymentError("only root can install a release")
+        upgrade = MachineUpgrade(releases, data, tell, wait)
+        upgrade.steps.waits_for_others = not now
+        try:
+            (upgrade.back if back else upgrade.forward)(release)
+        except (KeyboardInterrupt, SystemExit):
+            tell("programs may be stopped; the same command goes on from here")
+            raise
+    folder = releases.link.resolve()
+    record = {"release": receipt_in(folder)[0], "folder": str(folder)}
+    return Result(record, f"this machine runs {folder}")
+
+
+def _to_this_version(data: Path, *, back: bool, every: bool, check: bool) -> Result:
     with failures_explained():
         deployment = open_deployment(data)
         if check:

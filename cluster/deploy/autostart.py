@@ -90,7 +90,10 @@ def save_variables(root: Path, environment: Mapping[str, str]) -> list[str]:
     names = sorted(
         one
         for one in environment
-        if one.upper().startswith(_KEPT) and one.isidentifier() and one != WAIT_VARIABLE
+        if one.upper().startswith(_KEPT)
+        and one.isidentifier()
+        and one != WAIT_VARIABLE
+        and not one.endswith("_PASSPHRASE")
     )
     make_folder(root / FOLDER)
     text = "".join(f"{_export(name, environment[name])}\n" for name in names)

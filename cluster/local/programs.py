@@ -64,7 +64,8 @@ class Program(msgspec.Struct, frozen=True):
         variables = {WAIT_VARIABLE: _WAIT_SECONDS, **os.environ, _PATH: self.path, _SAFE_PATH: "1"}
         if not self.path:
             del variables[_PATH]
-        return variables
+        # A person's passphrase must not stay in a program, or in the record of its upgrade.
+        return {name: one for name, one in variables.items() if not name.endswith("_PASSPHRASE")}
 
     def is_same(self, other: "Program") -> bool:
         """Return whether both are one installation, whatever its interpreter is called."""

@@ -1,0 +1,74 @@
+"""Says whether this release can run with a machine's data. It changes nothing.
+
+Older and newer releases run it, so this call must stay: `python -m MODULE DATA` ends with 0, or
+prints the reason as its last line.
+"""
+
+import sys
+from contextlib import closing, suppress
+from importlib import import_module
+from pathlib import Path
+from typing import Final
+
+from quorumbook.client.history import location
+from quorumbook.client.history.database import DatabaseError, open_database
+from quorumbook.client.history.driver import read_versions
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.config import ConfigError
+from quorumbook.config.settler import load_settler
+from quorumbook.node.domain.groups import NEWEST_RULES
+
+WITH_MIGRATIONS: Final = {
+    "client.history": "revenue schema source totals",
+    "cluster.catalogue": "change_log heartbeats key_wallets live_prices member_tables "
+    "moderation_tables play_tables public_accounts reward_tables store",
+    "cluster.history": "expiry",
+}
+"""Modules by package. A test finds any that is missing."""
+
+
+def require_readable(data: Path) -> None:
+    """Raise DeploymentError or ConfigError for settings, rules or tables that are too new."""
+    deployment = open_deployment(data)
+    for file in data.glob("settler-*/settler.toml"):
+        load_settler(file)
+    for file in data.glob("web-*/web.toml"):
+        from quorumbook.cluster.web.settings import load_settings
+
+        load_settings(file)
+    statuses = poll_status(deployment).values()
+    rules = sorted(one.rules.current for one in statuses if one and one.rules)
+    # The median, so that one lying node cannot block an upgrade.
+    if rules and (current := rules[len(rules) // 2]) > NEWEST_RULES:
+        raise DeploymentError(f"rules {current} apply, and it knows only rules {NEWEST_RULES}")
+    if (data / location.FOLDER).exists():
+        with suppress(DatabaseError):  # Each program checks again when the database answers.
+            _require_known_tables(location.history_address(data))
+
+
+def _require_known_tables(address: str) -> None:
+    modules = [
+        import_module(f"quorumbook.{package}.{name}")
+        for package, names in WITH_MIGRATIONS.items()
+        for name in names.split()
+    ]
+    with (
+        closing(open_database(address, create=False)) as database,
+        database.transaction(read_only=True) as transaction,
+    ):
+        versions = read_versions(transaction, *(one.SCHEMA for one in modules))
+    for module, version in zip(modules, versions, strict=True):
+        if version > len(module.MIGRATIONS):
+            raise DeploymentError(f"a newer version has migrated the {module.SCHEMA} tables")
+
+
+if __name__ == "__main__":
+    # After the switch, only this release's command can finish or undo the upgrade.
+    for _needed in ("app", "commands.upgrade", "releases.upgrading"):
+        import_module(f"quorumbook.cluster.{_needed}")
+    try:
+        require_readable(Path(sys.argv[1]))
+    except (DeploymentError, ConfigError) as _error:
+        sys.exit(str(_error))

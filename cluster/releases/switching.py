@@ -1,0 +1,107 @@
+"""Restarts a machine's programs with another release, and waits until they are ready."""
+
+import subprocess
+import time
+from collections.abc import Callable, Collection
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+from quorumbook.cluster.deploy.programs import NODE, SETTLER, WEB
+from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.local.same_state import await_same_state
+from quorumbook.cluster.machines.exchange_file import ExchangeFile
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.releases.installing import Releases
+from quorumbook.cluster.releases.services import Services, numbers_of, program_of
+from quorumbook.cluster.releases.turns import Turns
+
+_POLL_SECONDS: Final = 0.5
+_STEADY_SECONDS: Final = 10
+"""A program that fails soon after each start looks ready for a moment."""
+
+
+@dataclass(slots=True)
+class Switching:
+    """The steps of an upgrade. Each can be repeated."""
+
+    releases: Releases
+    services: Services
+    deployment: Deployment
+    file: ExchangeFile
+    tell: Callable[[str], None]
+    wait_seconds: float
+    """For programs to become ready."""
+    waits_for_others: bool = True
+    now: Callable[[], float] = time.time
+    sleep: Callable[[float], None] = time.sleep
+    _said: str = ""
+
+    def why_unreadable(self, release: Path) -> str:
+        """Ask a release whether it can run with the data here; return its reason, or ""."""
+        python, module = release / ".venv/bin/python", f"{__package__}.readable"
+        if not python.exists():
+            return f"{python} is gone"
+        words = [str(python), "-I", "-m", module, str(self.deployment.root)]
+        done = subprocess.run(words, capture_output=True, text=True, check=False)
+        last = done.stderr.strip().rpartition("\n")[2]
+        return (last or f"its check ended with code {done.returncode}") if done.returncode else ""
+
+    def is_missed(self, units: Collection[str]) -> bool:
+        """Return whether the others wait for this machine, and it has no node that helps them."""
+        nodes = [one for one in units if program_of(one)[0] is NODE]
+        shared = [one for one in units if program_of(one)[0] in {SETTLER, WEB}]
+        return bool(self.services.unready(nodes or shared))
+
+    def await_turn(self, units: Collection[str]) -> None:
+        """Wait, however long it takes, until the others can do without these units."""
+        while self.waits_for_others and units:
+            deployment = self.deployment.reopened()
+            turns = Turns(deployment, self.file, units)
+            while deployment == self.deployment.reopened():
+                turn, troubles = turns.open_turn(self.now()), turns.troubles()
+                if not troubles and turn is not None and turn == turns.open_turn(self.now()):
+                    return
+                self._wait("; ".join(troubles) or "the others are well, and have their turns")
+
+    def restart(self, release: Path, units: Collection[str]) -> None:
+        """Run the units with a release. No program runs while its files are replaced."""
+        old = self.releases.link.resolve()
+        if old != release:
+            if units:
+                self.services.systemctl("stop", *units)
+            for file in self.services.write_units(release, [old, *self.releases.folder.glob("*/")]):
+                self.tell(f"warning: {file} was edited, and is kept. Compare it with the release's")
+            self.releases.switch(release)
+        self.services.systemctl("daemon-reload")
+        if units:
+            self.services.systemctl("start", *units)
+
+    def await_ready(self, units: Collection[str]) -> None:
+        """Wait until the units stay ready, and a node has the leader's state.
+
+        Raises DeploymentError if one ends for good, or the time is over.
+        """
+        since = self.now()
+        deadline, passed = since + self.wait_seconds, set[str]()
+        while units:
+            active, unready = self.services.active(), self.services.unready(units)
+            # A busy program may miss a later check. Only its end counts then.
+            passed = {one for one in passed if active.get(one)} | (set(units) - unready.keys())
+            text = "; ".join(f"{one} {unready[one]}" for one in unready if one not in passed)
+            if text and (self.now() > deadline or set(units) - active.keys()):
+                raise DeploymentError(text)
+            if text:
+                since = self.now()
+            elif self.now() >= since + _STEADY_SECONDS:
+                break
+            self._wait(text or "all are ready, and must keep running")
+        if nodes := numbers_of(NODE, units):
+            await_same_state(self.deployment, nodes, self.wait_seconds)
+
+    def _wait(self, reason: str) -> None:
+        words = "".join(one for one in reason if not one.isdigit()) if "(" in reason else reason
+        if words != self._said:  # Not again for each new number in a health check's answer.
+            self._said = words
+            self.tell(f"waiting: {reason}")
+        self.sleep(_POLL_SECONDS)

@@ -1,0 +1,97 @@
+"""A node's machine among real nodes: its turn, revoked operators, and an old node that ends."""
+
+import threading
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from itertools import pairwise
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.local.processes import start_node, stop_nodes
+from quorumbook.cluster.machines.exchange_file import parse_exchange
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.releases.services import settler_address
+from quorumbook.cluster.releases.turns import OPEN_SECONDS, TURN_SECONDS, Turns
+from quorumbook.config import Member
+from tests.cluster.machines.example_file import EXAMPLE, PUBLIC
+from tests.cluster.releases.server import Server
+from tests.support.terminal import running_cluster
+
+NODE = "quorumbook-node@1"
+
+
+class ReadySettler(BaseHTTPRequestHandler):
+    """Answers a settler's health check."""
+
+    def do_GET(self) -> None:
+        self.send_response_only(200)
+        self.end_headers()
+
+
+@pytest.fixture(scope="module")
+def machine(
+    tmp_path_factory: pytest.TempPathFactory, archives: dict[str, bytes]
+) -> Iterator[Server]:
+    root = tmp_path_factory.mktemp("machine")
+    with running_cluster(root / "var/lib/quorumbook") as terminal, ExitStack() as ending:
+        terminal("keys", "init", "stopper")
+        terminal("keys", "grant", "stopper", "stopper")
+        terminal("keys", "grant", PUBLIC[1], "operator")
+        terminal("keys", "revoke", PUBLIC[1])
+        for number in (2, 3):
+            address = settler_address(terminal.deployment, number)
+            settler = ending.enter_context(HTTPServer((address.host, address.port), ReadySettler))
+            threading.Thread(target=settler.serve_forever).start()
+            ending.callback(settler.shutdown)
+        server = Server(root, terminal.deployment, archives)
+        server.running[NODE] = "1"
+        yield server
+
+
+@pytest.mark.slow
+def test_revoked_operator_does_not_count(machine: Server) -> None:
+    with pytest.raises(DeploymentError, match=r"signed by first$"):
+        machine.command().forward(machine.signed("2", 0, 1))
+
+
+@pytest.mark.slow
+def test_node_waits_for_the_others_and_keeps_a_release_that_runs(machine: Server) -> None:
+    cluster, comes_back = machine.deployment, machine.time + 60
+    stop_nodes(cluster, [2])
+
+    def act(verb: str) -> None:
+        if verb == "stop":
+            assert machine.time > comes_back
+            stop_nodes(cluster, [1])
+        elif verb == "start" and machine.version not in machine.broken:
+            start_node(cluster, 1)
+        elif verb == "sleep" and machine.time > comes_back:
+            time.sleep(0.1)
+            if cluster.running(2) is None:
+                start_node(cluster, 2)
+
+    machine.on_call = act
+    machine.command().forward(release := machine.signed("2"))
+    assert any(line.startswith("waiting: node 2 does not answer") for line in machine.said)
+    machine.broken = {"1"}
+    with pytest.raises(DeploymentError, match="the new one stays"):
+        machine.command().back(release)
+    assert machine.running[NODE] == "2"
+    assert not machine.unready([NODE])
+
+
+def test_turns_of_machines_are_far_apart(tmp_path: Path) -> None:
+    file = parse_exchange(EXAMPLE.replace('"192.0.2.4"', '"192.0.2.4", "192.0.2.12"'), "x")
+    members = tuple(Member(n, host, 1, 2, 3) for n, host in enumerate(file.hosts.nodes, 1))
+    machines = [
+        Turns(Deployment(tmp_path, members, ""), file, [f"quorumbook-{one}" for one in units])
+        for units in (["node@1"], ["node@2", "web@2"], ["node@3"], ["web@1"])
+    ]
+    opened = [(now, one) for now in range(99) for one in machines if one.open_turn(now) is not None]
+    assert {one for _, one in opened} == set(machines)
+    for (early, first), (late, second) in pairwise(opened):
+        assert first is second or late - early > TURN_SECONDS - OPEN_SECONDS
