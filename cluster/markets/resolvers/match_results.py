@@ -126,7 +126,10 @@ class MatchResults:
         is_late = now_ns >= match.deadline_ns
         try:
             if fixture is not None and not (is_late and fixture.starts_ns > match.deadline_ns):
-                await self._seconds[match.table].confirm(fixture, is_past_deadline=is_late)
+                second = self._seconds[match.table]
+                await second.confirm(
+                    await second.as_listed(match, fixture), is_past_deadline=is_late
+                )
         except (ContradictionError, NotYetError):
             if now_ns < match.deadline_ns + self._tables[match.table].agree_within_ns:
                 raise

@@ -410,7 +410,9 @@ class Resolver:
         if found is None or not self._vouches_for(case, found):
             return
         is_own = found.evidence in case.found and not case.has_given_up
-        if (is_withdrawn and is_own) or case.is_unconfirmed(found, self._clock()):
+        # The last reading may have found another result, whose dispute a leader has dropped.
+        is_wrong = case.finding is not None and _next_command(case, found) is Verdict.DISPUTE
+        if (is_withdrawn and is_own) or is_wrong or case.is_unconfirmed(found, self._clock()):
             await self._dispute(case, found, "the source does not confirm the result")
 
     def _vouches_for(self, case: Case, resolution: ResolutionRecord) -> bool:

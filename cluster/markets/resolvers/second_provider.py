@@ -4,10 +4,11 @@ import asyncio
 import time
 from typing import Final
 
+from quorumbook.cluster.catalogue.team_names import names_digest
 from quorumbook.cluster.markets.matches.fixture import Fixture, Status
 from quorumbook.cluster.markets.matches.pairing import counterpart, not_paired
 from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.model import HOUR_NS
+from quorumbook.cluster.markets.model import HOUR_NS, Match
 from quorumbook.cluster.markets.resolvers.fixtures import fixtures_around
 from quorumbook.cluster.markets.resolvers.reading import (
     ContradictionError,
@@ -26,7 +27,7 @@ class SecondProvider:
     def __init__(self, sources: Sources, table: Matches) -> None:
         """Serve a table that has a second provider."""
         assert table.provider.second is not None
-        self._sources = sources
+        self._sources, self._table = sources, table
         self._first, self._second = table.provider, table.provider.second
         self._kept_s = 0.9 * table.poll_ns / NANOSECONDS_PER_SECOND  # The next poll asks again.
         self._days: dict[int, tuple[float, list[Fixture] | str]] = {}
@@ -40,6 +41,25 @@ class SecondProvider:
             return ""
         faults = [one.fault for one in others if one.fault]
         return "; ".join([not_paired(fixture, self._second), *faults[:1]])
+
+    async def as_listed(self, match: Match, fixture: Fixture) -> Fixture:
+        """Return a result with the start by which to find it here. Raises ContradictionError.
+
+        The first provider must not choose which teams, or which of their matches, confirm it.
+        """
+        if not fixture.result or not fixture.has_teams(match.teams):
+            return fixture
+        about = f"{self._first.name} shows match {match.id}"
+        names = {one.digest: one.name for one in fixture.teams}
+        if match.names_digest not in {"", names_digest(*(names[one] for one in match.teams))}:
+            raise ContradictionError(f"{about} with other names of teams than when it was listed")
+        listed = fixture._replace(starts_ns=match.deadline_ns - self._table.wait_ns)
+        other = counterpart(listed, self._second, await self._around(listed))
+        if other is not None and other.status is not Status.POSTPONED:
+            return listed
+        if fixture.starts_ns < listed.starts_ns - self._table.ahead_ns:
+            raise ContradictionError(f"{about} as played before it was listed")
+        return fixture
 
     async def confirm(self, fixture: Fixture, *, is_past_deadline: bool) -> None:
         """Raise ContradictionError or NotYetError unless both have the same result, or none.

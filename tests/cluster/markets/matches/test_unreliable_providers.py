@@ -1,5 +1,7 @@
 """Providers that go backwards, change their mind or contradict each other, in skipped time."""
 
+from contextlib import AsyncExitStack
+from datetime import datetime
 from pathlib import Path
 
 import orjson
@@ -7,7 +9,12 @@ import pytest
 from aiohttp import web
 from structlog.testing import capture_logs
 
+from quorumbook.cluster.markets.matches.fixture import Fixture, Status, Team
+from quorumbook.cluster.markets.resolvers.reading import ContradictionError
+from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
+from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.scheduler import Scheduler
+from quorumbook.cluster.parsing.written_times import nanoseconds_of
 from quorumbook.node.domain.terms import Intent, MarketState
 from tests.benchmarks.recorded_matches import read_recording, replay
 from tests.cluster.markets.matches.test_matches import (  # noqa: F401 - `_tokens` is a fixture
@@ -165,6 +172,35 @@ async def test_two_providers_pay_only_where_they_agree(world: World) -> None:
         failures = str([one.failure for one in season.resolvers[0].status.cases.values()])
         assert "match 2: football-data.org says home, and Other says away" in failures
         assert [await season.paid(one) for one in (1, 2, 3, 4)] == [HOME, THIRDS, HOME, []]
+
+
+@pytest.mark.parametrize("lie", ["swapped ids", "earlier match", "later match"])
+@with_world
+async def test_first_provider_does_not_choose_what_confirms_it(world: World, lie: str) -> None:
+    day = 24 * 3_600
+    days = {-30: "away", 0: "home", 1: "away"}
+
+    async def other(_: web.Request) -> web.Response:
+        return web.json_response(
+            [[90 + n, at(n * day), "over", "A", "B", won] for n, won in days.items()]
+        )
+
+    starts_ns = nanoseconds_of(datetime.fromisoformat(at(0)))
+    true = Fixture("1", Status.FINISHED, starts_ns, (Team("A", "1"), Team("B", "2")), "home")
+    false = {
+        "swapped ids": true._replace(teams=(Team("A", "2"), Team("B", "1"))),
+        "earlier match": true._replace(starts_ns=starts_ns - 30 * day * 10**9, result="away"),
+        "later match": true._replace(starts_ns=starts_ns + day * 10**9, result="away"),
+    }[lie]
+    async with serving(other) as url, AsyncExitStack() as stack:
+        sources = Sources()
+        stack.push_async_callback(sources.close)
+        (table,) = world.file(settings("football", "URL") + SECOND.replace("OTHER", url)).matches
+        match, second = table.event(true).markets[0].match, SecondProvider(sources, table)
+        assert match is not None
+        await second.confirm(await second.as_listed(match, true), is_past_deadline=False)
+        with pytest.raises(ContradictionError):
+            await second.confirm(await second.as_listed(match, false), is_past_deadline=False)
 
 
 LEAGUE_WIN = {1_000: football("HOME_TEAM REGULAR 3:0 0:0 0:0 0:0")}

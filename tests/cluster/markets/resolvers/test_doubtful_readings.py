@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import time
 from collections.abc import Callable
 from typing import Any, cast
 
@@ -155,6 +156,38 @@ async def test_command_that_a_leader_has_dropped_is_sent_again(
     await world.resolvers(file)
 
     assert await world.paid(until=400) == NO
+    assert dropped
+
+
+@with_world
+async def test_dropped_dispute_is_repeated_although_the_source_fails(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    send, dropped, final_at = Resolving.dispute, set[Resolving](), [1e9]
+
+    async def drop_first(sender: Resolving, *values: Any) -> None:
+        if now() < final_at[0] - 8:
+            dropped.add(sender)
+        else:
+            await send(sender, *values)
+
+    def answer(_: object) -> web.Response:
+        if final_at[0] - 10 < now() < final_at[0] + 30:
+            return web.Response(status=503)
+        return finished(3 if now() > final_at[0] - margin else 1)
+
+    monkeypatch.setattr(Resolving, "dispute", drop_first)
+    world.answer, margin = answer, 0.0
+    file = world.file(world.row(MATCH))
+    await world.sell(file)
+    resolver, *_ = await world.resolvers(file)
+    await world.until(38)
+    found = await world.queries.resolution(1)
+    assert found is not None
+    final_at[0] = now() + (found.final_at_ns - time.time_ns()) / 1e9
+    margin = resolver.status.cases[1].margin_ns / 1e9 + 0.1
+
+    assert await world.paid(until=400) == YES
     assert dropped
 
 
