@@ -20,7 +20,7 @@ OPTIMISATION = os.environ.get("MYPYC_OPT_LEVEL", "3")  # 0 spares the C compiler
 HOT_PATH = re.compile(
     r"___domain___|___protocol___(framing|reply_runs|event_routes|stream)\.|___engine___"
     r"(venue\.|dispatcher|orders|matching|risk|state|events|records|timers|accounts___(sess|agent)"
-    r"|authority___signed_writes)"
+    r"|accounts___accounts|authority___signed_writes|look_ahead)"
 )
 """The C files that every order passes. They form one unit, so that the compiler can inline."""
 NOT_OPTIMISED = '__attribute__((optimize("O0"), noinline))'
@@ -60,6 +60,8 @@ def extensions() -> list[Extension]:
         return []
     from mypyc.build import mypycify  # noqa: PLC0415  (only a build that compiles needs it)
 
+    hints = run_path("quorumbook/node/_compiler_hints.py")
+    hints["replace_prefetch_calls"]()
     # What `quorumbook` itself imports for type checkers needs packages that no build has.
     core, *stubs = mypycify(
         ["--strict", "--follow-imports=silent", *compiled_sources()],
@@ -72,7 +74,8 @@ def extensions() -> list[Extension]:
     # mypyc's runtime has the files without "__native" in their names.
     hot = [name for name in core.sources if HOT_PATH.search(name) or "__native" not in name]
     cold = [name for name in core.sources if name not in hot]
-    core.sources = [write_unit(core, "hot", hot), write_unit(core, "cold", cold)]
+    declared = hints["declarations"](Path("build/__native_internal_quorumbook.h").read_text())
+    core.sources = [write_unit(core, "hot", hot, declared), write_unit(core, "cold", cold)]
     consensus.sources = [write_unit(consensus, "cold", consensus.sources)]
     made = [core, consensus, *stubs]
     for extension in made:
@@ -82,8 +85,8 @@ def extensions() -> list[Extension]:
     return made
 
 
-def write_unit(library: Extension, kind: str, sources: list[str]) -> str:
-    """Write one C file that includes all `sources`, and return its name.
+def write_unit(library: Extension, kind: str, sources: list[str], declared: str = "") -> str:
+    """Write one C file that includes all `sources` after `declared`, and return its name.
 
     The compiler then reads the headers once. Code that runs only on import is a third of all, and
     is not optimised.
@@ -94,6 +97,7 @@ def write_unit(library: Extension, kind: str, sources: list[str]) -> str:
     lines = [
         f'#include "__native_{name}.h"',
         f'#include "{header.name}"',
+        declared,
         *(f"extern char {function}(void) {NOT_OPTIMISED};" for function in on_import),
         *(f'#include "{os.path.relpath(source, "build")}"' for source in sources),
     ]
