@@ -126,7 +126,11 @@ class Assembly:
         venue = self._load()
         self.events = self._open_events(venue.log_index)
         self.machine = Machine(
-            venue, self.events, self.checkpointer, StageClock(now_ns), ground.stop
+            venue,
+            self.events,
+            self.checkpointer,
+            StageClock(now_ns, ground.surroundings.processor_ns),
+            ground.stop,
         )
         self.machine.reload = self._load_again
         self.machine.describe = self._describe

@@ -22,7 +22,14 @@ class Environment:
     """The wall clock in ns since 1970; it may jump."""
     random_bytes: Callable[[int], bytes] = os.urandom
     random: Random = field(default_factory=SystemRandom)
+    processor_ns: Callable[[], int] | None = None
+    """The processor time of the calling thread. Without it, all time counts as work."""
 
     def monotonic(self) -> float:
         """Return the monotonic clock in seconds."""
         return self.monotonic_ns() / 1e9
+
+
+def real_environment() -> Environment:
+    """Return that of a node's own process."""
+    return Environment(processor_ns=time.thread_time_ns)

@@ -127,6 +127,11 @@ class Machine:
             self._begin_checkpoint()
         self.confirm(venue, group)
 
+    @property
+    def frozen_pages(self) -> int:
+        """The number of pages in the running checkpoint; 0 without one."""
+        return self._checkpointer.frozen_pages
+
     def hold_snapshots(self, until: Callable[[SnapshotMeta], bool]) -> None:
         """Write no snapshot before `until` agrees."""
         self._checkpointer.may_commit = until

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import Final
 
 from quorumbook.config import NodeConfig
+from quorumbook.node import group_size
 from quorumbook.node.consensus.errors import NotLeaderError
 from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.consensus.replica import Replica
@@ -11,15 +12,18 @@ from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, NEWEST_RULES
 from quorumbook.node.gateway.interfaces import BarrierLostError, LeaderAddress
 from quorumbook.node.machine import Machine
 
-LONG_NS: Final = 50_000_000
-"""Longest time to apply a group.
+FEW_COMMANDS: Final = 64
+"""Fewer than these wait for the commit of the group before them, between near nodes."""
+NEAR_NS: Final = 2_000_000
+"""Nodes are near if they can commit a group in this time."""
+WAIT_NS: Final = 10_000_000
+"""After this time that commit is late, and commands no longer wait for it."""
 
-If peers hear nothing for a few times this long, they elect another leader.
-"""
-SHORT_NS: Final = 20_000_000
-"""Target time of groups after a slow one, for HOLD_NS."""
+LONG_NS: Final = group_size.LONG_NS
+SHORT_NS: Final = group_size.SHORT_NS
+LEAST_BYTES: Final = group_size.LEAST_BYTES
 HOLD_NS: Final = 10_000_000_000
-LEAST_BYTES: Final = 4_096
+"""These four are released names. Nothing here uses them."""
 
 
 class Proposer:
@@ -41,8 +45,8 @@ class Proposer:
         """Whether the node is about to stop, and proposes nothing more."""
         self._machine = machine
         self._waiting_since_ns = 0
-        self._most_bytes = 0
-        self._held_until_ns = 0
+        self._proposed_ns = 0
+        self._size = group_size.GroupSize(machine, now_ns)
 
     def note_waiting(self) -> None:
         """Record that commands have arrived. The first one since the last group counts."""
@@ -54,14 +58,15 @@ class Proposer:
 
         Timers count as due while background jobs are queued, and when an order expires.
         """
-        taken = self.take(self._room(max_bytes) - GROUP_HEADER_SIZE)
+        taken = self.take(self._size.next(max_bytes, self.in_flight()) - GROUP_HEADER_SIZE)
         since, self._waiting_since_ns = self._waiting_since_ns, 0
         if taken is None:
             if self.in_flight() or not self._time_has_work():
                 return None
             taken = [], 0
         stamp_ns = self.stamp()
-        self._machine.stages.proposed(stamp_ns, since or self._now_ns())
+        self._proposed_ns = self._now_ns()
+        self._machine.stages.proposed(stamp_ns, since or self._proposed_ns)
         venue = self._machine.venue
         return build_group(
             *taken, stamp_ns, shard=venue.genesis.shard, rules_version=venue.rules_version
@@ -71,27 +76,20 @@ class Proposer:
         """Return whether `take_group` would return one."""
         if self.is_closed:
             return False
-        if self.waiting() > 0:
-            return True
+        if (waiting := self.waiting()) > 0:
+            return waiting >= FEW_COMMANDS or not self._commit_is_near()
         self._waiting_since_ns = 0  # Commands are dropped when the leadership is lost.
         return self._time_has_work() and not self.in_flight()
 
-    def _room(self, max_bytes: int) -> int:
-        """Return the largest size of the next group: smaller for a while after a slow one.
+    def _commit_is_near(self) -> bool:
+        """Return whether a group in flight should be committed in a moment.
 
-        Some commands cause a hundred times as much work as others, for example a conversion among
-        many outcomes. A client that sends only those must not keep this node from answering its
-        peers.
+        Each group costs the nodes as much as a hundred commands. So a few commands wait for that
+        commit, and then share one group. Between distant nodes, they do not wait.
         """
-        took_ns, size = self._machine.stages.take_slowest()
-        if took_ns > LONG_NS and size > LEAST_BYTES:
-            # Rounds down.
-            self._most_bytes = max(LEAST_BYTES, size * SHORT_NS // took_ns)
-            self._held_until_ns = self._now_ns() + HOLD_NS
-        if self._held_until_ns == 0 or self._now_ns() >= self._held_until_ns:
-            self._held_until_ns = 0
-            return max_bytes
-        return min(max_bytes, self._most_bytes)
+        if not self.in_flight() or self._machine.stages.least_quorum_ns > NEAR_NS:
+            return False
+        return self._now_ns() - self._proposed_ns < WAIT_NS
 
     def _time_has_work(self) -> bool:
         venue = self._machine.venue

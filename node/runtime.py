@@ -20,7 +20,7 @@ from quorumbook.node.consensus.journal.file_system import FileSystem
 from quorumbook.node.consensus.journal.kernel_disk import open_disk
 from quorumbook.node.consensus.peers.peer_handshake import ClusterKeys
 from quorumbook.node.consensus.replica import Replica
-from quorumbook.node.environment import Environment
+from quorumbook.node.environment import real_environment
 from quorumbook.node.garbage_collection import (
     collect_only_young_objects,
     keeping_new_objects,
@@ -76,7 +76,7 @@ class Runtime:
         self.directory = _open_directory(config)
         self._watch = FolderWatch(self._open_files)
         self._watching: asyncio.TimerHandle | None = None
-        surroundings = Environment()
+        surroundings = real_environment()
         self._notice = StartNotice(self.directory.root, surroundings.monotonic)
         if not recovering:
             require_votes(self.directory)

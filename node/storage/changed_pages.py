@@ -14,11 +14,12 @@ from tempfile import TemporaryFile
 from typing import IO, Final
 
 from quorumbook.node.telemetry.disk_reserve import room_for_snapshots
+from quorumbook.node.telemetry.gradual_deletion import free_gradually
 
 ON_DISK_BYTES: Final = 32 << 20
 _ROOM_FACTOR: Final = 8
 """The file must never take the room that the commit needs."""
-_BLOCK_BYTES: Final = 4 << 20
+_BLOCK_BYTES: Final = 1 << 20
 _SIZES: Final = struct.Struct("<II")
 
 
@@ -27,6 +28,8 @@ class ChangedPages:
 
     def __init__(self) -> None:
         """Start with none."""
+        self.size = 0
+        """Their bytes."""
         self._blocks: list[mmap] = []
         self._file: IO[bytes] | None = None
         self._sizes_in_file: list[int] = []
@@ -44,6 +47,7 @@ class ChangedPages:
             block.write(sizes)
             block.write(key)
             block.write(value)
+            self.size += needed
 
     @contextmanager
     def on_disk(self, folder: Path) -> Iterator[None]:
@@ -51,11 +55,13 @@ class ChangedPages:
 
         They stay in memory if the disk is nearly full. Afterwards they cannot be read.
         """
-        size = sum(block.tell() for block in self._blocks)
+        size = self.size
         with ExitStack() as stack:
             if size >= ON_DISK_BYTES and room_for_snapshots(folder) > _ROOM_FACTOR * size:
                 with suppress(OSError):
-                    self._move_to(stack.enter_context(TemporaryFile(dir=folder, buffering=0)))
+                    file = stack.enter_context(TemporaryFile(dir=folder, buffering=0))
+                    stack.callback(free_gradually, file.fileno(), folder)
+                    self._move_to(file)
             yield
 
     def _move_to(self, file: IO[bytes]) -> None:
@@ -63,6 +69,7 @@ class ChangedPages:
         for block, size in zip(self._blocks, sizes, strict=True):
             if file.write(block[:size]) != size:
                 return
+            os.fdatasync(file.fileno())  # Or the kernel may write all at once, before the journal.
         self._file, self._sizes_in_file, self._blocks = file, sizes, []
 
     def _contents(self) -> Iterator[bytes]:

@@ -43,7 +43,7 @@ class Checkpointer:
         self._next_slice: asyncio.Handle | None = None
         self._changes = ChangedPages()
         self._owed: Callable[[], None] | None = None
-        self._began_ns = 0
+        self._began_ns = self._frozen_pages = 0
         self._is_held = False
         self.may_commit: Callable[[SnapshotMeta], bool] = lambda _meta: True
         """Asked again and again until it agrees, before a snapshot replaces the last one."""
@@ -59,10 +59,16 @@ class Checkpointer:
         """Return whether a checkpoint is running: then another one is deferred."""
         return self._encoding is not None or self._commit is not None
 
+    @property
+    def frozen_pages(self) -> int:
+        """The number of pages in the running checkpoint; 0 without one."""
+        return self._frozen_pages if self.busy else 0
+
     def begin(self, checkpoint: Checkpoint, describe: Callable[[Checkpoint], SnapshotMeta]) -> None:
         """Start a frozen checkpoint; `describe` is called once its digests are known."""
         assert not self.busy  # The caller has checked that.
         self._encoding, self._is_held = checkpoint, False
+        self._frozen_pages = len(checkpoint.frozen)
         self._changes = ChangedPages()
         self._began_ns = self._now_ns()
         self._next_slice = asyncio.get_running_loop().call_soon(self._slice, describe)

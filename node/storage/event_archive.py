@@ -9,6 +9,7 @@ where it ends. A snapshot ends a block, too, because behind a restart memory beg
 """
 
 import asyncio
+import os
 import threading
 from bisect import bisect_right
 from collections.abc import Callable, Iterator
@@ -27,6 +28,7 @@ from blake3 import blake3
 from quorumbook.node.storage.data_directory import DIRECTORY_MODE
 from quorumbook.node.storage.snapshot_store import SNAPSHOT_NAME
 from quorumbook.node.telemetry.disk_reserve import NO_ROOM, reserve_on, room_for_others
+from quorumbook.node.telemetry.gradual_deletion import delete_gradually
 
 _SUFFIX: Final = ".events"
 _HEADER: Final = Struct("<qqq32s")
@@ -35,6 +37,7 @@ _RUN: Final = Struct("<qq")
 """The first two of them, which the blake3 covers as well."""
 _FILES: Final = 16
 """Number of files that share the size limit. The oldest one is deleted as a whole."""
+_STEP_BYTES: Final = 2 << 20
 _SCANNED_MOST: Final = 8 << 20
 """Bytes searched for one reader before the next one has its turn."""
 _PAUSE_SECONDS: Final = 0.000_5
@@ -182,6 +185,7 @@ class EventArchive:
             if self._file.write(part) != len(part):
                 raise OSError(ENOSPC, "the disk took only part of a block")
         offset = self._sizes[newest] + _HEADER.size
+        _start_writing(self._file, self._sizes[newest], offset + len(body))
         self._sizes[newest] = offset + len(body)
         with self._lock:
             self._blocks.append(_Block(after, last, newest, offset, len(body)))
@@ -197,15 +201,16 @@ class EventArchive:
         while self._room() < 0:
             if len(self._sizes) <= 1:
                 raise OSError(ENOSPC, "journal and snapshots need the rest of the disk")
-            self._drop(next(iter(self._sizes)))
+            self._drop(next(iter(self._sizes)), Path.unlink)
 
-    def _drop(self, path: Path) -> None:
+    def _drop(self, path: Path, delete: Callable[[Path], None] = delete_gradually) -> None:
         """Delete the oldest file."""
         with self._lock:
             gone = sum(1 for _ in takewhile(lambda block: block.path == path, self._blocks))
             del self._blocks[:gone]
         del self._sizes[path]
-        path.unlink(missing_ok=True)
+        with suppress(FileNotFoundError):
+            delete(path)
 
     def _close_file(self) -> None:
         if self._file is not None:
@@ -321,6 +326,17 @@ class EventArchive:
                 del self._blocks[: bisect_right(self._blocks, block.last, key=_end)]
             return None
         return body
+
+
+def _start_writing(file: FileIO, old_size: int, size: int) -> None:
+    """Hand each full step to the disk, without waiting, and free the cache of earlier ones.
+
+    The kernel would write half a minute's events at once, and hold up the journal's syncs.
+    """
+    end = size - size % _STEP_BYTES
+    if old_size < end:
+        with suppress(OSError):
+            os.posix_fadvise(file.fileno(), 0, end, os.POSIX_FADV_DONTNEED)
 
 
 def _end(block: _Block) -> int:

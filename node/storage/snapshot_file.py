@@ -134,7 +134,8 @@ def compact(environment: lmdb.Environment, target: Path) -> None:
 
     Raises OSError with ENOSPC, and leaves no file, if the disk becomes full.
     """
-    descriptor = os.open(target, os.O_RDWR | os.O_CREAT | os.O_EXCL, 0o600)
+    # O_DSYNC, because one sync of the whole copy would hold up the journal's.
+    descriptor = os.open(target, os.O_RDWR | os.O_CREAT | os.O_EXCL | os.O_DSYNC, 0o600)
     try:
         environment.copyfd(descriptor, compact=True)
         os.fsync(descriptor)

@@ -15,7 +15,7 @@ import os
 import shutil
 import threading
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, nullcontext
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -31,6 +31,7 @@ from quorumbook.node.storage.errors import (
     SnapshotUncheckedError,
     SnapshotWriteError,
 )
+from quorumbook.node.storage.paced_writes import PACED_BYTES, paced_writes
 from quorumbook.node.storage.snapshot_checksum import break_seal, is_sealed, write_seal
 from quorumbook.node.storage.snapshot_file import (
     Environment,
@@ -283,9 +284,15 @@ class SnapshotStore:
 
         Return False if the map is full and may grow up to `most_size`.
         """
+        is_large = isinstance(changes, ChangedPages) and changes.size >= PACED_BYTES
+        pacing = paced_writes(self.path) if is_large else nullcontext()
         try:
             self._environment.reader_check()  # A reader that was killed must not pin old pages.
-            with self._reading() as environment, environment.begin(write=True) as transaction:
+            with (
+                self._reading() as environment,
+                pacing,
+                environment.begin(write=True) as transaction,
+            ):
                 write_snapshot(transaction, changes, meta)
         except MapFullError as error:
             if self._environment.info()["map_size"] < most_size:

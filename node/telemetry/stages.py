@@ -17,6 +17,8 @@ and the total.
 """
 
 _MARKS_MAX: Final = 4_096
+_SMALL_BYTES: Final = 4_096
+"""Up to this size, groups are never reduced. Their processor time is not worth a system call."""
 
 
 class GroupTimes(NamedTuple):
@@ -30,8 +32,17 @@ class GroupTimes(NamedTuple):
 class StageClock:
     """Times the groups that this node proposed as a leader; sizes of all groups applied."""
 
-    def __init__(self, now_ns: Callable[[], int]) -> None:
-        """Start with nothing proposed; `now_ns` is the monotonic clock."""
+    def __init__(
+        self, now_ns: Callable[[], int], processor_ns: Callable[[], int] | None = None
+    ) -> None:
+        """Start with nothing proposed; `now_ns` is the monotonic clock.
+
+        With `processor_ns`, waiting for a core does not make a group the slowest.
+        """
+        self._processor_ns = processor_ns
+        self._used_ns = 0
+        self.least_quorum_ns = 1 << 40
+        """About the shortest time from a proposal to its commit, of the last hundred groups."""
         self._now_ns = now_ns
         self.histograms = {stage: Histogram() for stage in STAGES}
         self.group_commands = Histogram()
@@ -61,6 +72,8 @@ class StageClock:
         self.group_commands.observe(count)
         self.group_bytes.observe(size)
         self._size = size
+        if size > _SMALL_BYTES and self._processor_ns is not None:
+            self._used_ns = self._processor_ns()
         self._began = self._now_ns()
         self._current = None
         marks = self._marks
@@ -68,7 +81,9 @@ class StageClock:
             stamp, received_ns, proposed_ns = marks.popleft()
             if stamp == stamp_ns:
                 self._current = (received_ns, proposed_ns)
-                self.histograms["quorum"].observe(self._began - proposed_ns)
+                took_ns = self._began - proposed_ns
+                self.histograms["quorum"].observe(took_ns)
+                self.least_quorum_ns = min(took_ns, self.least_quorum_ns + took_ns // 256)
                 break
 
     def applied(self) -> None:
@@ -76,6 +91,8 @@ class StageClock:
         self._applied = self._now_ns()
         took_ns = self._applied - self._began
         self.histograms["apply"].observe(took_ns)
+        if self._processor_ns is not None:
+            took_ns = self._processor_ns() - self._used_ns if self._size > _SMALL_BYTES else 0
         if took_ns > self._slowest[0]:
             self._slowest = took_ns, self._size
 

@@ -264,7 +264,7 @@ def test_entry_size_is_reduced_temporarily_after_a_slow_entry(venue: Venue, tmp_
     for size, took_ns, later_ns in (
         (200_000, 49_000_000, 0),
         (200_000, 200_000_000, 0),
-        (2_000, 900_000_000, 0),
+        (2_000, 200_000_000, 0),
         (20_000, 100_000_000, 0),
         (10, 0, 10_000_000_000),
     ):
@@ -276,6 +276,43 @@ def test_entry_size_is_reduced_temporarily_after_a_slow_entry(venue: Venue, tmp_
     store.close()
 
     assert asked == [256_000, 19_976, 19_976, 4_072, 256_000]
+
+
+@pytest.mark.parametrize(
+    ("commit_ms", "waiting", "in_flight", "later_ms", "is_proposed"),
+    [
+        (1, 5, 1, 1, False),
+        (1, 5, 0, 1, True),
+        (1, 64, 1, 1, True),
+        (1, 5, 1, 10, True),
+        (20, 5, 1, 1, True),
+    ],
+)
+def test_few_commands_wait_only_for_a_commit_that_is_near(
+    venue: Venue,
+    tmp_path: Path,
+    commit_ms: int,
+    waiting: int,
+    in_flight: int,
+    later_ms: int,
+    *,
+    is_proposed: bool,
+) -> None:
+    store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
+    machine, now = machine_of(venue, store)[0], [1]
+    store.close()
+    machine.stages = StageClock(lambda: now[0])
+    proposer = Proposer(machine, lambda: now[0])
+    proposer.take = lambda _most: ([], 0)
+    proposer.take_group(1_000)
+    now[0] += commit_ms * 1_000_000
+    machine.stages.committed(0, 0, 24)
+    proposer.take_group(1_000)
+
+    now[0] += later_ms * 1_000_000
+    proposer.waiting, proposer.in_flight = lambda: waiting, lambda: in_flight
+
+    assert proposer.has_group() == is_proposed
 
 
 def test_empty_entries_are_proposed_while_background_jobs_are_pending(

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from quorumbook.node.telemetry.disk_reserve import room_for_snapshots, segment_room
+from quorumbook.node.telemetry.gradual_deletion import delete_gradually
 from quorumbook.node.telemetry.live_file import settled_size
 
 _KEEP_SIZE = 1
@@ -149,7 +150,7 @@ class FileSystem:
 
     def remove(self, path: Path) -> None:
         """Delete `path`. It is durable once its directory is synced."""
-        path.unlink()
+        delete_gradually(path)
 
     def sync_directory(self, path: Path) -> None:
         """Make the file names in `path` durable."""

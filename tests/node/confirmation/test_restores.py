@@ -8,9 +8,7 @@ from quorumbook.chaos.simulation.signed.signed_cluster import SignedCluster
 from quorumbook.node.confirmation import restores
 from quorumbook.node.confirmation.replica_keys import decode_replica_keys, encode_replica_keys
 from quorumbook.node.confirmation.saved import FILE, decode_saved, encode_saved
-from tests.node.confirmation.test_other_history import cluster
 
-__all__ = ["cluster"]
 pytestmark = pytest.mark.integration
 
 

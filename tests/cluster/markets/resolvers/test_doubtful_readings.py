@@ -171,7 +171,7 @@ async def test_dropped_dispute_is_repeated_although_the_source_fails(
         else:
             await send(sender, *values)
 
-    def answer(_: object) -> web.Response:
+    def answer(_: object) -> Any:
         if final_at[0] - 10 < now() < final_at[0] + 30:
             return web.Response(status=503)
         return finished(3 if now() > final_at[0] - margin else 1)
