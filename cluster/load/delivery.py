@@ -141,6 +141,11 @@ class Delivery:
             for number in range(begin, end)
         ]
 
+    @property
+    def arrivals_ns(self) -> list[int]:
+        """Return when replies arrived, if the commands were sent at a rate."""
+        return [self.started_ns + arrived_ns for _, _, arrived_ns in self._arrivals]
+
     def code_numbers(self) -> list[int]:
         """Return the number of each command's code, in order."""
         return memoryview(self.replies).cast("i")[_CODE_WORD::_WORDS].tolist()

@@ -76,6 +76,18 @@ def cluster(full: bool) -> list[dict[str, Any]]:
     return clusters
 
 
+def sustained(full: bool) -> dict[str, Any] | None:
+    """Measure latency and pauses with a million open orders, through several snapshots."""
+    del full
+    return _program("tests.benchmarks.sustained")
+
+
+def real(full: bool) -> dict[str, Any] | None:
+    """Measure a whole exchange of the kind `real`, by turns with one without signatures."""
+    del full
+    return _program("tests.benchmarks.real")
+
+
 def etcd(full: bool) -> dict[str, int]:
     """Measure three etcd nodes for comparison, where etcd is installed."""
     del full
@@ -155,11 +167,11 @@ PARTS: Final[dict[str, Callable[[bool], Any]]] = {
     part.__name__: part
     for part in (
         *(engine, cluster, etcd, peer, latency, failover, restart),
-        *(fanout, settlement, history, web, crowd),
+        *(fanout, settlement, history, web, real, sustained, crowd),
     )
 }
-USUAL: Final = [name for name in PARTS if name != "crowd"]
-"""That one alone takes longer than all others."""
+USUAL: Final = [name for name in PARTS if name not in ("real", "sustained", "crowd")]
+"""These three take longer than all others."""
 
 
 def _program(module: str, *arguments: str) -> dict[str, Any] | None:

@@ -5,24 +5,27 @@ rounds of the same load in the order A B B A. Each pair of rounds gives one rati
 one build differ by up to 5% for as long as they run, so both are started three times.
 
 `PART=sdk` selects a comparison, `ROUNDS=50` sets the pairs of each start, and `FLOW=file` takes a
-recording for the pipelined loads. The last line is everything as JSON.
+recording in place of the generated flow. The last line is everything as JSON.
 """
 
+import gc
 import json
 import os
 import subprocess
 import sys
 from collections.abc import Callable, Coroutine, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
+from functools import cache
 from pathlib import Path
 from statistics import median, quantiles
+from tempfile import TemporaryDirectory
 from typing import Final, NamedTuple
 
 import uvloop
 
 from quorumbook.cluster.commands.bench import describe
 from quorumbook.cluster.load.benchmark import LOADS, machine
-from quorumbook.cluster.load.flow import read_flow
+from quorumbook.cluster.load.flow import Flow, read_flow
 from quorumbook.cluster.load.flow_generator import generate_flow
 from quorumbook.cluster.load.replaying import replay_flow
 from quorumbook.cluster.local.side_processes import running
@@ -31,12 +34,14 @@ from quorumbook.cluster.settlement.bound_vault import await_settled, bound_vault
 from quorumbook.node.domain.codes import Code
 from tests.benchmarks import web
 from tests.benchmarks.builds import THIS, Build
+from tests.benchmarks.engine import LOG_COMMANDS, write_log
 
 Figures = dict[str, float]
 Round = Callable[[], Figures]
 WebSend = Callable[[web.Stage, int, int], Coroutine[None, None, object]]
 STARTS: Final = 3
 PIPELINED_ROWS: Final = 150_000
+ORDINARY_ROWS: Final = 10_000
 WEB_ORDERS: Final = 6_400
 WEBSOCKET_FIGURE: Final = "WebSocket orders a processor second, against the other's REST orders"
 VAULT_FIGURE: Final = "pipelined with a vault, against this checkout without one"
@@ -91,10 +96,57 @@ def sdk(build: Build) -> Iterator[Round]:
 
 
 @contextmanager
+def engine(build: Build) -> Iterator[Round]:
+    """Apply a flow in full entries, without a cluster."""
+    with TemporaryDirectory(prefix="quorumbook-bench-") as folder:
+        write_log(_flow(LOG_COMMANDS), Path(folder))
+        command = [
+            str(build.python),
+            "-P",
+            str(Path(__file__).with_name("engine_rounds.py")),
+            folder,
+        ]
+        with subprocess.Popen(
+            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+        ) as child:
+
+            def measure() -> Figures:
+                assert child.stdout is not None
+                print(file=child.stdin, flush=True)
+                return {"the engine, commands a processor second": float(child.stdout.readline())}
+
+            yield measure
+
+
+@cache
+def _flow(rows: int) -> Flow:
+    recorded = os.environ.get("FLOW")
+    flow = read_flow(Path(recorded)) if recorded else generate_flow(rows)
+    gc.freeze()  # A scan of the flow would stop the load generator, and count as latency.
+    return flow
+
+
+@contextmanager
+def ordinary(build: Build) -> Iterator[Round]:
+    """Send 5,000 commands a second to a cluster without a vault."""
+    whole = _flow(ORDINARY_ROWS)
+    flow = Flow(whole.name, whole.runners, whole.rows[:ORDINARY_ROWS])
+    with build.cluster() as deployment:
+
+        def measure() -> Figures:
+            latency = uvloop.run(replay_flow(deployment, flow, LOADS[2].pace)).latency
+            return {
+                "5,000 commands a second, p50 in us": latency.p50_ns / 1e3,
+                "5,000 commands a second, p99 in us": latency.p99_ns / 1e3,
+            }
+
+        yield measure
+
+
+@contextmanager
 def _pipelined(build: Build, name: str, *options: str) -> Iterator[Round]:
     """Send orders over eight connections. This checkout makes the load for every build."""
-    recorded = os.environ.get("FLOW")
-    flow = read_flow(Path(recorded)) if recorded else generate_flow(PIPELINED_ROWS)
+    flow = _flow(PIPELINED_ROWS)
     with build.cluster(*options) as deployment:
 
         def measure() -> Figures:
@@ -171,6 +223,8 @@ def rest_for_websocket(build: Build) -> AbstractContextManager[Round]:
 
 
 COMPARISONS: Final = {
+    "engine": Comparison(engine, 18),
+    "ordinary": Comparison(ordinary, 4),
     "sdk": Comparison(sdk, 40),
     "pipelined": Comparison(pipelined, 10),
     "vault": Comparison(with_vault, 10, without_vault),
@@ -203,6 +257,16 @@ def _ratio(figure: str, pairs: Sequence[tuple[float, float]]) -> Ratio:
     return Ratio(figure, other, this, middle, low, high)
 
 
+def print_ratios(ratios: Sequence[Ratio], other: str, this: str) -> None:
+    """Print a table with these names for the two sides."""
+    rows = [
+        (figure, f"{theirs:,.0f}", f"{ours:,.0f}", f"{ratio:.2f}", f"{low:.2f} to {high:.2f}")
+        for figure, theirs, ours, ratio, low, high in ratios
+    ]
+    columns = ("figure", other, this, "median ratio", "middle half")
+    print_table(describe(machine()), columns, rows)
+
+
 def main(commit: str, names: Sequence[str]) -> None:
     """Compare, and print the ratios."""
     if unknown := [name for name in names if name not in COMPARISONS]:
@@ -219,12 +283,7 @@ def main(commit: str, names: Sequence[str]) -> None:
             with (baseline or start)(other) as theirs, start(THIS) as ours:
                 pairs += take_turns(theirs, ours, rounds)
         ratios += ratios_of(pairs)
-    rows = [
-        (figure, f"{theirs:,.0f}", f"{ours:,.0f}", f"{ratio:.2f}", f"{low:.2f} to {high:.2f}")
-        for figure, theirs, ours, ratio, low, high in ratios
-    ]
-    columns = ("figure", other.name, THIS.name, "median ratio", "middle half")
-    print_table(describe(machine()), columns, rows)
+    print_ratios(ratios, other.name, THIS.name)
     found = [one._asdict() for one in ratios]
     print(json.dumps({"machine": machine(), "against": other.name, "ratios": found}))
 

@@ -31,6 +31,8 @@ from tests.support.commands.frames import records_of
 OPERATOR_KEY = bytes(range(32))
 REPLICA_KEY = bytes(range(32, 64))
 GROUP_COMMANDS = 500
+FULL_GROUP_COMMANDS = 4_000
+LOG_COMMANDS = 400_000
 RUNS = 5
 SESSION = (1).to_bytes(8, "little")
 DEPOSIT_MICRO_USDC = 10_000_000_000_000
@@ -101,27 +103,48 @@ def _apply(venue: Venue, groups: list[bytes]) -> float:
     return (perf_counter_ns() - begun) / 1e9
 
 
+def write_log(flow: Flow, folder: Path) -> None:
+    """Write full entries for `engine_rounds`. A short flow is repeated in new markets."""
+    times, markets = max(1, LOG_COMMANDS // len(flow.rows)), len(flow.runners)
+    refs = max(row.ref for row in flow.rows) + 1
+    rows = (
+        row._replace(market=row.market + markets * turn, ref=row.ref and row.ref + refs * turn)
+        for turn in range(times)
+        for row in flow.rows
+    )
+    flow = Flow(flow.name, tuple(f"runner {one}" for one in range(times * markets)), tuple(rows))
+    out = CommandFrames(1)
+    setup = _setup(flow, out, bound=False)
+    entries = _groups(flow, out.next_sequence, FULL_GROUP_COMMANDS)
+    for name, groups in (("setup", setup), ("flow", entries)):
+        for number, group in enumerate(groups):
+            (folder / f"{name}-{number:06}").write_bytes(group)
+
+
 def _stage(flow: Flow, *, bound: bool) -> Venue:
     venue = Venue(Genesis(b"benchmark-engine", 0, OPERATOR_KEY, default_limits(), NEWEST_RULES))
-    opening = encode_session_open(OPERATOR_KEY, 8_192, bytes(32), bytes(64))
-    venue.apply(1, build_group([opening], 1, STAMP_NS))
     out = CommandFrames(1)
+    _apply(venue, _setup(flow, out, bound=bound))
+    if bound:
+        _fund_by_vault(venue, out)
+    assert sum(venue.rejections) == 0  # The setup must have succeeded.
+    return venue
+
+
+def _setup(flow: Flow, out: CommandFrames, *, bound: bool) -> list[bytes]:
+    opening = encode_session_open(OPERATOR_KEY, 8_192, bytes(32), bytes(64))
     out.event_create(True, flow.name[:64])
     for runner in flow.runners:
         out.market_create(1, 1, 0, 0, runner)
     for number in range(1, len(flow.runners) + 1):
         out.lifecycle(commands.MARKET_OPEN, number, 0)
-    venue.apply(2, _group_of(out))
+    markets = _group_of(out)
     for number in range(1, PARTICIPANTS + 1):
         identity = number.to_bytes(32, "big")
         out.account_open(terms.NET, identity[12:], identity)
         if not bound:
             out.deposit(number, DEPOSIT_MICRO_USDC, number)
-    venue.apply(3, _group_of(out))
-    if bound:
-        _fund_by_vault(venue, out)
-    assert sum(venue.rejections) == 0  # The setup must have succeeded.
-    return venue
+    return [build_group([opening], 1, STAMP_NS), markets, _group_of(out)]
 
 
 def _fund_by_vault(venue: Venue, out: CommandFrames) -> None:
@@ -144,13 +167,13 @@ def _group_of(out: CommandFrames, session: int = 1) -> bytes:
     return build_group(records, len(records), STAMP_NS)
 
 
-def _groups(flow: Flow, sequence: int) -> list[bytes]:
+def _groups(flow: Flow, sequence: int, size: int = GROUP_COMMANDS) -> list[bytes]:
     """Return the flow as groups, numbered from `sequence` on."""
     frames = bytes(
         encode(flow.rows, range(1, PARTICIPANTS + 1), range(1, len(flow.runners) + 1), sequence)
     )
     records = [SESSION + frames[at : at + FRAME_SIZE] for at in range(0, len(frames), FRAME_SIZE)]
-    parts = [records[at : at + GROUP_COMMANDS] for at in range(0, len(records), GROUP_COMMANDS)]
+    parts = [records[at : at + size] for at in range(0, len(records), size)]
     return [build_group(part, len(part), STAMP_NS + number) for number, part in enumerate(parts)]
 
 

@@ -2,7 +2,7 @@
 
 The host of a virtual machine may limit its processor time, and stop all of it when that is used up.
 No program can answer meanwhile, so such pauses are a lower limit for p99. Nothing of Quorumbook
-runs here: other processes compute and sync a file, and this one sleeps for a millisecond at a time.
+runs here: some processes compute and sync a file, and another sleeps for a millisecond at a time.
 """
 
 import json
@@ -10,7 +10,8 @@ import os
 import subprocess
 import sys
 import time
-from contextlib import ExitStack, suppress
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
 from statistics import median
 from typing import Final
 
@@ -24,6 +25,28 @@ with tempfile.TemporaryFile() as file:
         os.pwrite(file.fileno(), bytes(300), 0)
         os.fdatasync(file.fileno())
 """
+_WATCH: Final = f"""
+import contextlib, json, os, select, sys, time
+with contextlib.suppress(PermissionError):  # Without root, waiting for a core is a pause, too.
+    os.sched_setscheduler(0, os.SCHED_FIFO, os.sched_param(1))
+pauses, last = [], time.monotonic_ns()
+while not select.select([sys.stdin], [], [], 0.001)[0]:
+    now = time.monotonic_ns()
+    if now - last > {PAUSE_NS}:
+        pauses.append((last, now))
+    last = now
+print(json.dumps(pauses))
+"""
+
+
+@contextmanager
+def watching_pauses() -> Iterator[list[tuple[int, int]]]:
+    """Yield a list that afterwards has the start and end of each pause, by the monotonic clock."""
+    pauses: list[tuple[int, int]] = []
+    command = [sys.executable, "-c", _WATCH]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as watcher:
+        yield pauses
+        pauses.extend(map(tuple, json.loads(watcher.communicate()[0])))
 
 
 def measure() -> dict[str, float]:
@@ -32,16 +55,9 @@ def measure() -> dict[str, float]:
         for program in (_COMPUTE, _SYNC) * (os.cpu_count() or 1):
             process = ending.enter_context(subprocess.Popen([sys.executable, "-c", program]))
             ending.callback(process.kill)
-        with suppress(PermissionError):  # Without root, waiting for a core counts as a pause, too.
-            os.sched_setscheduler(0, os.SCHED_FIFO, os.sched_param(1))
-        pauses = []
-        began = last = time.monotonic_ns()
-        while last - began < SECONDS * 10**9:
-            time.sleep(0.001)
-            now = time.monotonic_ns()
-            if now - last > PAUSE_NS:
-                pauses.append((now - last) / 1e6)
-            last = now
+        with watching_pauses() as spans:
+            time.sleep(SECONDS)
+    pauses = [(to - since) / 1e6 for since, to in spans]
     return {
         "pauses_per_second": len(pauses) / SECONDS,
         "median_ms": round(median(pauses or [0]), 1),

@@ -37,6 +37,7 @@ MARKETS_PER_EVENT: Final = 200
 DEPOSIT_MICRO_USDC: Final = 1_000_000_000_000
 CHUNK: Final = 50_000
 """Commands that are written at once."""
+LOTS: Final = 10
 LEVELS: Final = 4_000
 SETTLE_SECONDS: Final = 3
 """A node reports a snapshot before it has freed the memory for it, which counts as the peak."""
@@ -104,6 +105,14 @@ def fill_and_save(deployment: Deployment, orders: int, accounts: int, markets: i
     time.sleep(SETTLE_SECONDS)
 
 
+def resting_order(number: int, accounts: int, markets: int) -> tuple[int, int, int, int]:
+    """Return the account, market, price and intent of an order. Each has a position of its own."""
+    market = (number * 7 + number // accounts) % markets + 1
+    # NO at p is an ask at 1 - p: nothing fills.
+    intent = terms.BUY_YES if number % 2 else terms.BUY_NO
+    return number % accounts + 1, market, number * 13 % LEVELS + 1, intent
+
+
 async def _fill(deployment: Deployment, orders: int, accounts: int, markets: int) -> None:
     async with operator_session(deployment) as operator:
 
@@ -120,10 +129,8 @@ async def _fill(deployment: Deployment, orders: int, accounts: int, markets: int
             out.deposit(number, DEPOSIT_MICRO_USDC, number)
 
         def place(out: CommandFrames, number: int) -> None:
-            # NO at p is an ask at 1 - p: nothing fills. Each order has a position of its own.
-            account, market = number % accounts + 1, (number * 7 + number // accounts) % markets + 1
-            intent = terms.BUY_YES if number % 2 else terms.BUY_NO
-            out.place(account, market, number, number * 13 % LEVELS + 1, intent, terms.GTC, 10)
+            account, market, price, intent = resting_order(number, accounts, markets)
+            out.place(account, market, number, price, intent, terms.GTC, LOTS)
 
         await _send(operator, markets, create)
         await _send(operator, accounts, fund)

@@ -22,12 +22,10 @@ import uvloop
 from nacl.signing import SigningKey
 
 from quorumbook import Client, Intent
-from quorumbook.cluster.commands.bench import describe
 from quorumbook.cluster.load.benchmark import machine
 from quorumbook.cluster.load.bulk_session import BulkSession
 from quorumbook.cluster.load.delivery import frame_offsets
 from quorumbook.cluster.local.deployment import Deployment, read_key
-from quorumbook.cluster.output.console import print_table
 from quorumbook.cluster.output.failure import VotesMissingError
 from quorumbook.cluster.venue.clients import trade
 from quorumbook.cluster.venue.roles import require_signatures
@@ -36,7 +34,7 @@ from quorumbook.node.domain.limits import Limit
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.signatures import is_signed_by
 from tests.benchmarks.builds import THIS
-from tests.benchmarks.by_turns import Figures, Ratio, ratios_of, take_turns
+from tests.benchmarks.by_turns import Figures, Ratio, print_ratios, ratios_of, take_turns
 
 NAMES: Final = tuple(f"trader-{number}" for number in range(8))
 MARKET: Final = 1
@@ -205,12 +203,7 @@ def main(names: Sequence[str]) -> None:
                     partial(measure, name, plain), partial(measure, name, signed), rounds
                 )
     ratios: list[Ratio] = [ratio for found in pairs.values() for ratio in ratios_of(found)]
-    rows = [
-        (figure, f"{without:,.0f}", f"{signs:,.0f}", f"{ratio:.2f}", f"{low:.2f} to {high:.2f}")
-        for figure, without, signs, ratio, low, high in ratios
-    ]
-    columns = ("figure", "without signatures", "with them", "median ratio", "middle half")
-    print_table(describe(machine()), columns, rows)
+    print_ratios(ratios, "without signatures", "with them")
     say_least_cost()
     print(json.dumps({"machine": machine(), "ratios": [one._asdict() for one in ratios]}))
 
