@@ -14,10 +14,7 @@ DOUBLING_NS: Final = 250_000_000
 """A reduced size doubles this often, unless groups exceed their target time."""
 LEAST_BYTES: Final = 4_096
 SNAPSHOT_BYTES: Final = 16_384
-"""The size during a large snapshot. While a node encodes it, each command may copy several pages.
-
-It holds until the leader has saved the snapshot, because followers may encode for longer.
-"""
+"""The size while a large snapshot is encoded. Each command may have to copy several pages then."""
 MANY_PAGES: Final = 2_000
 """To copy fewer takes about `LONG_NS` at most."""
 

@@ -129,7 +129,7 @@ class Machine:
 
     @property
     def frozen_pages(self) -> int:
-        """The number of pages in the running checkpoint; 0 without one."""
+        """The number of pages in a checkpoint that nodes are encoding; 0 without one."""
         return self._checkpointer.frozen_pages
 
     def hold_snapshots(self, until: Callable[[SnapshotMeta], bool]) -> None:

@@ -17,7 +17,7 @@ FEW_COMMANDS: Final = 64
 NEAR_NS: Final = 2_000_000
 """Nodes are near if they can commit a group in this time."""
 WAIT_NS: Final = 10_000_000
-"""After this time that commit is late, and commands no longer wait for it."""
+"""After this time that commit is late, and the next command or heartbeat ends the wait."""
 
 LONG_NS: Final = group_size.LONG_NS
 SHORT_NS: Final = group_size.SHORT_NS

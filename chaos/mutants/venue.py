@@ -205,7 +205,6 @@ VENUE: Final = (
         "fifo-broken",
         "a new order stands before those that wait at its price",
         "node/engine/records/order_book.py",
-        "        tail = self.tail\n"
         "        order.ahead = tail\n"
         "        if tail is None:\n"
         "            self.head = order\n"

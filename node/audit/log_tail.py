@@ -23,6 +23,7 @@ from quorumbook.node.consensus.journal.journal_segment import (
 )
 from quorumbook.node.storage.data_directory import DIRECTORY_MODE
 from quorumbook.node.telemetry.disk_reserve import room_for_others
+from quorumbook.node.telemetry.gradual_deletion import delete_gradually
 from quorumbook.node.telemetry.live_file import settled_size
 
 
@@ -157,5 +158,5 @@ def hold_segments(node: Path, held: Path, first: int) -> int:
         if first <= number < max(own, default=0) and (has_room or room_for_others(held) > 0):
             size += path.stat().st_size
         else:
-            path.unlink()
+            delete_gradually(path)
     return size

@@ -43,7 +43,7 @@ class Checkpointer:
         self._next_slice: asyncio.Handle | None = None
         self._changes = ChangedPages()
         self._owed: Callable[[], None] | None = None
-        self._began_ns = self._frozen_pages = 0
+        self._began_ns = self._all_encoded_ns = self._frozen_pages = 0
         self._is_held = False
         self.may_commit: Callable[[SnapshotMeta], bool] = lambda _meta: True
         """Asked again and again until it agrees, before a snapshot replaces the last one."""
@@ -61,8 +61,12 @@ class Checkpointer:
 
     @property
     def frozen_pages(self) -> int:
-        """The number of pages in the running checkpoint; 0 without one."""
-        return self._frozen_pages if self.busy else 0
+        """The number of pages in a checkpoint that nodes are encoding; 0 without one.
+
+        Other nodes may take longer, so it counts for up to twice this node's time.
+        """
+        is_recent = self._commit is not None and self._now_ns() < self._all_encoded_ns
+        return self._frozen_pages if self._encoding is not None or is_recent else 0
 
     def begin(self, checkpoint: Checkpoint, describe: Callable[[Checkpoint], SnapshotMeta]) -> None:
         """Start a frozen checkpoint; `describe` is called once its digests are known."""
@@ -124,6 +128,7 @@ class Checkpointer:
         if self._is_held:
             self._next_slice = loop.call_later(_ASK_SECONDS, self._slice, lambda _done: meta)
             return
+        self._all_encoded_ns = now + (now - self._began_ns)
         changes, self._changes = self._changes, ChangedPages()
         self._commit = loop.run_in_executor(None, self._store.commit, changes, meta)
         self._encoding = None

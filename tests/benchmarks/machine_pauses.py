@@ -26,9 +26,12 @@ with tempfile.TemporaryFile() as file:
         os.fdatasync(file.fileno())
 """
 _WATCH: Final = f"""
-import contextlib, json, os, select, sys, time
-with contextlib.suppress(PermissionError):  # Without root, waiting for a core is a pause, too.
+import json, os, select, sys, time
+try:
     os.sched_setscheduler(0, os.SCHED_FIFO, os.sched_param(1))
+except PermissionError:  # Waiting for a core would count as a pause.
+    print([])
+    sys.exit("skipped: the machine's own pauses, which only root can measure")
 pauses, last = [], time.monotonic_ns()
 while not select.select([sys.stdin], [], [], 0.001)[0]:
     now = time.monotonic_ns()

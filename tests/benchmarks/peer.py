@@ -2,7 +2,7 @@
 
 Both run three replicas with default settings, and each has its own load generator. `ROUNDS=4` sets
 the pairs of rounds, and `CHART=file.svg` draws latency against load. The last line is everything as
-JSON.
+JSON. `QUICK=1` measures only pipelined and lone requests, and gives the peer four clients.
 """
 
 import gc
@@ -17,14 +17,13 @@ from typing import Final, NamedTuple
 
 import uvloop
 
-from quorumbook.cluster.commands.bench import describe
-from quorumbook.cluster.load.benchmark import LOADS, machine, temporary_cluster
+from quorumbook.cluster.load.benchmark import LOADS, temporary_cluster
 from quorumbook.cluster.load.flow import Flow
 from quorumbook.cluster.load.flow_generator import generate_flow
 from quorumbook.cluster.load.replaying import LoadOptions, ReplayResult, replay_flow
 from quorumbook.cluster.output.console import print_table
 from tests.benchmarks import tigerbeetle
-from tests.benchmarks.by_turns import Figures, Ratio, ratios_of, take_turns
+from tests.benchmarks.by_turns import Figures, Ratio, print_ratios, ratios_of, take_turns
 from tests.benchmarks.latency_chart import Line, chart
 from tests.benchmarks.quiet_disk import await_quiet_disk
 from tests.benchmarks.tigerbeetle import Replicas, replicas
@@ -63,6 +62,9 @@ def main(program: Path) -> None:
     rounds = max(2, int(os.environ.get("ROUNDS") or 6))
     flow = generate_flow(PIPELINED_REQUESTS)
     gc.freeze()  # A scan of the flow would stop the load generator, and count as latency.
+    if os.environ.get("QUICK"):
+        _main_ratios(program, flow, rounds)
+        return
     clients = _best(PEER_CLIENTS, lambda one: _new_peer(program, one).per_second)
     ratios = _pipelined(program, clients, flow, rounds)
     rates = [int(one * ratios[0].this) for one in SHARES_OF_CAPACITY]
@@ -77,6 +79,14 @@ def main(program: Path) -> None:
         Path(file).write_text(chart(_lines(points)))
     latencies = [one._asdict() for one in points]
     print(json.dumps({"ratios": [one._asdict() for one in ratios], "latencies": latencies}))
+
+
+def _main_ratios(program: Path, flow: Flow, rounds: int) -> None:
+    ratios = _pipelined(program, PEER_CLIENTS[-1], flow, rounds)
+    with replicas(program) as peer, _new_cluster(flow) as replay:
+        ratios.append(_single(peer, 1, replay, 1, 2 * rounds))
+    print_ratios(ratios, "TigerBeetle", "Quorumbook")
+    print(json.dumps({"ratios": [one._asdict() for one in ratios]}))
 
 
 def _best(clients: tuple[int, ...], rate: Callable[[int], int]) -> int:
@@ -188,14 +198,7 @@ def _lines(points: list[Point]) -> list[Line]:
 
 
 def _print(ratios: list[Ratio], points: list[Point]) -> None:
-    print_table(
-        describe(machine()),
-        ("load", "TigerBeetle", "Quorumbook", "median ratio", "middle half"),
-        [
-            (figure, f"{theirs:,.0f}", f"{ours:,.0f}", f"{ratio:.2f}", f"{low:.2f} to {high:.2f}")
-            for figure, theirs, ours, ratio, low, high in ratios
-        ],
-    )
+    print_ratios(ratios, "TigerBeetle", "Quorumbook")
     print_table(
         "latency in ms; Quorumbook's from when a command was due, at 10%, 50% and 80% of capacity",
         ("program", "a second", "p50", "p99", "p99.9"),

@@ -43,7 +43,7 @@ from tests.benchmarks.restart import ACCOUNTS, LOTS, MARKETS, ORDERS, fill_and_s
 
 CAPACITY_COMMANDS: Final = 2_000_000
 """A node takes a snapshot every 1,200,000 commands. Its work is part of the capacity."""
-COMMANDS: Final = 3_600_000
+COMMANDS: Final = 3_700_000
 WINDOW: Final = 2_048
 EVENT_ARCHIVE_BYTES: Final = 512 << 20
 Span = tuple[int, int]
@@ -142,6 +142,8 @@ def measure(deployment: Deployment) -> dict[str, float]:
         deliveries = uvloop.run(send(deployment, load, COMMANDS, rate))
     for old, new in zip(before, large_files(deployment), strict=True):
         assert old - new, "the run was too short for a deletion"
+    if snapshots_of(deployment) < snapshots + 3:
+        print("warning: the nodes have saved fewer than three snapshots", file=sys.stderr)
     arrivals = sorted(at for one in deliveries for at in one.arrivals_ns)
     gaps = sorted(pairwise(arrivals), key=lambda gap: gap[0] - gap[1])[:1_000]
     latency = latencies(pair for one in deliveries for pair in one.durations)

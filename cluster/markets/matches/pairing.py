@@ -31,6 +31,11 @@ def counterpart(
     return min(found, key=lambda one: abs(one.starts_ns - fixture.starts_ns), default=None)
 
 
+def spellings(name: str, second: Provider) -> list[str]:
+    """Return a team's name at the first provider, and those that the settings give for it."""
+    return [name, *(own for own, first in second.names.items() if _plain(first) == _plain(name))]
+
+
 def not_paired(fixture: Fixture, second: Provider) -> str:
     """Return the message for a match without a counterpart."""
     teams = " v ".join(one.name for one in fixture.teams)

@@ -2,11 +2,12 @@
 
 import asyncio
 import time
+from itertools import product
 from typing import Final
 
 from quorumbook.cluster.catalogue.team_names import names_digest
 from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.matches.pairing import counterpart, not_paired
+from quorumbook.cluster.markets.matches.pairing import counterpart, not_paired, spellings
 from quorumbook.cluster.markets.matches.table import Matches
 from quorumbook.cluster.markets.model import HOUR_NS, Match
 from quorumbook.cluster.markets.resolvers.fixtures import fixtures_around
@@ -50,15 +51,21 @@ class SecondProvider:
         if not fixture.result or not fixture.has_teams(match.teams):
             return fixture
         about = f"{self._first.name} shows match {match.id}"
-        names = {one.digest: one.name for one in fixture.teams}
-        if match.names_digest not in {"", names_digest(*(names[one] for one in match.teams))}:
-            raise ContradictionError(f"{about} with other names of teams than when it was listed")
+        names = {one.digest: spellings(one.name, self._second) for one in fixture.teams}
+        pairs = product(*(names[one] for one in match.teams))
+        if match.names_digest and all(names_digest(*one) != match.names_digest for one in pairs):
+            raise ContradictionError(
+                f"{about} with other names than when it was listed; if a team is only spelled "
+                'otherwise, add `names = { "listed name" = "new name" }` to the second provider'
+            )
         listed = fixture._replace(starts_ns=match.deadline_ns - self._table.wait_ns)
-        other = counterpart(listed, self._second, await self._around(listed))
-        if other is not None and other.status is not Status.POSTPONED:
+        other = counterpart(listed, self._second, await self._around(listed), _DAY_NS // 2)
+        if other is not None and other.status not in {Status.POSTPONED, Status.CANCELLED}:
             return listed
-        if fixture.starts_ns < listed.starts_ns - self._table.ahead_ns:
-            raise ContradictionError(f"{about} as played before it was listed")
+        # A match that is no longer at its time may have been brought forward.
+        earliest_ns = listed.starts_ns - (_DAY_NS // 2 if other else self._table.ahead_ns)
+        if fixture.starts_ns < earliest_ns:
+            raise ContradictionError(f"{about} as played too long before its listed start")
         return fixture
 
     async def confirm(self, fixture: Fixture, *, is_past_deadline: bool) -> None:

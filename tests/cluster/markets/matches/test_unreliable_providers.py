@@ -199,6 +199,11 @@ async def test_first_provider_does_not_choose_what_confirms_it(world: World, lie
         match, second = table.event(true).markets[0].match, SecondProvider(sources, table)
         assert match is not None
         await second.confirm(await second.as_listed(match, true), is_past_deadline=False)
+        old = true._replace(teams=(Team("Utd", "1"), Team("B", "2")))
+        renamed = true._replace(teams=(Team("Mountain United", "1"), Team("B", "2")))
+        respelled = table.event(old).markets[0].match
+        assert respelled is not None
+        assert await second.as_listed(respelled, renamed) == renamed
         with pytest.raises(ContradictionError):
             await second.confirm(await second.as_listed(match, false), is_past_deadline=False)
 
