@@ -1,41 +1,30 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { askTerms, isBlocked, NEEDS_TERMS } from './access';
-import { type Failure, post, reason } from './api';
+import { askTerms, NEEDS_TERMS } from './access';
+import { reason } from './api';
 import { askApproval, obtainApproval } from './approval-dialog';
 import { loadApprovals, pageApproval } from './approvals';
 import { elapsed } from './clock';
 import { connect } from './connect-dialog';
 import type { Market, NewOrder, Outcome, Preview, Side } from './contract';
 import { exchange } from './exchange';
-import { eventNameOf, isOver, priceText, sideName } from './market-words';
+import { eventNameOf, priceText, sideName } from './market-words';
 import { afterBet } from './member-parts';
-import { cents, dollars, playCurrency, shares, shortTime, typed } from './numbers';
+import { dollars, playCurrency, shares, shortTime, typed } from './numbers';
 import { MISSING } from './on-demand';
 import { type Draft, firstPrice, type Kind, orderOf, stepPrice, type Unit } from './order-draft';
 import { joining, mayJoin } from './play';
-import { REJECTIONS } from './rejections';
 import { go } from './routes';
-import { delayOf, isShort, previewRows, sentence, totals } from './order-words';
+import { delayOf, previewRows, sentence, totals } from './order-words';
 import { forgetOrder, maySendAgain, type Report, reportOf, sendAgain, sendOrder, type SentOrder } from './sent-orders';
 import { periodView } from './series';
 import { choice } from './tabs';
+import { needsApproval, previewKey, TicketPreview, UNAPPROVED } from './ticket-preview';
+import { noteOf, obstacleOf, offerOf } from './ticket-words';
 import { redrawNow, View } from './view';
 import { testWalletOnOffer, walletTrouble } from './wallet';
 
-const PREVIEW_EVERY_MS = 1_000; // while only the market changes
-const UNUSED_PREVIEW_MS = 30_000; // most visitors only watch, and no cache can answer a preview
 const JOINING_MS = 60_000; // after a longer wait, the order needs a new tap
-const UNAPPROVED = ['approval_missing', 'approval_ended'];
-const ABOVE_LIMIT = ['agent_spend_exceeded', 'agent_order_too_large', 'agent_market_not_allowed'];
-
-const needsApproval = (preview?: Preview): boolean =>
-  [...UNAPPROVED, ...ABOVE_LIMIT, NEEDS_TERMS].includes(preview?.code ?? '');
-
-/** A preview holds for one order of one account. */
-const previewKey = (order: NewOrder): string => JSON.stringify([order, exchange.session?.account ?? null]);
-
-const approvalKey = (): number | undefined => pageApproval()?.expires_at;
 
 /** The order form: what an order would do, then what it has done. On phones it is a sheet from below. */
 @customElement('order-ticket')
@@ -52,12 +41,11 @@ export class OrderTicket extends View {
   @state() private failure?: Report; // of a step before the order
   @state() private isSheet = false; // then its headings are the only ones that can be reached
   #isPriceFixed = false; // otherwise it follows the market
-  #preview?: { order: string; approval?: number; price: string; value: Preview };
-  #isUsed = false;
   #path = '';
-  #trouble = '';
-  #asked = { order: '', state: '', time: 0, waits: false };
-  #timer?: ReturnType<typeof setTimeout>;
+  readonly #preview = new TicketPreview(
+    () => this.requestUpdate(),
+    () => this.kind === 'market' && !this.#isPriceFixed,
+  );
 
   /** Shows the ticket, which is hidden on phones. */
   open(side: Side = 'buy'): void {
@@ -76,7 +64,7 @@ export class OrderTicket extends View {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    clearTimeout(this.#timer);
+    this.#preview.stop();
     this.#keepFocus(false);
     this.#release(location.pathname !== this.#path); // otherwise the market has closed under the ticket
   }
@@ -98,12 +86,12 @@ export class OrderTicket extends View {
   private get sending(): string {
     if (this.isJoining) return 'Getting play money…';
     if (this.sent?.state !== 'sending') return '';
-    const takes = this.sent.order.time_in_force !== 'gtc' || Number(this.#preview?.value.filled);
+    const takes = this.sent.order.time_in_force !== 'gtc' || Number(this.#preview.last?.filled);
     return takes && this.market.taker_delay_ms ? `Waiting ${delayOf(this.market)}…` : 'Sending…';
   }
 
   readonly #use = (): void => {
-    this.#isUsed = true;
+    this.#preview.isUsed = true;
     if (mayJoin()) joining().catch(() => undefined);
     this.requestUpdate();
   };
@@ -157,78 +145,27 @@ export class OrderTicket extends View {
   }
 
   protected override updated(): void {
-    this.#askPreview();
-  }
-
-  /** Has the exchange say what the order would do, whenever the order or the market is another. */
-  #askPreview(): void {
-    const order = orderOf(this.#draft);
-    if (typeof order === 'string' || this.#asked.waits || this.answer) return;
-    if (!exchange.books.has(this.market.id)) return; // the worst price depends on it
-    const about = { order: previewKey(order), approval: approvalKey(), price: order.price };
-    const text = JSON.stringify(about);
-    const now = `${exchange.books.get(this.market.id)?.version} ${exchange.balances?.cash} ${this.market.state}`;
-    if (text === this.#asked.order && now === this.#asked.state) return;
-    const isOnlyWatched = !this.#isUsed && !exchange.session?.address && this.#previewOf(order);
-    const everyMs = isOnlyWatched ? UNUSED_PREVIEW_MS : text === this.#asked.order ? PREVIEW_EVERY_MS : 0;
-    const pause = everyMs && this.#asked.time + everyMs - elapsed();
-    if (pause > 0) {
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.requestUpdate(), pause);
-      return;
-    }
-    this.#asked = { order: text, state: now, time: elapsed(), waits: true };
-    post<Preview>('/v1/orders/preview', order)
-      .then((value) => {
-        this.#preview = { ...about, value };
-        this.#trouble = '';
-      })
-      .catch((error) => {
-        this.#trouble = reason(error);
-        // The sums on the screen must not be those of another price than the order has.
-        if (this.#isUsed && this.#preview?.price !== order.price) this.#preview = undefined;
-        if ((error as Failure).status !== 'rejected') this.#asked.state = ''; // asks again
-      })
-      .finally(() => {
-        this.#asked.waits = false;
-        this.requestUpdate();
-      });
-  }
-
-  /**
-   * A preview stays until the next one comes, or the button would blink: while the worst price follows the market, and
-   * under a new approval unless it asked for one.
-   */
-  #previewOf(order: NewOrder): Preview | undefined {
-    const known = this.#preview;
-    if (!known || (needsApproval(known.value) && known.approval !== approvalKey())) return undefined;
-    const price = this.kind === 'market' && !this.#isPriceFixed ? known.price : order.price;
-    return known.order === previewKey({ ...order, price }) ? known.value : undefined;
-  }
-
-  /** The sums are those of the preview, and the field may have moved on. The order gets the stricter price of the two. */
-  #asShown(order: NewOrder): NewOrder {
-    const { price } = this.#previewOf(order) ? this.#preview! : order;
-    const isLower = Number(price) < Number(order.price);
-    return isLower === (order.side === 'buy') ? { ...order, price } : order;
+    if (!this.answer) this.#preview.ask(this.#draft);
   }
 
   protected override render(): TemplateResult {
     const { market, outcome, side } = this;
     const name = sideName(market, outcome);
     const order = orderOf(this.#draft);
-    const preview = typeof order === 'string' ? undefined : this.#previewOf(order);
+    const preview = typeof order === 'string' ? undefined : this.#preview.of(order);
     const sum = typeof order === 'string' || !preview ? undefined : totals(market, order, preview);
-    const stop = this.#obstacle(order, preview);
+    const { trouble } = this.#preview;
+    const ticket = { ...this.#draft, order, preview, trouble, held: this.#held, sending: this.sending };
+    const stop = obstacleOf(ticket);
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
       if (typeof order === 'string' || this.sending || this.answer) return; // Enter in a field submits, too
       if (!exchange.hasLostLogin && (testWalletOnOffer() || mayJoin()))
-        void this.#sendWithPlayMoney(this.#asShown(order));
+        void this.#sendWithPlayMoney(this.#preview.asShown(order));
       else if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
       else if (!exchange.session.account) go('/portfolio');
       else if (needsApproval(preview)) void this.#approve(preview!);
-      else this.#show(sendOrder(this.#asShown(order), market));
+      else this.#show(sendOrder(this.#preview.asShown(order), market));
     };
     return html`<form
       class="ticket ${outcome}"
@@ -276,9 +213,9 @@ export class OrderTicket extends View {
       <div class="end">
         <div class="last" ?inert=${Boolean(this.answer)}>
           <dl class="preview">${previewRows(side, name, sum, exchange.position(market.id)?.average_price)}</dl>
-          <p class="note" role="status">${this.#note(order, preview)}</p>
+          <p class="note" role="status">${noteOf(ticket)}</p>
           <button class="send" ?disabled=${Boolean(stop) || Boolean(this.sending)}>
-            ${this.sending || stop || this.#offer(preview, `${side === 'buy' ? 'Buy' : 'Sell'} ${name} for ${dollars(sum?.total ?? 0)}`)}
+            ${this.sending || stop || offerOf(ticket, `${side === 'buy' ? 'Buy' : 'Sell'} ${name} for ${dollars(sum?.total ?? 0)}`)}
           </button>
         </div>
         <div class="answer" role="alert">${this.answer && this.#answerView(this.answer)}</div>
@@ -373,83 +310,6 @@ export class OrderTicket extends View {
     </div>`;
   }
 
-  /** What the button does. */
-  #offer(preview: Preview | undefined, order: string): string {
-    if (exchange.hasLostLogin) return 'Log in to trade';
-    if (preview?.code === NEEDS_TERMS) return 'Read the terms to trade';
-    if (needsApproval(preview)) return UNAPPROVED.includes(preview!.code) ? 'Set a limit to trade' : 'Raise your limit';
-    if (testWalletOnOffer() || mayJoin()) return `Buy ${sideName(this.market, this.outcome)} with play money`;
-    if (!exchange.session?.address) return 'Connect a wallet to trade';
-    return exchange.session.account ? order : 'Deposit cash to trade';
-  }
-
-  /** Why the order cannot be sent now, in the few words that a button has room for. */
-  #obstacle(order: NewOrder | string, preview?: Preview): string {
-    const { state } = this.market;
-    if (exchange.stream.state !== 'live') return 'Waiting for live prices';
-    if (isOver(this.market)) return 'Trading is over';
-    if (state === 'halted') return 'Trading is paused';
-    if (state === 'created' || state === 'uncrossing') return 'Trading has not begun';
-    if (typeof order === 'string')
-      return order === 'Set a price' && this.kind === 'market'
-        ? `Nobody ${this.side === 'buy' ? 'sells' : 'buys'} now`
-        : order;
-    if (!exchange.session || !exchange.status) return 'One moment…';
-    if (exchange.hasLostLogin) return '';
-    if (!exchange.session.account && this.side === 'sell') return 'You hold no shares';
-    if (this.side === 'sell' && Number(order.shares) > this.#held)
-      return `You hold ${shares(this.#held)} ${sideName(this.market, this.outcome)}`;
-    if (!preview) return this.#trouble ? 'Waiting for the exchange' : 'One moment…';
-    if (!exchange.session.account) return '';
-    if (preview.code === 'insufficient_funds') return 'Not enough cash';
-    if (needsApproval(preview)) return '';
-    if (isBlocked(preview.code)) return 'You can only sell';
-    if (preview.code !== 'ok') return 'Not possible now';
-    return Number(preview.filled) || Number(preview.rests) ? '' : 'Nothing at this price';
-  }
-
-  #note(order: NewOrder | string, preview?: Preview): TemplateResult | string {
-    if (exchange.stream.state !== 'live') return 'The connection broke. Your open orders stay as they are.';
-    if (exchange.hasLostLogin) return REJECTIONS.login_required!;
-    // A preview would count the money that the waiting order has locked.
-    if (this.sending.startsWith('Waiting')) return 'Orders wait briefly here, so that speed gives nobody an advantage.';
-    if (typeof order === 'string')
-      return order === 'Set a price' && this.kind === 'market'
-        ? 'Choose Limit, and set a price that others can accept.'
-        : '';
-    if (!preview) return this.#trouble;
-    if (mayJoin() && ['ok', 'insufficient_funds', 'account_missing'].includes(preview.code)) return this.#joinNote();
-    if (preview.code === 'insufficient_funds' && exchange.session?.address)
-      return playCurrency
-        ? 'Buy less, or sell some shares.'
-        : html`<a href="/portfolio">Deposit</a> first, or buy less.`;
-    if (preview.code === NEEDS_TERMS) return 'Accept the exchange’s terms before you buy.';
-    if (UNAPPROVED.includes(preview.code)) return 'Your wallet signs once. After that, orders need no signature.';
-    if (ABOVE_LIMIT.includes(preview.code)) return 'This order and your open ones are above your trading limit.';
-    if (preview.code !== 'ok') return REJECTIONS[preview.code] ?? sentence(preview.message);
-    if (testWalletOnOffer())
-      return `You get a test wallet with ${dollars(1000)} of play money, and this order is placed.`;
-    if (this.market.state === 'auction') return 'Orders are collected now, and fill together when trading begins.';
-    const [filled, rests] = [Number(preview.filled), Number(preview.rests)];
-    const short = isShort(order, preview);
-    if (filled && this.market.taker_delay_ms) {
-      const rest = rests ? ' The rest waits in the book.' : short ? ' The rest is dropped.' : '';
-      return `Fills after ${delayOf(this.market)} if still on offer. You cannot cancel meanwhile.${rest}`;
-    }
-    if (rests)
-      return `${filled ? `${shares(filled)} fill now. The rest waits` : 'Waits'} in the book until it fills. You can cancel it at any time.`;
-    if (short) return `Only this much fills at ${this.price} or better. The rest is dropped.`;
-    const [best, last] = [preview.fills[0]?.price, preview.fills.at(-1)?.price];
-    if (best && last && best !== last) return `Fills now, at prices from ${cents(best)} to ${cents(last)}.`;
-    return filled ? 'Fills now, from the best price on.' : '';
-  }
-
-  #joinNote(): TemplateResult {
-    const logIn = (): boolean => this.dispatchEvent(new Event('connect', { bubbles: true }));
-    return html`You join with free ${playCurrency}, and this order is placed.
-      <button type="button" class="plain link" @click=${logIn}>I have an account</button>`;
-  }
-
   /** Asks for the approval that the order lacks. The order is not sent: its price may have moved meanwhile. */
   async #approve({ code }: Preview): Promise<void> {
     try {
@@ -460,9 +320,7 @@ export class OrderTicket extends View {
     } catch (error) {
       this.failure = { title: '✕ Not approved', text: sentence(reason(error)), next: 'Try again' };
     }
-    if (needsApproval(this.#preview?.value)) this.#preview = undefined;
-    this.#asked.order = ''; // asks for the preview again, at once
-    this.requestUpdate();
+    this.#preview.afterApproval();
   }
 
   /** Returns false if that took a dialog: prices may have moved meanwhile. A dialog closes the sheet. */

@@ -1,0 +1,108 @@
+// Asks the exchange what the ticket's order would do, and keeps the answer.
+import { NEEDS_TERMS } from './access';
+import { type Failure, post, reason } from './api';
+import { pageApproval } from './approvals';
+import { elapsed } from './clock';
+import type { NewOrder, Preview } from './contract';
+import { exchange } from './exchange';
+import { type Draft, orderOf } from './order-draft';
+
+const PREVIEW_EVERY_MS = 1_000; // while only the market changes
+const UNUSED_PREVIEW_MS = 30_000; // most visitors only watch, and no cache can answer a preview
+export const UNAPPROVED = ['approval_missing', 'approval_ended'];
+export const ABOVE_LIMIT = ['agent_spend_exceeded', 'agent_order_too_large', 'agent_market_not_allowed'];
+
+export const needsApproval = (preview?: Preview): boolean =>
+  [...UNAPPROVED, ...ABOVE_LIMIT, NEEDS_TERMS].includes(preview?.code ?? '');
+
+/** A preview holds for one order of one account. */
+export const previewKey = (order: NewOrder): string => JSON.stringify([order, exchange.session?.account ?? null]);
+
+const approvalKey = (): number | undefined => pageApproval()?.expires_at;
+
+export class TicketPreview {
+  /** Whether the user has touched the ticket. */
+  isUsed = false;
+  /** Why the last preview did not come. */
+  trouble = '';
+  #preview?: { order: string; approval?: number; price: string; value: Preview };
+  #asked = { order: '', state: '', time: 0, waits: false };
+  #timer?: ReturnType<typeof setTimeout>;
+  readonly #redraw: () => void;
+  readonly #followsMarket: () => boolean;
+
+  /** `followsMarket` says whether the worst price moves by itself. */
+  constructor(redraw: () => void, followsMarket: () => boolean) {
+    this.#redraw = redraw;
+    this.#followsMarket = followsMarket;
+  }
+
+  /** The last preview, of whichever order. */
+  get last(): Preview | undefined {
+    return this.#preview?.value;
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+  }
+
+  /** Asks again at once, because an approval changes the answer. */
+  afterApproval(): void {
+    if (needsApproval(this.last)) this.#preview = undefined;
+    this.#asked.order = '';
+    this.#redraw();
+  }
+
+  /** Has the exchange say what the order would do, whenever the order or the market is another. */
+  ask(draft: Draft): void {
+    const order = orderOf(draft);
+    if (typeof order === 'string' || this.#asked.waits) return;
+    if (!exchange.books.has(draft.market.id)) return; // the worst price depends on it
+    const about = { order: previewKey(order), approval: approvalKey(), price: order.price };
+    const text = JSON.stringify(about);
+    const now = `${exchange.books.get(draft.market.id)?.version} ${exchange.balances?.cash} ${draft.market.state}`;
+    if (text === this.#asked.order && now === this.#asked.state) return;
+    const isOnlyWatched = !this.isUsed && !exchange.session?.address && this.of(order);
+    const everyMs = isOnlyWatched ? UNUSED_PREVIEW_MS : text === this.#asked.order ? PREVIEW_EVERY_MS : 0;
+    const pause = everyMs && this.#asked.time + everyMs - elapsed();
+    if (pause > 0) {
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(this.#redraw, pause);
+      return;
+    }
+    this.#asked = { order: text, state: now, time: elapsed(), waits: true };
+    post<Preview>('/v1/orders/preview', order)
+      .then((value) => {
+        this.#preview = { ...about, value };
+        this.trouble = '';
+      })
+      .catch((error) => {
+        this.trouble = reason(error);
+        // The sums on the screen must not be those of another price than the order has.
+        if (this.isUsed && this.#preview?.price !== order.price) this.#preview = undefined;
+        if ((error as Failure).status !== 'rejected') this.#asked.state = ''; // asks again
+      })
+      .finally(() => {
+        this.#asked.waits = false;
+        this.#redraw();
+      });
+  }
+
+  /**
+   * A preview stays until the next one comes, or the button would blink: while the worst price follows the market, and
+   * under a new approval unless it asked for one.
+   */
+  of(order: NewOrder): Preview | undefined {
+    const known = this.#preview;
+    if (!known || (needsApproval(known.value) && known.approval !== approvalKey())) return undefined;
+    const price = this.#followsMarket() ? known.price : order.price;
+    return known.order === previewKey({ ...order, price }) ? known.value : undefined;
+  }
+
+  /** The sums are those of the preview, and the field may have moved on. The order gets the stricter price of the two. */
+  asShown(order: NewOrder): NewOrder {
+    const { price } = this.of(order) ? this.#preview! : order;
+    const isLower = Number(price) < Number(order.price);
+    return isLower === (order.side === 'buy') ? { ...order, price } : order;
+  }
+}
