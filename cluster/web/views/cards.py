@@ -5,7 +5,7 @@ from typing import Final
 import msgspec
 
 from quorumbook.cluster.web.views.about import SeriesPeriod
-from quorumbook.cluster.web.views.choices import StateName
+from quorumbook.cluster.web.views.choices import KindName, StateName
 from quorumbook.cluster.web.views.market_views import EventView, Proposal
 from quorumbook.cluster.web.views.odds import likeliest_first
 
@@ -32,6 +32,7 @@ class CardMarket(msgspec.Struct, frozen=True):
     sides: tuple[str, ...] = ()
     postponed: bool = False
     proposal: Proposal | None = None
+    event_kind: KindName = "independent"
 
 
 class Card(msgspec.Struct, frozen=True):

@@ -74,6 +74,7 @@ def test_proposed_winner_is_on_each_answer_the_card_and_the_preview(phone: Visit
     assert_accessible(page)
     page.goto("/?state=closed&search=Pilsen")
     expect(page.locator(".leading li").first).to_have_text(re.compile(r"Away\s+Proposed: YES"))
+    expect(page.locator(".leading li").nth(1)).to_contain_text("Proposed: NO")
     assert_accessible(page)
 
 

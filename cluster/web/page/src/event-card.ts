@@ -1,6 +1,7 @@
 // An event on the front page.
 import { html, type TemplateResult } from 'lit';
 import type { Card, CardMarket, Outcome } from './contract';
+import { withImpliedProposals } from './event-result';
 import { exchange } from './exchange';
 import {
   answerOf,
@@ -44,7 +45,7 @@ export function cardView(listed: Card, follows: boolean): TemplateResult {
       <h2><a href=${path()}>${titleOf(event)}</a></h2>
     </header>
     ${name && shown[0] ? periodView(event, shown[0]) : ''}
-    ${event.markets.length === 1 ? oneAnswer(shown[0]!, path) : severalAnswers(shown, path)}
+    ${event.markets.length === 1 ? oneAnswer(shown[0]!, path) : severalAnswers(withImpliedProposals(shown), path)}
     <footer>
       <span>${volume(traded)} traded${others ? ` · ${others} more` : ''}</span>
       ${name ? resultSigns(series?.past ?? [], RESULTS_SHOWN, shown[0]) : html`<span>${timeWords(event, shown, date)}</span>`}

@@ -1,20 +1,20 @@
 // What stands in place of the ticket when trading is over: the proposed answer, or the final one and what it paid.
 import { html, type TemplateResult } from 'lit';
-import type { Described, Market } from './contract';
+import type { CardMarket, Described, Market } from './contract';
 import { exchange } from './exchange';
 import { answerOf, fullNameOf, isCancelled, sideName, winnerOf } from './market-words';
 import { closing, dollars, shares } from './numbers';
 import { refundOf, refundWords } from './refunds';
 
 /** The answer of an exclusive event that has won, or is proposed to. Only its own market has the proposal. */
-export const leaderOf = (markets: Market[]): Market | undefined =>
+export const leaderOf = <T extends CardMarket>(markets: T[]): T | undefined =>
   markets.find(
     ({ event_kind: kind, result, proposal }) =>
       kind !== 'independent' && winnerOf(result ?? proposal?.price ?? null) === 'yes',
   );
 
 /** Gives the other answers the proposal that follows from a proposed winner. */
-export function withImpliedProposals(markets: Market[]): Market[] {
+export function withImpliedProposals<T extends CardMarket>(markets: T[]): T[] {
   const leader = leaderOf(markets);
   const proposal = leader?.proposal && { ...leader.proposal, price: '0' };
   return markets.map((market) =>
