@@ -1,6 +1,7 @@
 """`quorumbook play webhook`: where new questions and results are posted."""
 
 import re
+import sys
 from contextlib import closing
 from pathlib import Path
 
@@ -20,23 +21,26 @@ from quorumbook.cluster.web.settings import origin_of
 
 
 @click.command("webhook", short_help="post questions and results to Discord or Slack")
-@click.argument("url", default="")
+@click.option("--set", "sets", is_flag=True, help="Ask for the address, or read standard input.")
 @click.option("--off", is_flag=True, help="Post nothing any more.")
 @data_option
 @prints_result
-def command(url: str, *, off: bool, data: Path) -> Result:
-    """Post new questions and results to the webhook at URL. Without URL, show its state.
+def command(*, sets: bool, off: bool, data: Path) -> Result:
+    """Post new questions and results to a webhook. Without an option, show its state.
+
+    The address is a secret, so it is no argument: paste it when asked, or add `< FILE`.
 
     Messages have Slack's format if the path begins with /services/ or /hooks/, else Discord's.
 
     Example: quorumbook play webhook --off
     """
-    if url and (off or not re.fullmatch(r"https?://[^\s/]+/\S*", url)):
-        raise click.UsageError("give either an address that begins with https://, or --off")
+    if sets and off:
+        raise click.UsageError("give either --set or --off")
     with failures_explained(ClientError, ValueError):
         settings = find_settings(data)
         if settings is None or not currency_of(data):
             raise DeploymentError("a webhook needs play money, and the settings of a web process")
+        url = _read_address() if sets else ""
         with closing(open_database(find_installation(data).database, create=False)) as database:
             database.migrate(moderation_tables.SCHEMA, moderation_tables.MIGRATIONS)
             with database.transaction() as transaction:
@@ -46,3 +50,14 @@ def command(url: str, *, off: bool, data: Path) -> Result:
                 host, trouble = (found.host, found.trouble) if found else ("", "")
     state = f"the granter posts to {host}" if host else "there is no webhook"
     return Result({"host": host or None, "trouble": trouble or None}, trouble or state)
+
+
+def _read_address() -> str:
+    if sys.stdin.isatty():
+        written = str(click.prompt("Address of the webhook (hidden)", hide_input=True, err=True))
+    else:
+        written = sys.stdin.read()
+    url = written.removeprefix("\ufeff").strip()
+    if not re.fullmatch(r"https?://[^\s/]+/\S*", url):
+        raise click.UsageError("give one address that begins with https://")
+    return url
