@@ -16,6 +16,7 @@ from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
 from quorumbook.cluster.commands.options.timestamps import TIME
 from quorumbook.cluster.commands.options.titles import Titles, first_texts, keep_texts, titles_of
 from quorumbook.cluster.commands.options.values import FEE_BPS, PRICE, TITLE
+from quorumbook.cluster.commands.reporting.currency import currency
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.pages import Page, page_options
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
@@ -310,7 +311,7 @@ def show(market: int, *, data: Path) -> Result:
     assert terms is not None
     all_rules = {**rules._asdict(), **times._asdict(), **timers._asdict()}
     text = [
-        grid_text(found.tick, rules),
+        grid_text(found.tick, rules, currency()),
         guards_text(rules),
         times_text(times, timers),
         terms_text(terms),

@@ -21,6 +21,7 @@ from quorumbook.cluster.commands.options.market_names import MARKET
 from quorumbook.cluster.commands.options.timestamps import TIME_OR_NEVER, WINDOW
 from quorumbook.cluster.commands.options.titles import first_texts, keep_texts
 from quorumbook.cluster.commands.options.values import PRICE, SECONDS, SHARES, USDC
+from quorumbook.cluster.commands.reporting.currency import currency
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.venue_access import trade
 from quorumbook.cluster.output.console import price
@@ -119,7 +120,7 @@ def set_grid(market: int, *, tick: int | None, data: Path, **chosen: int | None)
     index, wanted, rules = trade(data, work)
     return Result(
         {**rules._asdict(), "tick": wanted, "log_index": index},
-        f"market {market}, as of log index {index}: {grid_text(wanted, rules)}",
+        f"market {market}, as of log index {index}: {grid_text(wanted, rules, currency())}",
     )
 
 

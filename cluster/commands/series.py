@@ -14,6 +14,7 @@ from quorumbook.cluster.commands.history.recorder import metrics_option, node_op
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.key_options import role_key_option
 from quorumbook.cluster.commands.options.titles import catalogue_of
+from quorumbook.cluster.commands.reporting.currency import currency
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
@@ -32,7 +33,7 @@ if TYPE_CHECKING:
 _FILE = click.Path(dir_okay=False, path_type=Path)
 _COLUMNS = (
     *("line", "event", "market", "closes", "exclusive", "opens"),
-    *("liquidity", "price", "challenge", "fees, bps", "tick"),
+    *("liquidity", "price", "challenge", "fees, bps", "tick", "delay"),
 )
 
 
@@ -97,12 +98,12 @@ def import_markets(
                 await client.open()
                 planned = await plan_import(client, content, catalogue)
                 new = [(one.plan, market) for one in planned.listings for market in one.missing]
-                planned.notes += shortage(content, new, cash)
+                planned.notes += shortage(content, new, cash, currency())
                 if content.templates:
                     what = "series" if content.series else "matches"
                     planned.notes.append(f"`quorumbook series run` creates the markets of {what}")
                 _print_notes(planned.notes)  # Before anything is created.
-                summary = planned.summary("would be created" if dry_run else "created")
+                summary = planned.summary("would be created" if dry_run else "created", currency())
                 if not dry_run:
                     await run_import(client, planned, catalogue, progress)
             except RejectedError as error:
@@ -154,6 +155,7 @@ def _as_dict(event: "EventPlan", market: "MarketPlan") -> dict[str, object]:
         "taker_fee_bps": terms.taker_fee_bps,
         "maker_fee_bps": terms.maker_fee_bps,
         "challenge_ns": terms.challenge_ns,
+        "taker_delay_ns": terms.taker_delay_ns,
         "price": terms.price,
         "liquidity_micro_usdc": terms.liquidity,
     }
@@ -175,6 +177,7 @@ def _row(event: "EventPlan", market: "MarketPlan") -> tuple[object, ...]:
         duration_text(terms.challenge_ns),
         f"{terms.taker_fee_bps} / {terms.maker_fee_bps}",
         price(terms.tick),
+        f"{terms.taker_delay_ns / 1e9:g}s" if terms.taker_delay_ns else "-",
     )
 
 

@@ -19,7 +19,7 @@ from quorumbook.cluster.local.secret_files import create, make_folder, replace
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.maker.funding import Cash, cash_needed
 from quorumbook.cluster.markets.maker.wallet import maker_address, wallet_file
-from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.output.console import currency_in, usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit
 from quorumbook.cluster.venue.clients import read, trade
@@ -94,7 +94,9 @@ def _fund(deployment: Deployment, address: bytes, needed: int) -> list[str]:
         trade(root, open_and_credit)
     else:
         deposit(root, [address], missing)
-    return [f"the market maker got {usdc(missing)} USDC of test money"]
+    name = currency_in(root)
+    kind = " of test money" if name == "USDC" else ""
+    return [f"the market maker got {usdc(missing)} {name}{kind}"]
 
 
 async def _account_of(client: Client, address: bytes) -> AccountRecord | None:

@@ -51,7 +51,7 @@ from quorumbook.cluster.markets.programs import (
 )
 from quorumbook.cluster.markets.resolvers.sources import check_readable
 from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.output.console import currency_in, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
 from quorumbook.cluster.settlement.bound_vault import bound_vault
@@ -151,9 +151,9 @@ def _import(deployment: Deployment, file: MarketsFile, before: MarketsFile | Non
             if planned.unserved:
                 raise DeploymentError(planned.unserved[0])
             new = [(one.plan, market) for one in planned.listings for market in one.missing]
-            for note in shortage(file, new, cash) if may_lack else ():
+            for note in shortage(file, new, cash, currency_in(root)) if may_lack else ():
                 print_lines(f"note: {note}", err=True)
-            summary = planned.summary("created")
+            summary = planned.summary("created", currency_in(root))
             await run_import(client, planned, catalogue, progress)
         return [*(f"note: {one}" for one in planned.notes), f"{file.path.name}: {summary}"]
 

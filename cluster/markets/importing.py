@@ -45,7 +45,7 @@ class Import:
     unserved: list[str] = field(default_factory=list)
     """The notes about rows that resolvers and the market maker would not find."""
 
-    def summary(self, verb: str) -> str:
+    def summary(self, verb: str, currency: str = "USDC") -> str:
         """Return a line that counts the markets. Call it before the import runs."""
         new = [market for one in self.listings for market in one.missing]
         parts = [f"markets that exist: {sum(len(one.markets) for one in self.listings):,}"]
@@ -53,7 +53,7 @@ class Import:
             parts.append(f"of them left unfinished by an earlier import: {unfinished:,}")
         parts.append(f"{verb}: {len(new):,}")
         if liquidity := sum(one.terms.liquidity for one in new):
-            parts.append(f"the market maker may lose {usdc(liquidity)} USDC in these")
+            parts.append(f"the market maker may lose {usdc(liquidity)} {currency} in these")
         return "; ".join(parts)
 
 

@@ -11,6 +11,7 @@ import signal
 import sys
 from collections.abc import Iterable, Mapping, Sequence
 from contextvars import ContextVar
+from pathlib import Path
 from typing import Any, Final
 
 import orjson
@@ -86,6 +87,14 @@ def _write(text: str | bytes, *, err: bool = False) -> None:
 def shares(lots: int) -> str:
     """Return lots as shares with two decimals."""
     return f"{lots // 100:,}.{lots % 100:02d}"
+
+
+def currency_in(folder: Path) -> str:
+    """Return the name of the money of the cluster in a folder."""
+    try:
+        return (folder / CURRENCY_FILE).read_text(encoding="utf-8").strip()
+    except (OSError, ValueError):
+        return "USDC"
 
 
 def usdc(micro: int) -> str:

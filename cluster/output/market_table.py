@@ -70,7 +70,7 @@ def row(market: MarketRecord, title: str = "") -> tuple[object, ...]:
     )
 
 
-def grid_text(tick: int, rules: RulesRecord) -> str:
+def grid_text(tick: int, rules: RulesRecord, currency: str = "USDC") -> str:
     """Return a sentence about the valid prices and sizes of orders."""
     parts = [f"tick {price(tick)}"]
     if rules.edge:
@@ -78,7 +78,9 @@ def grid_text(tick: int, rules: RulesRecord) -> str:
     if rules.min_lots:
         parts.append(f"smallest order {shares(rules.min_lots)} shares")
     if rules.min_value:
-        parts.append(f"orders that trade at once are worth at least {usdc(rules.min_value)} USDC")
+        parts.append(
+            f"orders that trade at once are worth at least {usdc(rules.min_value)} {currency}"
+        )
     return ", ".join(parts)
 
 

@@ -3,20 +3,18 @@
 DATA/currency   the name of play money, so that a command need not ask the nodes for it
 """
 
-from contextlib import suppress
 from pathlib import Path
 
 import click
 
-from quorumbook.cluster.output.console import CURRENCY_FILE, usdc
+from quorumbook.cluster.output.console import currency_in, usdc
 
 
 def currency() -> str:
     """Return the name of the money of the exchange that the running command works on."""
     context = click.get_current_context(silent=True)
     if context and (data := context.params.get("data")):
-        with suppress(OSError, ValueError):
-            return Path(data, CURRENCY_FILE).read_text(encoding="utf-8").strip()
+        return currency_in(Path(data))
     return "USDC"
 
 

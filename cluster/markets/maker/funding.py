@@ -37,7 +37,7 @@ def cash_for_rows(rows: Rows) -> int:
     )
 
 
-def shortage(file: MarketsFile, new: Rows, cash: Cash | None) -> list[str]:
+def shortage(file: MarketsFile, new: Rows, cash: Cash | None, currency: str = "USDC") -> list[str]:
     """Return a note if the maker cannot pay for the `new` rows and the series.
 
     `cash` is None if it is not known.
@@ -49,8 +49,8 @@ def shortage(file: MarketsFile, new: Rows, cash: Cash | None) -> list[str]:
         return []
     has = f"it has {usdc(held)}" if cash else "its cash cannot be read here"
     note = (
-        f"the market maker needs {usdc(needed)} USDC of cash for this `liquidity`, and {has}. "
-        "With less, books stay thin or empty"
+        f"the market maker needs {usdc(needed)} {currency} of cash for this `liquidity`, "
+        f"and {has}. With less, books stay thin or empty"
     )
     return [note]
 
