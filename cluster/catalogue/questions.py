@@ -48,7 +48,10 @@ class AnswerTitle(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class QuestionEdit(msgspec.Struct, forbid_unknown_fields=True):
-    """Fields that are null stay. An empty `picture` removes it, and `closes_at` 0 the time."""
+    """Fields that are null stay. An empty `picture` removes it, and `closes_at` 0 the time.
+
+    With `hide_earlier`, members see that texts were changed, but not what they said.
+    """
 
     title: Title | None = None
     answers: Annotated[list[AnswerTitle], Meta(max_length=256)] = msgspec.field(
@@ -58,6 +61,7 @@ class QuestionEdit(msgspec.Struct, forbid_unknown_fields=True):
     category: Category | None = None
     picture: Picture | None = None
     closes_at: Time | None = None
+    hide_earlier: bool = False
 
 
 class QuestionPart(msgspec.Struct, forbid_unknown_fields=True):

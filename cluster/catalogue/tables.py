@@ -17,6 +17,8 @@ from quorumbook.node.domain.terms import MarketState
 
 LOST: Final = "lost"
 """The subject of an entry, or the owner of an API key, that a restore has lost."""
+HIDDEN: Final = "Hidden by a moderator."
+"""Stands for an earlier text."""
 PICTURE_BYTES_MAX: Final = 2 << 20
 SLUG: Final = re.compile(r"[a-z0-9]+(?:-[a-z0-9]+)*")
 _BINDING: Final = ("title", "description", "rules", "source", "source_url")
@@ -192,6 +194,17 @@ def _changes(before: Entry, after: Entry, name: str) -> str:
             if (original or usual) != new:
                 changes[field] = {"before": original, "at_ns": time.time_ns()}
     return orjson.dumps(changes).decode() if changes else ""
+
+
+def hide_earlier_texts(
+    transaction: Transaction, kind: Kind, number: int, subjects: Subjects
+) -> None:
+    """Delete what an entry's changed texts said at first. They still count as changed."""
+    transaction.lock("web_catalogue")
+    if written := own_entry(transaction, kind, number, subjects).get("changes"):
+        hidden = {field: one | {"before": HIDDEN} for field, one in orjson.loads(written).items()}
+        changes = {"changes": orjson.dumps(hidden).decode()}
+        write_entry(transaction, kind, number, changes, subjects, is_original=True)
 
 
 def write_evidence(

@@ -7,8 +7,14 @@ import msgspec
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.catalogue.moderation_tables import Request
-from quorumbook.cluster.catalogue.questions import NewQuestion, QuestionEdit, event_name, subject_of
-from quorumbook.cluster.catalogue.tables import Kind, write_entry
+from quorumbook.cluster.catalogue.questions import (
+    NewQuestion,
+    QuestionEdit,
+    event_name,
+    is_question,
+    subject_of,
+)
+from quorumbook.cluster.catalogue.tables import Kind, hide_earlier_texts, write_entry
 from quorumbook.cluster.markets import listing
 from quorumbook.cluster.markets.model import EventPlan, MarketPlan, Terms, Texts
 from quorumbook.cluster.moderation.jobs import Job, RequestError
@@ -61,7 +67,7 @@ async def ask(job: Job) -> None:
 
 
 async def edit(job: Job) -> None:
-    """Change texts, the picture or the closing time. Members see the first texts, too."""
+    """Change texts, the picture or the closing time."""
     question = await question_of(job)
     asked = msgspec.convert(job.request.arguments["body"], QuestionEdit)
     titles = {one.number: question.title_of(one) for one in question.markets}
@@ -70,10 +76,13 @@ async def edit(job: Job) -> None:
         raise RequestError("this question has no such answer")
     if asked.answers and len(set(map(name_key, titles.values()))) < len(titles):
         raise RequestError("two answers are the same")
+    if asked.hide_earlier and not is_question(question.event.name):
+        raise RequestError("only a question that was asked on this page can hide its first texts")
     if asked.closes_at is not None:
         await _move_close(job, question, asked.closes_at * 10**6)
     await job.store.write(partial(_write_texts, question=question, asked=asked))
-    await job.save(summary=f'edited "{asked.title or question.title}"')
+    hidden = ", and hid its earlier texts" if asked.hide_earlier else ""
+    await job.save(summary=f'edited "{asked.title or question.title}"{hidden}')
 
 
 def _write_texts(transaction: Transaction, question: Question, asked: QuestionEdit) -> None:
@@ -88,6 +97,10 @@ def _write_texts(transaction: Transaction, question: Question, asked: QuestionEd
         new |= titles.get(market.number, {})
         if new:
             write_entry(transaction, Kind.MARKET, market.number, new, question.subjects)
+    if asked.hide_earlier:
+        hide_earlier_texts(transaction, Kind.EVENT, event.number, question.subjects)
+        for market in question.markets:
+            hide_earlier_texts(transaction, Kind.MARKET, market.number, question.subjects)
 
 
 async def _move_close(job: Job, question: Question, closes_ns: int) -> None:

@@ -13,9 +13,11 @@ from quorumbook.client import ClientError
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.catalogue.change_log import read_changes
+from quorumbook.cluster.catalogue.questions import is_question
 from quorumbook.cluster.catalogue.store import WAIT_SECONDS as STORE_SECONDS
 from quorumbook.cluster.catalogue.store import Store, too_slow
 from quorumbook.cluster.catalogue.tables import (
+    HIDDEN,
     LOST,
     CatalogueError,
     Entry,
@@ -77,14 +79,16 @@ def _keys(numbers: _Numbers) -> set[Key]:
     return {(kind, number) for kind, some in numbers.items() for number in some}
 
 
-def _about(entry: Entry, number: int, name: str) -> About:
+def _about(entry: Entry, number: int, name: str, *, may_hide: bool = False) -> About:
     changes = tuple(
         TextChange(field, one["before"] or (name if field == "title" else ""), one["at_ns"] // MS)
         for field, one in orjson.loads(entry["changes"] or "{}").items()
     )
     title, picture = entry["title"] or name, entry["picture"]
     first_title = next((one.before for one in changes if one.field == "title"), title)
-    if contradicts(name, first_title) and contradicts(name, title):
+    if may_hide and first_title == HIDDEN:
+        first_title = title
+    elif contradicts(name, first_title) and contradicts(name, title):
         # Whoever rewrites a title in the database can rewrite its record of changes, too.
         others = (one for one in changes if one.field != "title")
         changes = (TextChange("title", name, int(entry["changed_at"] or 0) // MS), *others)
@@ -241,7 +245,10 @@ class Catalogue:
         if entry is None:
             return About(slug_of(name, number), name)
         if key not in self._abouts:
-            self._abouts[key] = _about(entry, number, name)
+            # The log says whether a moderator has asked it, so the database alone hides no name.
+            _, events, markets = self._subjects()
+            event = events[number if kind is Kind.EVENT else markets[number].event]
+            self._abouts[key] = _about(entry, number, name, may_hide=is_question(event.name))
         return self._abouts[key]
 
     def title(self, record: EventRecord | MarketRecord) -> str:

@@ -61,12 +61,14 @@ def test_question_takes_three_taps_and_is_edited_and_asked_again(
         phone.tap("Edit")
         field.fill("Do we win on Friday?")
         phone.tap("1 hour")
+        page.get_by_label("Hide what it said before").check()
         page.get_by_label("Picture").set_input_files(tmp_path / "photo.jpg")
         expect(page.get_by_alt_text("Chosen")).to_be_visible()
         check(phone, tmp_path, "edit")
         phone.tap("Save")
         expect(page.get_by_role("heading", name="Do we win on Friday?")).to_be_visible()
         expect(page.locator(".heading img")).to_be_visible()
+        expect(page.locator(".changes")).to_contain_text("Hidden by a moderator.")
         check(phone, tmp_path, "event")
 
         def lose_answer(route: Route) -> None:

@@ -6,11 +6,15 @@ import re
 import signal
 import time
 from collections.abc import Iterator
+from functools import partial
 from io import BytesIO
+from pathlib import Path
 
 import pytest
+from click.testing import CliRunner
 from PIL import Image
 
+from quorumbook.cluster.app import app
 from quorumbook.cluster.catalogue.moderation_tables import set_role
 from quorumbook.cluster.deploy.play import start_granter
 from quorumbook.cluster.local.process_table import signal_lock_holder
@@ -218,6 +222,49 @@ def test_nothing_happens_twice_after_a_retry_or_a_crash(
     assert read(root, lambda client: client.queries.resolution(market)) == proposal
 
 
+def test_abusive_texts_can_be_hidden(moderator: Moderator) -> None:
+    for names in ((), ("A rascal", "Nobody")):
+        event, markets = moderator.ask("Is Kim a rascal?", *names, description="What a rascal")
+        titles = [{"market": markets[0], "title": "Kim"}] if names else []
+        moderator.do("edit", event, title="Is Kim late?", description="", answers=titles)
+        assert "hid its earlier texts" in moderator.do("edit", event, hide_earlier=True)
+        moderator.do("edit", event, title="Is Kim early?")
+
+        soon(partial(lambda one: moderator.event(one)["name"] == "Is Kim early?", event))
+        shown = moderator.event(event)
+        assert {one["field"] for one in shown["text_changes"]} == {"title", "description"}
+        assert set(re.findall(r'"(\w+)": "[^"]*rascal', json.dumps(shown))) <= {"log_name"}
+        assert b"rascal" not in moderator.browser("GET", f"/events/{event}").content
+
+
+def test_import_names_the_play_money_and_the_delay(exchange: PlayExchange, tmp_path: Path) -> None:
+    file = tmp_path / "markets.csv"
+    file.write_text("event,market,liquidity,taker_delay\nRain?,Rain?,2000,1250ms\n")
+    words = [
+        "market",
+        "import",
+        str(file),
+        "--dry-run",
+        "--wide",
+        "--data",
+        str(exchange.terminal.data),
+    ]
+    said = exchange.terminal.invoke(words).output
+    assert (said.count(" acorns "), said.count("USDC"), said.count("1.25s")) == (2, 0, 1), said
+
+
+def set_webhook(exchange: PlayExchange, written: str) -> str:
+    words = ["play", "webhook", "--set", "--data", str(exchange.terminal.data)]
+    return CliRunner().invoke(app, words, input=written).output
+
+
+def test_bad_address_of_a_webhook_is_refused_and_not_repeated(exchange: PlayExchange) -> None:
+    for written in ("", "127.0.0.1/secret"):
+        said = set_webhook(exchange, written)
+        assert "begins with https://" in said
+        assert "secret" not in said
+
+
 def test_webhook_gets_each_piece_of_news_once(exchange: PlayExchange) -> None:
     founder = Moderator(exchange, "founder")
     old, (old_market,) = founder.ask("Old news?")
@@ -231,7 +278,7 @@ def test_webhook_gets_each_piece_of_news_once(exchange: PlayExchange) -> None:
             return [one for one in texts if "news?" in one or "appear here" in one]
 
         def connect(url: str) -> None:
-            assert exchange.terminal("play", "webhook", url)["host"] == "127.0.0.1"
+            assert set_webhook(exchange, f"{url}\r\n") == "the granter posts to 127.0.0.1\n"
 
         assert founder.browser("PUT", "/v1/moderation/webhook", {"url": chat.url}).status == 422
         connect(f"{gone.url}/secret")

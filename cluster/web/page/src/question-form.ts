@@ -30,6 +30,11 @@ async function shrunk(file: File): Promise<string> {
   return canvas.toDataURL('image/jpeg', 0.9).split(',')[1]!;
 }
 
+const earlierTexts = html`<small>Members see that a text was changed, and what it said before.</small>
+  <label class="hide-earlier"
+    ><input type="checkbox" name="hide" />Hide what it said before, if that was abusive</label
+  >`;
+
 /** Asks a question, perhaps one like `about`, or edits `about`. The event `sent` has the request. */
 @customElement('question-form')
 export class QuestionForm extends View {
@@ -81,7 +86,7 @@ export class QuestionForm extends View {
           ${this.edits ? '' : this.#terms()}
         </div>
       </details>
-      ${this.edits ? html`<small>Members see that a text was changed, and what it said before.</small>` : ''}
+      ${this.edits ? earlierTexts : ''}
       <p role="status">${this.#sender.note}</p>
       <button class="main" ?disabled=${this.#sender.isBusy || this.isUploading}>${this.edits ? 'Save' : 'Ask'}</button>
     </form>`;
@@ -202,7 +207,7 @@ export class QuestionForm extends View {
     const body = {
       ...Object.fromEntries(texts.filter(([name, text]) => text !== first[name])),
       ...(ends !== first.ends && { closes_at: ends ? new Date(ends).getTime() : 0 }),
-      ...(this.edits ? this.#editedAnswers(fields) : newTerms(fields)),
+      ...(this.edits ? { ...this.#editedAnswers(fields), hide_earlier: 'hide' in fields } : newTerms(fields)),
     };
     const detail = await this.#sender.send(this.edits ? `/${this.about!.id}/edit` : '', body);
     if (detail && this.isConnected) this.dispatchEvent(new CustomEvent('sent', { detail }));
