@@ -20,7 +20,7 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metri
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.database import DatabaseError, Transaction, open_database
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.catalogue.moderation_tables import waiting_requests
+from quorumbook.cluster.catalogue.moderation_tables import Request, waiting_requests
 from quorumbook.cluster.catalogue.play_tables import (
     Waiting,
     note_granted,
@@ -43,7 +43,7 @@ PREFIX: Final = "quorumbook_granter"
 LOOK_SECONDS: Final = 0.25
 _AGAIN_SECONDS: Final = 1.0
 _WAITING_SECONDS: Final = 2.0
-"""Between two tries of the same requests. A cancellation may wait for a day."""
+"""Between two tries of requests that made no progress. A cancellation may wait for a day."""
 _AT_ONCE: Final = 100
 _RACES: Final = frozenset({Code.ACCOUNT_EXISTS, Code.DEPOSIT_ALREADY_CREDITED})
 """Another granter, an operator, or a command from before a crash was faster."""
@@ -106,7 +106,7 @@ class Granter:
         self._client = client
         self._store = store
         self._status = status
-        self._tried: list[str] = []
+        self._tried: list[Request] = []
         self._try_again_at = 0.0
 
     async def run(self) -> None:
@@ -153,7 +153,7 @@ class Granter:
 
     async def _moderate(self) -> None:
         """Run the moderators' requests, unless another granter does."""
-        waiting = [one.id for one in await self._store.read(waiting_requests)]
+        waiting = await self._store.read(waiting_requests)
         if not waiting or (waiting == self._tried and time.monotonic() < self._try_again_at):
             return
         await self._require_play_money()

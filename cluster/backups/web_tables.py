@@ -130,7 +130,7 @@ def load_tables(file: Path, database: Database, *, only: str = "") -> None:
                     target.execute_many(statement, rows)
             if not only and target.has_table(moderation_tables.REQUESTS):
                 # The copy's may have run since. The database's own may be ahead of the log.
-                moderation_tables.fail_waiting(target)
+                moderation_tables.note_restore(target)
 
 
 def _take_changes(source: Transaction, target: Transaction) -> None:

@@ -5,9 +5,11 @@ addresses, because a restored exchange may give an account's number to somebody 
 """
 
 import time
+from collections.abc import Sequence
 from typing import Final, Literal
 
 from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.paging import in_lists
 
 SCHEMA: Final = "web_members"
 LINKS: Final = "web_member_links"
@@ -33,10 +35,10 @@ def _create(transaction: Transaction) -> None:
         (
             "TABLE web_member_refunds (market BIGINT NOT NULL, decided_ns BIGINT NOT NULL, "
             "address BYTEA NOT NULL, saved_at BIGINT NOT NULL, profit BIGINT NOT NULL, "
-            "volume BIGINT NOT NULL, request TEXT NOT NULL, "
+            "volume BIGINT NOT NULL, request TEXT NOT NULL, noted_at BIGINT NOT NULL, "
             "PRIMARY KEY (market, decided_ns, address, saved_at))"
         ),
-        "INDEX web_member_refunds_by_address ON web_member_refunds (address, saved_at)",
+        "INDEX web_member_refunds_by_address ON web_member_refunds (address, saved_at, market)",
         (
             "TABLE web_breaks (address BYTEA NOT NULL, ends_at BIGINT NOT NULL, "
             "asked_at BIGINT NOT NULL, PRIMARY KEY (address, ends_at))"
@@ -62,10 +64,14 @@ def set_state(transaction: Transaction, address: bytes, state: MemberState) -> N
     transaction.upsert("web_member_states", columns, [row], key=("address",))
 
 
-def inactive_members(transaction: Transaction) -> set[bytes]:
-    """Return those who are banned or forgotten."""
-    rows = transaction.rows("SELECT address FROM web_member_states WHERE state <> 'active'")
-    return {bytes(address) for (address,) in rows}
+def inactive_members(transaction: Transaction, addresses: Sequence[bytes]) -> set[bytes]:
+    """Return those of some members who are banned or forgotten."""
+    query = "SELECT address FROM web_member_states WHERE state <> 'active' AND address IN"
+    return {
+        bytes(address)
+        for places, some in in_lists(addresses)
+        for (address,) in transaction.rows(f"{query} ({places})", tuple(some))
+    }
 
 
 def drop_older_rows(source: Transaction, target: Transaction) -> None:

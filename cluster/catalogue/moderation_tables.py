@@ -17,6 +17,9 @@ REQUESTS: Final = "web_moderation_requests"
 FOUNDER: Final = b""
 """Stands for the operator's login and the command line, which have no wallet."""
 RESTORED: Final = "a backup was restored: check whether this has happened, and ask again if not"
+REFUND_FROM: Final = "refund_from"
+"""In the progress of a refund that has begun: the first account of its next page; 0 for none."""
+REFUND_START: Final[Mapping[str, Any]] = {REFUND_FROM: 1, "due": [], "kept": 0}
 Role = Literal["founder", "moderator", "member"]
 """A founder is a moderator who may also appoint others."""
 State = Literal["waiting", "done", "failed"]
@@ -158,12 +161,14 @@ def update_request(transaction: Transaction, before: Request, after: Request) ->
     )
 
 
-def fail_waiting(transaction: Transaction) -> None:
-    """End all requests that wait, after a restore."""
-    transaction.execute(
-        "UPDATE web_moderation_requests SET state = 'failed', reason = ? WHERE state = 'waiting'",
-        (RESTORED,),
-    )
+def note_restore(transaction: Transaction) -> None:
+    """End the requests that wait. A refund that has begun checks all its payments again instead."""
+    for one in waiting_requests(transaction):
+        if REFUND_FROM in one.progress:
+            after = one._replace(progress={**one.progress, **REFUND_START})
+        else:
+            after = one._replace(state="failed", reason=RESTORED)
+        update_request(transaction, one, after)
 
 
 def _json(values: Mapping[str, Any]) -> str:

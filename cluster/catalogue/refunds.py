@@ -8,11 +8,12 @@ earlier time undoes it.
 from collections.abc import Sequence
 from typing import Final
 
-from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.catalogue.play_tables import SCHEMA
+from quorumbook.cluster.catalogue.store import now_ms
 from quorumbook.node.domain.terms import RESOLVED, VOIDED
 from quorumbook.node.domain.units import PRICE_SCALE
 
@@ -23,60 +24,86 @@ MEMBER_ACCOUNTS: Final = (
 )
 """SQL for all accounts `a` of members, with their owners `o`. The market maker is no member."""
 _NOBODY: Final = b""
-"""Its row marks the market as refunded, also if nobody has traded."""
+"""Its row comes last. It marks the market as refunded, also if nobody has traded."""
+ALL_ACCOUNTS: Final = range(1, 1 << 31)
 _VALID: Final = (
     "EXISTS (SELECT 1 FROM history_market_states s "
     "WHERE s.market = r.market AND s.stamp_ns = r.decided_ns)"
 )
 
 
-def note_refund(transaction: Transaction, market: MarketRecord, request: str) -> dict[int, int]:
-    """Record the refund of a decided market, and return what is due by account.
+def next_traders(transaction: Transaction, markets: Sequence[int], first: int, most: int) -> range:
+    """Return the accounts from `first` on, of which up to `most` have traded in each market."""
+    query = (
+        "SELECT account FROM history_positions WHERE market = ? AND account >= ? "
+        "ORDER BY account LIMIT 1 OFFSET ?"
+    )
+    rows = (transaction.row(query, (market, first, most)) for market in markets)
+    return range(first, min((row[0] for row in rows if row), default=ALL_ACCOUNTS.stop))
+
+
+def note_refund(
+    transaction: Transaction, market: MarketRecord, request: str, accounts: range = ALL_ACCOUNTS
+) -> dict[int, int]:
+    """Record the refund of a decided market for some accounts, and return what is due to each.
 
     A gain is due with a minus. Nothing is due if another request has refunded the market.
     """
     transaction.lock(SCHEMA)  # No season may begin meanwhile.
+    if refunding_request(transaction, market.number) not in {"", request}:
+        return {}
     ((decided_ns,),) = transaction.rows(
         "SELECT MIN(stamp_ns) FROM history_market_states WHERE market = ? AND state IN (?, ?)",
         (market.number, RESOLVED, VOIDED),
     )
-    key = (market.number, decided_ns)
-    query = "SELECT 1 FROM web_member_refunds WHERE market = ? AND decided_ns = ? LIMIT 1"
-    if not transaction.row(query, key):
-        transaction.execute_many(
-            "INSERT INTO web_member_refunds VALUES (?, ?, ?, ?, ?, ?, ?)",
-            [(*key, *row, request) for row in _results(transaction, market)],
-        )
-    return dict(
-        transaction.rows(
-            "SELECT a.account, -r.profit FROM web_member_refunds r "
-            "JOIN history_accounts a ON a.address = r.address "
-            "WHERE r.market = ? AND r.decided_ns = ? AND r.saved_at = 0 AND r.request = ?",
-            (*key, request),
-        )
-    )
-
-
-def _results(transaction: Transaction, market: MarketRecord) -> list[tuple[bytes, int, int, int]]:
-    """Return address, `saved_at`, profit and volume. Unpaid shares count at the final price."""
-    seasons = transaction.rows("SELECT began_at, ended_at FROM web_play_seasons")
-    ((created_ns,),) = transaction.rows(
-        "SELECT stamp_ns FROM history_markets WHERE market = ?", (market.number,)
-    )
-    cuts = {at for season in seasons for at in season if at * 10**6 > created_ns}
-    rows = [(_NOBODY, 0, 0, 0)]
-    for account, address, profit, volume in transaction.rows(
-        "SELECT a.account, a.address, p.profit + p.yes * ? + p.no * ? - p.yes_cost - p.no_cost, "  # noqa: S608 - names from the program
-        f"p.volume FROM {MEMBER_ACCOUNTS} JOIN history_positions p ON p.account = a.account "
-        "WHERE p.market = ?",
-        (market.price, PRICE_SCALE - market.price, market.number),
-    ):
+    results, cuts = _results(transaction, market, accounts), _cuts(transaction, market.number)
+    rows = [(_NOBODY, 0, 0, 0)] if accounts.stop == ALL_ACCOUNTS.stop else []
+    for account, address, profit, volume in results:
         rows.append((bytes(address), 0, profit, volume))
         rows += [
             (bytes(address), at, *_result_at(transaction, account, market.number, at))
             for at in cuts
         ]
-    return rows
+    transaction.execute_many(
+        "INSERT INTO web_member_refunds VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+        [(market.number, decided_ns, *row, request, now_ms()) for row in rows],
+    )
+    return {account: -profit for account, _, profit, _ in results}
+
+
+def _results(transaction: Transaction, market: MarketRecord, accounts: range) -> list[Row]:
+    """Return account, address, profit and volume. Unpaid shares count at the final price."""
+    positions = {
+        account: result
+        for account, *result in transaction.rows(
+            "SELECT account, profit + yes * ? + no * ? - yes_cost - no_cost, volume "
+            "FROM history_positions WHERE market = ? AND account >= ? AND account < ?",
+            (
+                market.price,
+                PRICE_SCALE - market.price,
+                market.number,
+                accounts.start,
+                accounts.stop,
+            ),
+        )
+    }
+    return [
+        (account, address, *positions[account])
+        for places, some in in_lists([*positions])
+        for account, address in transaction.rows(
+            f"SELECT a.account, a.address FROM {MEMBER_ACCOUNTS} WHERE a.account IN ({places})",  # noqa: S608 - only placeholders
+            tuple(some),
+        )
+    ]
+
+
+def _cuts(transaction: Transaction, market: int) -> set[int]:
+    """Return when seasons have saved totals since a market was created."""
+    seasons = transaction.rows("SELECT began_at, ended_at FROM web_play_seasons")
+    ((created_ns,),) = transaction.rows(
+        "SELECT stamp_ns FROM history_markets WHERE market = ?", (market,)
+    )
+    return {at for season in seasons for at in season if at * 10**6 > created_ns}
 
 
 def _result_at(transaction: Transaction, account: int, market: int, at: int) -> tuple[int, int]:
@@ -93,7 +120,7 @@ def note_saved_totals(transaction: Transaction, saved_at: int) -> None:
     """Note that the totals which a season saves now include all refunded results."""
     transaction.execute(
         "INSERT INTO web_member_refunds SELECT market, decided_ns, address, CAST(? AS BIGINT), "
-        "profit, volume, request FROM web_member_refunds WHERE saved_at = 0",
+        "profit, volume, request, noted_at FROM web_member_refunds WHERE saved_at = 0",
         (saved_at,),
     )
 
@@ -131,3 +158,14 @@ def refunds_of(transaction: Transaction, address: bytes, markets: Sequence[int])
             (_NOBODY, address, *some),
         )
     }
+
+
+def refunds_since(transaction: Transaction, address: bytes, since: int, limit: int) -> list[Row]:
+    """Return market, amount and time in ms of a member's refunds, the newest first."""
+    if address == _NOBODY:
+        return []
+    return transaction.rows(
+        "SELECT market, -profit, noted_at FROM web_member_refunds r WHERE address = ? "  # noqa: S608
+        f"AND saved_at = 0 AND noted_at >= ? AND {_VALID} ORDER BY noted_at DESC LIMIT ?",
+        (address, since, limit),
+    )

@@ -29,6 +29,7 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.installation import find_installation, find_settings
 from quorumbook.cluster.web.members import changes, links, listing
+from quorumbook.cluster.web.members.partners import find_partners
 from quorumbook.cluster.web.settings import origin_of
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
@@ -85,20 +86,28 @@ def await_granter(data: Path, request: Request, done: str) -> tuple[str, str]:
 
 @click.command("members", short_help="list the members")
 @click.argument("search", default="")
+@click.option(
+    "--limit",
+    type=click.IntRange(1, 10**9),
+    default=1_000,
+    show_default=True,
+    help="List at most so many, the newest first.",
+)
 @web_settings_option
 @data_option
 @prints_result
-def members(search: str, *, data: Path) -> Result:
+def members(search: str, *, limit: int, data: Path) -> Result:
     """List the members, or those whose name contains SEARCH.
 
-    The last column names the member who was on the other side of most of somebody's shares in the
-    last 30 days. A large part can mean that one person has both accounts.
+    The last column names the member who had the other side of most shares in somebody's 20 largest
+    fills of the last 30 days. A large part can mean that one person has both accounts.
 
     Example: quorumbook play members
     """
     with _play_store(data) as (_, store), store.database.transaction(read_only=True) as reading:
-        found = listing.list_members(reading, search)
-        partners = listing.find_partners(reading, now_ms())
+        found = listing.list_members(reading, search, limit=limit + 1)
+        found, has_more = found[:limit], len(found) > limit
+        partners = find_partners(reading, [one.account for one in found], now_ms())
     records, rows = [], []
     for one in found:
         partner = partners.get(one.account)
@@ -107,7 +116,8 @@ def members(search: str, *, data: Path) -> Result:
         who = (one.account, one.name or "-", one.role if one.state == "active" else one.state)
         other = f"{partner.name or partner.account} ({partner.percent}%)" if partner else "-"
         rows.append((*who, one.invitation or "-", usdc(one.cash), usdc(one.profit), other))
-    return Result({"members": records}, Table(_COLUMNS, rows, "members"))
+    more = ["there are more: raise --limit, or search"] if has_more else []
+    return Result({"members": records, "more": has_more}, Table(_COLUMNS, rows, "members"), *more)
 
 
 @click.command("ban", short_help="stop a member's account, and hide its name")

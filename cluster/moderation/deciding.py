@@ -13,8 +13,8 @@ from quorumbook.cluster.catalogue.refunds import refunds_of
 from quorumbook.cluster.catalogue.tables import write_evidence
 from quorumbook.cluster.markets.model import evidence_hash
 from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
-from quorumbook.cluster.moderation.members import refund
 from quorumbook.cluster.moderation.question import Question, question_of
+from quorumbook.cluster.moderation.refunding import refund
 from quorumbook.cluster.output.console import shares, usdc
 from quorumbook.cluster.venue.results import Step, proposed_price, steps_for, take
 from quorumbook.node.domain.codes import Code

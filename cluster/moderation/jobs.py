@@ -14,7 +14,13 @@ import structlog
 
 from quorumbook.client import ArgumentError, Client, ClientError, RejectedError
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.catalogue.moderation_tables import RESTORED, Request, State, update_request
+from quorumbook.cluster.catalogue.moderation_tables import (
+    REFUND_FROM,
+    RESTORED,
+    Request,
+    State,
+    update_request,
+)
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.output.failure import DeploymentError
 
@@ -80,7 +86,8 @@ async def run_requests(
 async def _run(job: Job, actions: Mapping[str, Action]) -> tuple[State, str]:
     if job.request.action not in actions:
         return "failed", "the granter does not know this action: upgrade it"
-    planned_at = job.request.progress.get("after_index")  # Of a payment.
+    progress = job.request.progress
+    planned_at = REFUND_FROM not in progress and progress.get("after_index")  # Of a payment.
     if planned_at and planned_at > (await job.client.queries.status(linearizable=True)).log_index:
         return "failed", RESTORED
     try:

@@ -13,9 +13,8 @@ from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.source import read_source, require_readable
-from quorumbook.cluster.catalogue.moderation_tables import waiting_requests
+from quorumbook.cluster.catalogue.moderation_tables import REFUND_FROM, waiting_requests
 from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
-from quorumbook.cluster.output.console import usdc
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.protocol.messages import EXECUTIONS
 
@@ -35,19 +34,29 @@ def is_planned(job: Job) -> bool:
 
 async def await_turn(job: Job) -> None:
     """Return if no request pays, and the history has all payments. Raises NotYetError."""
-    if any(one.progress.get("due") for one in await job.store.read(waiting_requests)):
+    waiting = await job.store.read(waiting_requests)
+    if any(one.progress.get("due") or one.progress.get(REFUND_FROM) for one in waiting):
         raise NotYetError("another payment comes first")
-    await _await_history(job)
+    await await_history(job)
 
 
-async def plan(job: Job, due: Mapping[int, int]) -> None:
+async def plan(job: Job, due: Mapping[int, int], **progress: int) -> None:
     """Save amounts by account, after `await_turn`. Those below 0 are taken back."""
+    await job.save(due=listed(due), **await position(job), **progress)
+
+
+def listed(due: Mapping[int, int]) -> list[list[int]]:
+    """Return amounts as a request saves them."""
+    return [[account, amount] for account, amount in sorted(due.items()) if amount]
+
+
+async def position(job: Job) -> dict[str, int]:
+    """Return how far the log is, as a request saves it."""
     queries = job.client.queries
-    await job.save(
-        due=[[account, amount] for account, amount in sorted(due.items()) if amount],
-        after_index=(await queries.status(linearizable=True)).log_index,
-        after_withdrawal=(await queries.treasury()).withdrawals,
-    )
+    return {
+        "after_index": (await queries.status(linearizable=True)).log_index,
+        "after_withdrawal": (await queries.treasury()).withdrawals,
+    }
 
 
 async def pay(job: Job) -> None:
@@ -58,7 +67,7 @@ async def pay(job: Job) -> None:
     # The number of deposits is read before the history. So if a deposit from before a crash
     # arrives after that reading, the engine rejects the next one, and the history is read again.
     treasury = await client.queries.treasury()
-    log_index = await _await_history(job)
+    log_index = await await_history(job)
     if log_index < progress["after_index"] or treasury.withdrawals < progress["after_withdrawal"]:
         raise RequestError("the exchange was restored to a time before this payment")
     cursor, kept = treasury.deposit_cursor, progress.get("kept", 0)
@@ -75,13 +84,15 @@ async def pay(job: Job) -> None:
                 await client.admin.deposit(account, amount, cursor)
     except RejectedError as error:  # To fail would leave some members paid, and others not.
         raise NotYetError(error.explanation) from error
-    if rest := progress["due"][AT_ONCE:]:
-        await job.save(due=rest, kept=kept)
-        raise NotYetError(f"accounts still to be paid: {len(rest):,}")
-    summary = (
-        f"{progress.get('summary', 'refunded')}; gains of {usdc(kept)} could not be taken back"
-    )
-    await job.save(due=[], **({"summary": summary} if kept else {}))
+    rest = progress["due"][AT_ONCE:]
+    await job.save(due=rest, kept=kept)
+    if rest:
+        raise NotYetError(paid_before(rest[0][0]))
+
+
+def paid_before(account: int) -> str:
+    """Return what a long payment waits for."""
+    return f"the payments have reached account {account:,}"
 
 
 async def _request_cash(client: Client, account: int, most: int) -> int:
@@ -120,7 +131,8 @@ def _sent(transaction: Transaction, account: int, amount: int, after: int) -> in
     return abs(int(row[0])) if row else 0
 
 
-async def _await_history(job: Job) -> int:
+async def await_history(job: Job) -> int:
+    """Return the log's index once the history has it. Raises NotYetError."""
     log_index = (await job.client.queries.status(linearizable=True)).log_index
     for _ in range(_LOOKS):
         if await job.store.read(_complete_index) >= log_index:

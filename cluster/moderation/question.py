@@ -89,3 +89,11 @@ async def question_of(job: Job) -> Question:
         if any(one.number == market or not market for one in part.markets):
             return part
     raise RequestError("this question has no such market")
+
+
+async def market_of(job: Job, number: int) -> MarketRecord:
+    """Return a market. Raises RequestError."""
+    found = await job.client.queries.market(number)
+    if found is None:
+        raise RequestError(f"there is no market {number}")
+    return found

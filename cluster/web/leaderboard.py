@@ -115,7 +115,7 @@ def counted(
 ) -> dict[int, Trader]:
     """Return the results without refunded markets, and no names of banned members."""
     refunded = refunded_totals(transaction, [*addresses.values()])
-    inactive, results = inactive_members(transaction), {}
+    inactive, results = inactive_members(transaction, [*addresses.values()]), {}
     for account, one in traders.items():
         profit, volume = refunded.get(addresses[account], (0, 0))
         name = "" if addresses[account] in inactive else one.name

@@ -3,6 +3,7 @@
 import asyncio
 import ipaddress
 from collections.abc import Callable
+from functools import partial
 from typing import Final, TypeVar
 
 from quorumbook.client.history.database import Transaction
@@ -11,13 +12,13 @@ from quorumbook.cluster.catalogue.store import WAIT_SECONDS, Store, now_ms, too_
 from quorumbook.cluster.web.http.callers import Weight
 from quorumbook.cluster.web.http.problems import Problem, refused
 from quorumbook.cluster.web.http.rates import Rate, RateLimits
-from quorumbook.cluster.web.members.listing import Partner, find_partners
+from quorumbook.cluster.web.members.partners import Partner, find_partners
 
 UNINVITED_AN_HOUR: Final = 50
 """Wallets that may join without an invitation from one IP address, or one network of IPv6."""
 ALL_UNINVITED_AN_HOUR: Final = 5_000
 """From all together: one person can have many networks, and each account is kept for good."""
-PARTNERS_SECONDS: Final = 120.0
+_PARTNERS_AT_ONCE: Final = 10
 _Found = TypeVar("_Found")
 
 
@@ -28,9 +29,6 @@ class Play:
         """Use the database of the web processes."""
         self._store = store
         self._has_tables = False
-        self._clock = clock
-        self._partners: dict[int, Partner] = {}
-        self._partners_at = float("-inf")
         self._finding = asyncio.Lock()
         rates = (Rate(most / 3_600, most) for most in (UNINVITED_AN_HOUR, ALL_UNINVITED_AN_HOUR))
         self._by_network, self._of_all = (RateLimits(rate, rate, clock) for rate in rates)
@@ -45,13 +43,14 @@ class Play:
         await self._make_tables()
         return await self._store.write(work)
 
-    async def partners(self) -> dict[int, Partner]:
-        """Return with whom members trade. It reads a month of fills, so the answer is kept."""
-        async with self._finding:
-            if self._clock() - self._partners_at >= PARTNERS_SECONDS:
-                self._partners = await self.read(lambda one: find_partners(one, now_ms()))
-                self._partners_at = self._clock()
-        return self._partners
+    async def partners(self, members: list[int]) -> dict[int, Partner]:
+        """Return with whom some members trade. All callers together use one thread for that."""
+        found: dict[int, Partner] = {}
+        for start in range(0, len(members), _PARTNERS_AT_ONCE):
+            some = members[start : start + _PARTNERS_AT_ONCE]
+            async with self._finding:
+                found |= await self.read(partial(find_partners, members=some, now_ms=now_ms()))
+        return found
 
     async def join(self, address: bytes, code: str, peer: str) -> None:
         """Let a wallet wait for its grant. Only its first call uses a place of an invitation."""

@@ -1,18 +1,19 @@
-"""The list of members, and with whom each of them trades."""
+"""The list of members."""
 
-from collections import Counter
+import re
 from typing import Final, NamedTuple
 
-from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.database import Row, Transaction
+from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.profits import read_standings
-from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.source import require_readable
 from quorumbook.cluster.catalogue.member_tables import MemberState
 from quorumbook.cluster.catalogue.moderation_tables import Role
-from quorumbook.cluster.catalogue.refunds import MEMBER_ACCOUNTS, refunded_totals
+from quorumbook.cluster.catalogue.refunds import refunded_totals
 from quorumbook.cluster.web.leader_names import name_key
 
-PARTNER_MS: Final = 30 * 86_400_000
+NAMES_SEARCHED: Final = 10_000
+"""Among more names than this, a search is sure to find a name only by its beginning."""
 _NO_LIMIT: Final = 1 << 31
 _MEMBERS: Final = """
     SELECT a.account, u.address, COALESCE(l.name, ''), COALESCE(m.role, 'member'),
@@ -24,17 +25,12 @@ _MEMBERS: Final = """
     LEFT JOIN web_member_states s ON s.address = u.address
     LEFT JOIN web_play_invitations i ON i.code = u.invitation
     LEFT JOIN history_balances b ON b.account = a.account
-    WHERE a.account < ? AND COALESCE(s.state, '') <> 'forgotten'
-        AND (COALESCE(l.name_key, '') LIKE ? ESCAPE '!' OR CAST(a.account AS TEXT) = ?)
+    WHERE a.account < ? AND COALESCE(s.state, '') <> 'forgotten' {chosen}
     ORDER BY a.account DESC LIMIT ?"""
-# With CROSS JOIN, SQLite begins with the members, and never reads the market maker's fills.
-_PAIRS: Final = f"""
-    SELECT one, other, SUM(lots) FROM (
-        SELECT MIN(o.account) AS one, MAX(o.account) AS other, MAX(e.lots) AS lots
-        FROM {MEMBER_ACCOUNTS} CROSS JOIN history_entries e
-        WHERE e.account = a.account AND e.stamp_ns >= ? AND e.kind = {int(EntryType.FILL)}
-        GROUP BY e.fill_id
-    ) AS fills GROUP BY one, other ORDER BY 3, 1, 2"""  # noqa: S608 - names from the program
+_NAMED: Final = """
+    SELECT (SELECT MIN(account) FROM history_accounts WHERE address = names.address) FROM (
+        SELECT address, name_key FROM web_leaderboard WHERE name_key >= ? ORDER BY name_key LIMIT ?
+    ) AS names WHERE name_key LIKE ? ESCAPE '!'"""
 
 
 class Member(NamedTuple):
@@ -52,22 +48,16 @@ class Member(NamedTuple):
     profit: int
 
 
-class Partner(NamedTuple):
-    """The member on the other side of `percent` of somebody's traded shares."""
-
-    account: int
-    name: str
-    percent: int
-
-
 def list_members(
     transaction: Transaction, search: str = "", before: int | None = None, limit: int = _NO_LIMIT
 ) -> list[Member]:
     """Return members, the newest first. `search` is a part of a name, or an account's number."""
     require_readable(transaction)
-    key = transaction.storable(name_key(search))
-    pattern = "%" + "".join(f"!{one}" if one in "!%_" else one for one in key) + "%"
-    rows = transaction.rows(_MEMBERS, (min(before or _NO_LIMIT, _NO_LIMIT), pattern, key, limit))
+    key, before = transaction.storable(name_key(search)), min(before or _NO_LIMIT, _NO_LIMIT)
+    if key:
+        rows = _search(transaction, key, before, limit)
+    else:
+        rows = transaction.rows(_MEMBERS.format(chosen=""), (before, limit))
     standings = read_standings(transaction, [row[0] for row in rows])
     profits = {one.account: one.profit for one in standings}
     refunded = refunded_totals(transaction, [bytes(row[1]) for row in rows])
@@ -78,17 +68,19 @@ def list_members(
     return members
 
 
-def find_partners(transaction: Transaction, now_ms: int) -> dict[int, Partner]:
-    """Return each member's largest counterparty among members, in the last 30 days."""
-    totals: Counter[int] = Counter()
-    largest: dict[int, tuple[int, int]] = {}
-    for one, other, lots in transaction.rows(_PAIRS, ((now_ms - PARTNER_MS) * 10**6,)):
-        totals.update(dict.fromkeys((one, other), int(lots)))
-        if one != other:  # The largest pairs come last.
-            largest[one], largest[other] = (other, int(lots)), (one, int(lots))
-    query = "SELECT account, name FROM web_leaderboard JOIN history_accounts USING (address)"
-    names: dict[int, str] = dict(transaction.rows(query))
-    return {
-        account: Partner(other, names.get(other, ""), 100 * lots // totals[account])
-        for account, (other, lots) in largest.items()
+def _search(transaction: Transaction, key: str, before: int, limit: int) -> list[Row]:
+    pattern = "%" + "".join(f"!{one}" if one in "!%_" else one for one in key) + "%"
+    accounts = {
+        account or 0  # The history may not have a new member yet.
+        for start in ("", key)
+        for (account,) in transaction.rows(_NAMED, (start, NAMES_SEARCHED, pattern))
     }
+    if re.fullmatch("[0-9]{1,10}", key):
+        accounts.add(int(key))
+    rows: list[Row] = []
+    for places, some in in_lists(sorted((one for one in accounts if one < before), reverse=True)):
+        query = _MEMBERS.format(chosen=f"AND a.account IN ({places})")
+        rows += transaction.rows(query, (before, *some, limit - len(rows)))
+        if len(rows) == limit:
+            break
+    return rows

@@ -56,7 +56,7 @@ class MemberView(msgspec.Struct, frozen=True):
 
 
 class TradingPartner(msgspec.Struct, frozen=True):
-    """The member `partner` was on the other side of `percent` of an account's traded shares."""
+    """`partner` had the other side of `percent` of the shares in an account's largest fills."""
 
     account: int
     partner: int
@@ -96,14 +96,13 @@ async def list_members(call: Call, query: MembersQuery) -> Page[MemberView]:
 
 @operations.get("/v1/moderation/partners", Access.TRADE)
 async def list_trading_partners(call: Call, query: MembersQuery) -> TradingPartners:
-    """List with whom the members of a page trade most, as of up to two minutes ago."""
-    shown = {one.account for one in (await list_members(call, query)).data}
-    found = await call.services.play.partners()
+    """List with whom the members of a page trade most."""
+    shown = [one.account for one in (await list_members(call, query)).data]
+    found = await call.services.play.partners(shown)
     return TradingPartners(
         [
             TradingPartner(account, one.account, one.name or None, one.percent)
             for account, one in found.items()
-            if account in shown
         ]
     )
 

@@ -8,17 +8,18 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.catalogue.play_tables import read_settings
-from quorumbook.cluster.catalogue.refunds import refunds_of
+from quorumbook.cluster.catalogue.refunds import refunds_of, refunds_since
 from quorumbook.cluster.catalogue.seasons import all_seasons
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Call, Operations, require_wallet
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations, require_wallet
 from quorumbook.cluster.web.trading.acting import require_admission
 from quorumbook.cluster.web.views.amounts import money_text
 
 operations: Final = Operations("Play money")
 GRANT_SECONDS: Final = 5.0
 _LOOK_SECONDS: Final = 0.2
+_OWN_REFUNDS: Final = 50
 
 
 class SeasonView(msgspec.Struct, frozen=True):
@@ -71,6 +72,24 @@ class Refunds(msgspec.Struct, frozen=True):
     data: list[Refund]
 
 
+class OwnRefundsQuery(msgspec.Struct, frozen=True):
+    """`from` is the earliest time."""
+
+    since: Annotated[int, Meta(ge=0, le=1 << 53)] = msgspec.field(default=0, name="from")
+
+
+class OwnRefund(Refund, frozen=True):
+    """A refund, with its time."""
+
+    time: int
+
+
+class OwnRefunds(msgspec.Struct, frozen=True):
+    """The newest refund is first."""
+
+    data: list[OwnRefund]
+
+
 @operations.get("/v1/play")
 async def get_play_terms(call: Call) -> PlayTerms:
     """Get the currency, the grant and the seasons. Only on an exchange with play money."""
@@ -113,6 +132,18 @@ async def list_refunds(call: Call, query: RefundsQuery) -> Refunds:
     address = services.owners.last_address_of(call.caller.account)
     found = await services.play.read(lambda one: refunds_of(one, address, markets))
     return Refunds([Refund(market, money_text(amount)) for market, amount in found.items()])
+
+
+@operations.get("/v1/play/refunds/me", Access.READ)
+async def list_own_refunds(call: Call, query: OwnRefundsQuery) -> OwnRefunds:
+    """List the last 50 refunded markets in which the account has traded."""
+    services = call.services
+    await require_play_money(services)
+    address = services.owners.last_address_of(call.account)
+    found = await services.play.read(
+        lambda one: refunds_since(one, address, query.since, _OWN_REFUNDS)
+    )
+    return OwnRefunds([OwnRefund(market, money_text(amount), at) for market, amount, at in found])
 
 
 async def require_play_money(services: Services) -> str:

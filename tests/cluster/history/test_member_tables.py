@@ -11,13 +11,15 @@ from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.backups.web_tables import copy_tables, load_tables
 from quorumbook.cluster.catalogue.member_tables import state_of
 from quorumbook.cluster.catalogue.moderation_tables import FOUNDER
-from quorumbook.cluster.catalogue.play_tables import add_user
-from quorumbook.cluster.catalogue.refunds import note_refund, refunds_of
+from quorumbook.cluster.catalogue.play_tables import add_user, note_granted
+from quorumbook.cluster.catalogue.refunds import note_refund, refunds_of, refunds_since
+from quorumbook.cluster.moderation.top_up import read_holdings
 from quorumbook.cluster.web.admission.breaks import Breaks
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.members import links
 from quorumbook.cluster.web.members.changes import Target, change_member
-from quorumbook.cluster.web.members.listing import Partner, find_partners, list_members
+from quorumbook.cluster.web.members.listing import list_members
+from quorumbook.cluster.web.members.partners import Partner, find_partners
 from quorumbook.node.domain.terms import Intent
 from tests.cluster.history.test_seasons import Seasons, board
 from tests.support.commands import basic as c
@@ -49,7 +51,7 @@ def test_list_finds_names_as_written_and_the_maker_is_nobodys_partner(board: Sea
         board.name(4, persian.replace("\u200c", ""))
     with board.store.database.transaction() as transaction:
         found = [[one.name for one in list_members(transaction, text)] for text in ("", "%", "3")]
-        partners = find_partners(transaction, 0)
+        partners = find_partners(transaction, [3, 4], 0)
     assert found == [[joined, persian], [joined], [persian]]
     assert partners == {3: Partner(4, joined, 20), 4: Partner(3, persian, 100)}
 
@@ -68,8 +70,18 @@ def test_refund_counts_once_and_not_after_a_restore_to_before_the_result(board: 
         assert due == [{3: 6 * USDC}, {3: 6 * USDC}, {}]
         assert refunds_of(transaction, BOB, [1, 2]) == {1: 0}
         assert list_members(transaction, "3")[0].profit == 0
+        ((*own, at),) = refunds_since(transaction, ALICE, 0, 9)
+        assert (own, refunds_since(transaction, ALICE, at + 1, 9)) == ([1, 6 * USDC], [])
         transaction.execute("DELETE FROM history_market_states")
+        assert refunds_since(transaction, ALICE, 0, 9) == []
         assert refunds_of(transaction, ALICE, [1]) == {}
+
+
+def test_top_up_leaves_out_who_still_waits_for_the_grant(board: Seasons) -> None:
+    board.trade(3, 0.4)
+    with board.store.database.transaction() as transaction:
+        note_granted(transaction, ALICE)
+        assert read_holdings(transaction, 1).missing.keys() == {3}
 
 
 def test_link_expires(board: Seasons, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -21,9 +21,9 @@ from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.deploy.play import start_granter
 from quorumbook.cluster.deploy.programs import GRANTER
 from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.moderation import payments
-from quorumbook.cluster.moderation.jobs import Job, run_requests
-from quorumbook.cluster.moderation.members import MEMBER_ACTIONS, refund
+from quorumbook.cluster.moderation import payments, refunding, top_up
+from quorumbook.cluster.moderation.jobs import run_requests
+from quorumbook.cluster.moderation.members import MEMBER_ACTIONS
 from quorumbook.cluster.venue.clients import trade
 from tests.cluster.play.test_exchange import cash, new_wallet
 from tests.support.terminal import settle
@@ -133,9 +133,11 @@ async def run_with_kills(client: Client, store: Store, market: int) -> int:
 
         return run
 
-    actions = {**MEMBER_ACTIONS, "cancel": lambda job: refund(job, [market])}
+    actions = {**MEMBER_ACTIONS, "cancel": lambda job: refunding.refund(job, [market])}
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(payments, "AT_ONCE", 2)
+        patch.setattr(refunding, "PAGE", 3)
+        patch.setattr(top_up, "PAGE", 7)
         for owner, name in (
             (client.admin, "deposit"),
             (client.admin, "confirm_withdrawal"),
@@ -291,29 +293,6 @@ def test_refund_of_a_paid_result_and_gifts_are_paid_once_through_kills(
     assert leaders(loser, f"?season={season}")["Wrong"] == ("0", "0")
     exchange.terminal("play", "season", "Later")
     assert leaders(loser, f"?season={season + 1}")["Wrong"] == ("0", "0")
-
-
-def test_refund_from_after_a_restored_log_fails_and_the_next_says_what_is_owed(
-    exchange: PlayExchange,
-) -> None:
-    loser, market = exchange.user(), new_market(exchange)
-    bet(market, exchange.user(), loser, 20)
-    pay_yes(exchange, market)
-
-    async def plan_in_lost_log(job: Job, due: dict[int, int]) -> None:
-        await job.save(due=[*due.items()], after_index=1 << 50, after_withdrawal=0)
-
-    with without_granter(exchange) as store, pytest.MonkeyPatch.context() as patch:
-        patch.setattr(payments, "plan", plan_in_lost_log)
-        with store.database.transaction() as transaction:
-            for _ in range(2):
-                add_request(transaction, FOUNDER, "cancel", "event 0", {})
-        sent = trade(exchange.terminal.data, lambda client: run_with_kills(client, store, market))
-        with store.database.transaction() as transaction:
-            second, first = last_requests(transaction, 2)
-
-    assert (sent, first.state, second.state) == (0, "failed", "failed")
-    assert second.reason.endswith(f"10.000000 to account {account(loser)}")
 
 
 def test_founder_cannot_take_another_and_a_dismissal_ends_the_links(

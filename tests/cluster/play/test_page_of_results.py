@@ -57,3 +57,37 @@ def test_cancellation_that_is_not_final_does_not_look_like_a_result(
     phone.page.goto(f"/events/{event}")
     expect(phone.page.locator(".outcome h2")).to_have_text("Being cancelled")
     phone.check("cancellation")
+
+
+def test_refund_of_a_result_that_was_seen_is_shown_once(
+    exchange: PlayExchange, new_phone: NewPhone
+) -> None:
+    moderator, phone = Moderator(exchange), new_phone()
+    event, _ = moderator.ask("Will it thaw?", liquidity=100_000, challenge_seconds=1)
+    page = phone.page
+
+    def await_cursor(kind: str, least: int) -> None:
+        test = f"([name, time]) => name.startsWith('{kind} from') && time >= {least}"
+        soon(lambda: page.evaluate(f"Object.entries(localStorage).some({test})"))
+
+    page.goto(f"/events/{event}?side=yes")
+    phone.first_bet()
+    await_cursor("payouts", 0)
+    await_cursor("refunds", 0)
+    page.goto("/licenses.txt")
+    moderator.do("resolve", event, winner=0)
+    soon(lambda: phone.get("/v1/activity?kind=redeem")["data"])
+    page.goto("/")
+    expect(page.locator(".last-visit")).to_contain_text("Your shares did not win")
+    await_cursor("payouts", 1)
+    page.goto("/licenses.txt")
+
+    moderator.do("cancel", event)
+    soon(lambda: phone.get("/v1/play/refunds/me")["data"])
+    page.goto("/")
+
+    expect(page.locator(".last-visit li")).to_contain_text("refunded, including your loss of")
+    await_cursor("refunds", 1)
+    with page.expect_response("**/v1/play/refunds/me?*") as again:
+        page.reload()
+    assert again.value.json()["data"] == []

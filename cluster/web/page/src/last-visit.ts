@@ -2,9 +2,11 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get } from './api';
-import type { Activity, List } from './contract';
+import type { Activity, List, Schemas } from './contract';
 import { exchange } from './exchange';
 import { answerOf, fullNameOf, payoutWords } from './market-words';
+import { playCurrency } from './numbers';
+import { refundWords } from './refunds';
 import { onWake, resumptions } from './resuming';
 import { listIn, stored } from './storage';
 import { View } from './view';
@@ -13,7 +15,11 @@ const MOST_READ = 50;
 const MOST_SHOWN = 5;
 const ASK_AGAIN_MS = 15_000;
 
-const fromName = (): string => `payouts from ${exchange.session?.address}`;
+/** A refund needs no payout: the shares may have been sold, or paid out days before. */
+type Kind = 'payouts' | 'refunds';
+type Result = Pick<Activity, 'market' | 'amount' | 'time'> & { kind: Kind };
+
+const fromName = (kind: Kind): string => `${kind} from ${exchange.session?.address}`;
 const shownName = (): string => `payouts shown ${exchange.session?.address}`;
 
 /** Notes that a notice has shown a market's payout. */
@@ -21,25 +27,40 @@ export function noteShown(market: number): void {
   stored[shownName()] = JSON.stringify([...listIn(stored[shownName()]), market].slice(-MOST_READ));
 }
 
-/** Returns the payouts that this browser has not shown. On a first visit there are none. */
-async function newPayouts(address: string): Promise<Activity[]> {
-  const from = stored[fromName()];
-  const query = `kind=redeem&from=${Number(from) || 0}&limit=${from ? MOST_READ : 1}`;
-  const { data } = await get<List<Activity>>(`/v1/activity?${query}`);
+/** Returns what this browser has not shown. On a first visit there is nothing. */
+async function newOfKind(kind: Kind, address: string): Promise<Result[]> {
+  const from = stored[fromName(kind)];
+  const path = kind === 'refunds' ? '/v1/play/refunds/me?' : `/v1/activity?kind=redeem&limit=${from ? MOST_READ : 1}&`;
+  const { data } = await get<List<Activity> | Schemas['OwnRefunds']>(`${path}from=${Number(from) || 0}`);
   if (address !== exchange.session?.address) return [];
-  const shown = listIn(stored[shownName()]);
-  const found = from ? data.filter(({ market }) => !shown.includes(market)) : [];
-  if (!found.length) noteSeen(data);
+  const all = data.map((one) => ({ ...one, kind }));
+  const shown = kind === 'payouts' ? listIn(stored[shownName()]) : [];
+  const found = from ? all.filter(({ market }) => !shown.includes(market)) : [];
+  stored[fromName(kind)] ||= '0';
+  if (!found.length) noteSeen(all);
   return found;
 }
 
-function noteSeen(payouts: Activity[]): void {
-  stored[fromName()] = String(Math.max(Number(stored[fromName()]) || 0, ...payouts.map(({ time }) => time + 1)));
+async function newResults(address: string): Promise<Result[]> {
+  const kinds: Kind[] = playCurrency ? ['payouts', 'refunds'] : ['payouts'];
+  const found = await Promise.all(kinds.map((kind) => newOfKind(kind, address)));
+  return address === exchange.session?.address ? found.flat() : [];
 }
+
+function noteSeen(results: Result[]): void {
+  for (const { kind, time } of results)
+    if (time >= (Number(stored[fromName(kind)]) || 0)) stored[fromName(kind)] = String(time + 1);
+}
+
+/** The last result of each market, the newest first. */
+const lastOfEach = (results: Result[]): Result[] =>
+  results
+    .toSorted((a, b) => b.time - a.time)
+    .filter((one, place, all) => all.findIndex(({ market }) => market === one.market) === place);
 
 @customElement('last-visit')
 export class LastVisit extends View {
-  @state() private payouts: Activity[] = [];
+  @state() private results: Result[] = [];
   #address = '';
   #readAt?: number;
 
@@ -54,11 +75,11 @@ export class LastVisit extends View {
 
   protected override willUpdate(): void {
     const address = (exchange.session?.account && exchange.session.address) || '';
-    if (address !== this.#address) [this.#address, this.#readAt, this.payouts] = [address, undefined, []];
+    if (address !== this.#address) [this.#address, this.#readAt, this.results] = [address, undefined, []];
     if (!address || !exchange.status?.history || document.hidden || this.#readAt === resumptions()) return;
     this.#readAt = resumptions();
-    newPayouts(address).then(
-      (found) => (this.payouts = [...new Map([...found, ...this.payouts].map((one) => [one.market, one])).values()]),
+    newResults(address).then(
+      (found) => (this.results = [...found, ...this.results]),
       () => setTimeout(this.readAgain, ASK_AGAIN_MS),
     );
   }
@@ -66,17 +87,18 @@ export class LastVisit extends View {
   /** They count as seen only on the screen: a phone may wake scrolled down, or with the sheet open. */
   protected override updated(): void {
     const top = this.querySelector('section')?.getBoundingClientRect().top ?? -1;
-    if (top >= 0 && !document.hidden && !document.querySelector(':popover-open, dialog[open]')) noteSeen(this.payouts);
+    if (top >= 0 && !document.hidden && !document.querySelector(':popover-open, dialog[open]')) noteSeen(this.results);
   }
 
   readonly #dismiss = (): void => {
-    noteSeen(this.payouts);
-    this.payouts = [];
+    noteSeen(this.results);
+    this.results = [];
   };
 
   protected override render(): TemplateResult | string {
-    if (!this.payouts.length) return '';
-    const shown = this.payouts.slice(0, MOST_SHOWN);
+    if (!this.results.length) return '';
+    const all = lastOfEach(this.results);
+    const shown = all.slice(0, MOST_SHOWN);
     exchange.learn(shown.map(({ market }) => market!)).catch(() => undefined);
     return html`<section class="panel last-visit" aria-labelledby="last-visit">
       <div class="bar">
@@ -84,17 +106,19 @@ export class LastVisit extends View {
         <button class="close" aria-label="Dismiss" @click=${this.#dismiss}>✕</button>
       </div>
       <ul>
-        ${shown.map(payoutView)}
+        ${shown.map(resultView)}
       </ul>
-      ${this.payouts.length > MOST_SHOWN ? html`<a href="/portfolio">More results are in your history</a>` : ''}
+      ${all.length > MOST_SHOWN ? html`<a href="/portfolio">More results are in your history</a>` : ''}
     </section>`;
   }
 }
 
-function payoutView({ market: id, amount }: Activity): TemplateResult {
+function resultView({ market: id, amount, kind }: Result): TemplateResult {
   const market = exchange.markets.get(id!);
+  const answer = kind === 'refunds' ? 'Cancelled' : market?.result && answerOf(market);
+  const words = kind === 'refunds' ? refundWords(amount) : payoutWords(amount, market);
   return html`<li>
     ${market ? html`<a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>` : ''}
-    <p>${market?.result ? html`<b>${answerOf(market)}.</b>` : ''} ${payoutWords(amount, market)}.</p>
+    <p>${answer ? html`<b>${answer}.</b>` : ''} ${words}.</p>
   </li>`;
 }

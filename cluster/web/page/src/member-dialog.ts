@@ -32,7 +32,7 @@ const ACTIONS: Record<Action, [string, string, string]> = {
 export const nameOf = (name: string | null, account: number): string => name ?? `Account ${account}`;
 
 export const partnerView = ({ name, partner, percent }: Partner): TemplateResult =>
-  html`<bdi>${nameOf(name, partner)}</bdi> (${percent}% of all shares)`;
+  html`<bdi>${nameOf(name, partner)}</bdi> (${percent}%)`;
 
 /** The keys of requests without a clear answer. Another tap repeats the key, so that nothing runs twice. */
 const unanswered = new Map<string, string>();
@@ -100,7 +100,7 @@ export class MemberDialog extends ActingView {
         Cash ${bare(cash)}, profit ${gain(profit, bare).text}.
         ${invitation ? html`<br />Invitation: <bdi>${invitation}</bdi>` : ''}
       </p>
-      ${this.partner ? html`<p>Among members, trades mostly with ${partnerView(this.partner)}. <small>This counts the last 30 days. A large part can mean that one person has both accounts.</small></p>` : ''}
+      ${this.partner ? html`<p>Among members, trades mostly with ${partnerView(this.partner)}. <small>This counts the shares in the 20 largest trades of the last 30 days. A large part can mean that one person has both accounts.</small></p>` : ''}
       ${this.isFounder ? this.button('Recover a lost account', recover) : ''}
       ${this.#actions().map((action) => this.button(ACTIONS[action][0], async () => (this.action = action)))}`;
   }
