@@ -249,8 +249,10 @@ def test_import_names_the_play_money_and_the_delay(exchange: PlayExchange, tmp_p
         "--data",
         str(exchange.terminal.data),
     ]
-    said = exchange.terminal.invoke(words).output
-    assert (said.count(" acorns "), said.count("USDC"), said.count("1.25s")) == (2, 0, 1), said
+    output = exchange.terminal.invoke(words).output
+    assert (output.count(" acorns "), output.count("USDC"), output.count("1.25s")) == (2, 0, 1), (
+        output
+    )
 
 
 def set_webhook(exchange: PlayExchange, written: str) -> str:
@@ -260,9 +262,9 @@ def set_webhook(exchange: PlayExchange, written: str) -> str:
 
 def test_bad_address_of_a_webhook_is_refused_and_not_repeated(exchange: PlayExchange) -> None:
     for written in ("", "127.0.0.1/secret"):
-        said = set_webhook(exchange, written)
-        assert "begins with https://" in said
-        assert "secret" not in said
+        output = set_webhook(exchange, written)
+        assert "begins with https://" in output
+        assert "secret" not in output
 
 
 def test_webhook_gets_each_piece_of_news_once(exchange: PlayExchange) -> None:

@@ -1283,6 +1283,23 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/play/refunds/me': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List the last 50 refunded markets in which the account has traded */
+    get: operations['list_own_refunds'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/play/links': {
     parameters: {
       query?: never;
@@ -1568,7 +1585,7 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** List with whom the members of a page trade most, as of up to two minutes ago */
+    /** List with whom the members of a page trade most */
     get: operations['list_trading_partners'];
     put?: never;
     post?: never;
@@ -2366,6 +2383,11 @@ export interface components {
       postponed: boolean;
       /** @default null */
       proposal: components['schemas']['Proposal'] | null;
+      /**
+       * @default independent
+       * @enum {string}
+       */
+      event_kind: 'independent' | 'exclusive' | 'augmented';
     };
     /**
      * Categories
@@ -3195,6 +3217,22 @@ export interface components {
       amount: string;
     };
     /**
+     * OwnRefunds
+     * @description The newest refund is first.
+     */
+    OwnRefunds: {
+      data: components['schemas']['OwnRefund'][];
+    };
+    /**
+     * OwnRefund
+     * @description A refund, with its time.
+     */
+    OwnRefund: {
+      market: number;
+      amount: string;
+      time: number;
+    };
+    /**
      * NewLink
      * @description A link on this site that works once.
      */
@@ -3355,6 +3393,8 @@ export interface components {
     /**
      * QuestionEdit
      * @description Fields that are null stay. An empty `picture` removes it, and `closes_at` 0 the time.
+     *
+     *     With `hide_earlier`, members see that texts were changed, but not what they said.
      */
     QuestionEdit: {
       title?: string | null;
@@ -3364,6 +3404,8 @@ export interface components {
       category?: string | null;
       picture?: string | null;
       closes_at?: number | null;
+      /** @description Default: `false` */
+      hide_earlier?: boolean;
     };
     /**
      * AnswerTitle
@@ -3441,7 +3483,7 @@ export interface components {
     };
     /**
      * TradingPartner
-     * @description The member `partner` was on the other side of `percent` of an account's traded shares.
+     * @description `partner` had the other side of `percent` of the shares in an account's largest fills.
      */
     TradingPartner: {
       account: number;
@@ -7025,6 +7067,37 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['Refunds'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_own_refunds: {
+    parameters: {
+      query?: {
+        from?: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['OwnRefunds'];
         };
       };
       /** @description Not done */
