@@ -25,7 +25,7 @@ def draw_examples(page: Page) -> None:
 
 
 def photograph_front_page(page: Page, url: str | None) -> None:
-    """Save the README's screenshot, of the exchange at `url` or of a new demonstration."""
+    """Save the README's screenshots, of the exchange at `url` or of a new demonstration."""
     with ExitStack() as stack:
         if url is None:
             folder = stack.enter_context(TemporaryDirectory(prefix="quorumbook-"))
@@ -33,10 +33,12 @@ def photograph_front_page(page: Page, url: str | None) -> None:
             demo.await_report()
             url = demo.url
             time.sleep(_TRADING_SECONDS)
-        time.sleep((20 - time.time()) % 60)  # A period of the series is under way then.
-        page.goto(url, wait_until="networkidle")
-        page.locator(".card img").first.wait_for()
-        page.screenshot(path=ROOT / "docs" / "front-page.png")
+        for name, width in (("front-page", 1440), ("front-page-phone", 390)):
+            page.set_viewport_size({"width": width, "height": 720})
+            time.sleep((20 - time.time()) % 60)  # A period of the series is under way then.
+            page.goto(url, wait_until="networkidle")
+            page.locator(".card img").first.wait_for()
+            page.screenshot(path=ROOT / "docs" / f"{name}.png")
 
 
 def main() -> None:
