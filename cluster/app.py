@@ -32,6 +32,12 @@ _COMMANDS = {
         "members": "add, remove and replace the nodes of a running cluster",
         "create": "write the files of a new cluster for several machines",
     },
+    "Real money": {
+        "launch": "launch or restore an exchange with real money",
+        "join": "set up this server, by an invitation",
+        "approve": "check and sign another operator's launch or restore",
+        "safe": "renew or open the file for your safe",
+    },
     "Markets": {
         "market": "create, import, open, halt, close, resolve and show markets",
         "event": "create, close, resolve and show events (groups of markets)",

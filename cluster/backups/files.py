@@ -5,8 +5,9 @@ import re
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from datetime import timedelta
 from pathlib import Path
-from typing import Final, NamedTuple
+from typing import Final, Literal, NamedTuple
 
 from quorumbook.cluster.backups.mounts import require_mounted
 from quorumbook.cluster.local.secret_files import make_folder, sync_folder
@@ -73,6 +74,11 @@ class Files(ABC):
     @abstractmethod
     def delete(self, names: Iterable[str]) -> None:
         """Delete files, if they exist."""
+
+    def link(self, method: Literal["GET", "PUT"], name: str, life: timedelta) -> str:
+        """Return where somebody without the store's key reads or writes one file."""
+        del method, life  # A folder has only its path.
+        return f"{self.address}/{name}"
 
     def create(self) -> None:  # noqa: B027 - a bucket needs nothing
         """Prepare a new store for its first file."""

@@ -247,6 +247,29 @@ def _has_same_backup_key(root: Path, content: bytes) -> bool:
     return own is not None and bool(own.secret) and own.secret.hex().encode() in content
 
 
+def point_of(store: Store, reached: Reached, *, halted: bool, is_verified: bool) -> RestorePoint:
+    """Return the record of a restore that happens now. The state must not be halted yet."""
+    state, identity = reached.state, store.identity()
+    genesis, digests = state.genesis.encode(), state.digests()
+    last_stamp_ns = 0
+    with suppress(*DAMAGE):
+        last_stamp_ns = store.last_stamp_ns()
+    return RestorePoint(
+        identity.id if identity is not None else "",
+        blake3(genesis).hexdigest(),
+        digests.index,
+        state.stamp_ns,
+        reached.cut_ns,
+        # All of the old cluster was before it, also if this machine's clock is behind.
+        max(time.time_ns(), state.stamp_ns, last_stamp_ns),
+        digests.chain.hex(),
+        digests.state.hex(),
+        digests.ledger.hex(),
+        halted,
+        store.key.public.hex() if store.key and is_verified else "",
+    )
+
+
 def give_state(
     root: Path,
     nodes: list[Path],
@@ -262,18 +285,15 @@ def give_state(
 
     One with a vault is always halted: the vault may have paid what this state does not know.
     """
-    state, identity = reached.state, store.identity()
+    state = reached.state
     genesis = state.genesis.encode()
     if any((node / _GENESIS).read_bytes() == genesis for node in nodes):
         raise DeploymentError(
             f"{root} has the keys of the old nodes, which could join the restored cluster; "
             "restore into a new folder"
         )
-    last_stamp_ns = 0
-    with suppress(*DAMAGE):
-        last_stamp_ns = store.last_stamp_ns()
-    digests, halted = state.digests(), halted or state.has_vault
-    if halted:
+    point = point_of(store, reached, halted=halted or state.has_vault, is_verified=is_verified)
+    if point.is_halted:
         state.halt(time.time_ns())
     state.write_nodes(nodes, scratch)
     copies = sorted(root.rglob(_GENESIS))
@@ -287,21 +307,8 @@ def give_state(
         for folder in reversed(path.parents[:-1]):
             make_folder(root / folder)
         replace(root / path, content)
-    point = RestorePoint(
-        identity.id if identity is not None else "",
-        blake3(genesis).hexdigest(),
-        digests.index,
-        state.stamp_ns,
-        reached.cut_ns,
-        # All of the old cluster was before it, also if this machine's clock is behind.
-        max(time.time_ns(), state.stamp_ns, last_stamp_ns),
-        digests.chain.hex(),
-        digests.state.hex(),
-        digests.ledger.hex(),
-        halted,
-        store.key.public.hex() if store.key and is_verified else "",
-    )
     # Into the folder of each machine too: `restore-database` may run on any of them.
-    for folder in {*nodes, *(file.parents[1] for file in copies), root}:
+    # The other operators get copies of the root's node-N.
+    for folder in {*nodes, *root.glob("node-[1-9]*/"), *(file.parents[1] for file in copies), root}:
         write_point(folder, point)
     return point

@@ -6,8 +6,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import timedelta
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Final, cast
+from typing import TYPE_CHECKING, Final, Literal, cast
 
+from obstore import sign
 from obstore.exceptions import BaseError
 from obstore.store import S3Store
 
@@ -112,6 +113,11 @@ class S3Files(Files):
         for name in names:
             with suppress(MissingFileError), self._explained("delete", name):
                 self._store.delete(name)
+
+    def link(self, method: Literal["GET", "PUT"], name: str, life: timedelta) -> str:
+        """Return a signed URL."""
+        with self._explained("sign a link to", name):
+            return sign(self._store, method, name, life)
 
     def _refusal(self, error: Exception) -> Refusal:
         return refusal_in(error, self._secrets)

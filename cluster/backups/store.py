@@ -2,7 +2,7 @@
 
 import os
 import zlib
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Final
@@ -391,7 +391,7 @@ def open_store(address: str, key: BackupKey | None = None) -> Store:
     return Store(open_files(address), key)
 
 
-def open_files(address: str) -> Files:
+def open_files(address: str, environment: Mapping[str, str] = os.environ) -> Files:
     """Return the files at such an address. Raises StoreError."""
     if not address.strip():
         raise StoreError("name a folder or s3://BUCKET/PREFIX for the backups")
@@ -406,7 +406,7 @@ def open_files(address: str) -> Files:
         from quorumbook.cluster.backups.s3 import S3Files
     except ModuleNotFoundError as error:
         raise StoreError("S3 needs another package: pip install 'quorumbook[s3]'") from error
-    return S3Files(address, os.environ)
+    return S3Files(address, environment)
 
 
 def ranges_of(segments: Iterable[Segment]) -> list[tuple[int, int]]:

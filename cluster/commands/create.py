@@ -88,7 +88,7 @@ def command(
     """Write the settings, keys and certificates of a new exchange. Start nothing.
 
     With --url, machines/HOST has all that one machine needs, and the rest stays with the operator.
-    Without --own-keys, that includes all keys. docs/exchange/real-money-launch.md has the steps.
+    Without --own-keys, that includes all keys. docs/exchange/deployment.md has the steps.
 
     With only --host, there is a folder for each node: copy node-N to machine N, and keep
     operator.key and authority/ where no node runs.

@@ -12,14 +12,13 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.deploy.database_roles import OWNER, role_name, set_web_password
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 
 OWNER_VARIABLE: Final = "QUORUMBOOK_HISTORY"
-OWNER: Final = "postgresql://quorumbook@/quorumbook?host=/run/postgresql"
-"""Root's login on the database's machine, as config/deployment/install.sh sets it up."""
 REPORT: Final = click.Path(exists=True, dir_okay=False, path_type=Path)
 
 
@@ -71,18 +70,12 @@ def grant_database(report: Path, *, data: Path) -> Result:
     """
     from quorumbook.client import ClientError
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.deploy.database_roles import role_name
     from quorumbook.cluster.machines.reports import database_verifier, read_report
 
     role = role_name("web")
     with failures_explained(ClientError):
         found = read_report(report, open_deployment(data).cluster_id)
         verifier = database_verifier(found)
-        with (
-            closing(open_database(os.environ.get(OWNER_VARIABLE) or OWNER, create=False)) as owner,
-            owner.transaction() as transaction,
-        ):
-            # A role may change its own password, so this needs no superuser.
-            transaction.execute(f"SET LOCAL ROLE {role}")
-            transaction.execute(f"ALTER ROLE {role} PASSWORD '{verifier}'")
+        with closing(open_database(os.environ.get(OWNER_VARIABLE) or OWNER, create=False)) as owner:
+            set_web_password(owner, verifier)
     return Result({"role": role, "host": found.host}, f"{role} has the password of {found.host}")

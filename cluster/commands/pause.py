@@ -10,8 +10,7 @@ from quorumbook.cluster.commands.options.market_names import MARKET
 from quorumbook.cluster.commands.options.subjects import account_number
 from quorumbook.cluster.commands.options.values import NUMBER
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.resuming import note_resumed, require_agreement
-from quorumbook.cluster.commands.settlement.vault_options import joined_urls
+from quorumbook.cluster.commands.resuming import note_resumed, providers_option, require_agreement
 from quorumbook.cluster.commands.venue_access import trade
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 
@@ -23,13 +22,7 @@ LEVELS = {level.name.lower().replace("_", "-"): level for level in PauseLevel}
 @click.option("--event", type=NUMBER, help="Pause the markets of this event.")
 @click.option("--market", type=MARKET, help="Pause this market.")
 @click.option("--account", help="Pause commands from this account, by name or number.")
-@click.option(
-    "--rpc",
-    envvar="QUORUMBOOK_RPC",
-    multiple=True,
-    callback=joined_urls,
-    help="After a restore: URL of a chain node. Default: the one that the folder has on record.",
-)
+@providers_option
 @data_option
 @prints_result
 def command(

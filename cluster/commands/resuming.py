@@ -1,22 +1,34 @@
-"""The check with which `quorumbook pause` ends the halt of a restored exchange."""
+"""The check with which each vote ends the halt of a restored exchange."""
 
 from contextlib import suppress
 from pathlib import Path
 
+import click
 import msgspec
 
 from quorumbook.client import Client
+from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.backups.restore_point import RestorePoint, read_point, write_point
 from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.settlement.vault_options import joined_urls
 from quorumbook.cluster.commands.venue_access import read
+from quorumbook.cluster.local.deployment import node_folders
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import bound_vault, settlers_providers
 from quorumbook.config.chain_providers import must_agree, provider_urls
 from quorumbook.config.settler import is_http_address
+from quorumbook.node.domain import commands
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 
 _TRIES = 3
+providers_option = click.option(
+    "--rpc",
+    envvar="QUORUMBOOK_RPC",
+    multiple=True,
+    callback=joined_urls,
+    help="After a restore: URL of a chain node. Default: the one that the folder has on record.",
+)
 
 
 def require_agreement(data: Path, rpc: str | None) -> bool:
@@ -36,16 +48,32 @@ def require_agreement(data: Path, rpc: str | None) -> bool:
         return True
 
     with failures_explained():
-        point = read_point(data)
+        point = _point_in(data)
     return point is not None and point.is_halted and read(data, work)
 
 
 def note_resumed(data: Path) -> None:
     """Let later halts end without the chain. If the folder is read-only, they are checked too."""
-    point = read_point(data)
+    point = _point_in(data)
     if point is not None and point.is_halted:
         with suppress(OSError):
             write_point(data, msgspec.structs.replace(point, is_halted=False))
+
+
+def ends_halt(vote: VoteRecord) -> bool:
+    """Return whether a vote would end a halt of the whole exchange."""
+    scope, level = (
+        int.from_bytes(vote.body[at - commands.COMMAND_BODY :][:4], "little")
+        for at in (commands.PAUSE_SCOPE, commands.PAUSE_LEVEL)
+    )
+    is_venues = vote.command == commands.PAUSE and scope == PauseScope.VENUE
+    return is_venues and level != PauseLevel.HALTED
+
+
+def _point_in(data: Path) -> RestorePoint | None:
+    """Return the last restore. An operator may have got only the nodes' folders."""
+    points = filter(None, map(read_point, (data, *node_folders(data))))
+    return max(points, key=lambda one: one.restored_ns, default=None)
 
 
 def _chain_nodes(data: Path, rpc: str | None) -> tuple[str, ...]:

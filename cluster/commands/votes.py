@@ -8,6 +8,12 @@ import click
 from quorumbook.client import Client, Reply
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.commands.resuming import (
+    ends_halt,
+    note_resumed,
+    providers_option,
+    require_agreement,
+)
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.times import at_text
@@ -63,12 +69,14 @@ def list_votes(*, data: Path) -> Result:
 @command.command("join", short_help="vote for a command that waits")
 @click.argument("name", metavar="ID")
 @click.option("--yes", is_flag=True, help="Do not ask before sending the command.")
+@providers_option
 @data_option
 @prints_result
-def join(name: str, *, yes: bool, data: Path) -> Result:
+def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
     """Show the waiting command ID, ask, and send it with your own key.
 
-    A thief can cast votes too. Join only what you have agreed on with the other operator.
+    A thief can cast votes too. Join only what you have agreed on with the other operator. A
+    restored exchange is compared with its vault before a vote to end its halt.
 
     Example: quorumbook votes join 3f2a9c0d5e7b1846
     """
@@ -83,9 +91,13 @@ def join(name: str, *, yes: bool, data: Path) -> Result:
         if not sys.stdin.isatty():
             raise click.ClickException("nobody can be asked here; check the command, and add --yes")
         click.confirm("Vote for it?", abort=True, err=True)
+    agrees = ends_halt(found.votes[0]) and require_agreement(data, rpc)
     index = trade(data, lambda client: client.admin.join_vote(found.votes[0])).log_index
+    if agrees:
+        note_resumed(data)
     return Result(
         {"id": found.id, "command": found.text, "log_index": index},
+        *(["the restored exchange has every batch of the vault"] * agrees),
         f"executed at log index {index}: {found.text}",
     )
 

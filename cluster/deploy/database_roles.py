@@ -6,9 +6,14 @@ or a new partition needs no further step.
 
 import secrets
 from collections.abc import Mapping
-from typing import Final
+from typing import TYPE_CHECKING, Final
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
+if TYPE_CHECKING:
+    from quorumbook.client.history.database import Database
+
+OWNER: Final = "postgresql://quorumbook@/quorumbook?host=/run/postgresql"
+"""Root's login on the database's machine, as config/deployment/install.sh sets it up."""
 GROUP: Final = "quorumbook_programs"
 """All roles are in it, for pg_hba.conf. It may only connect, and read the tables' versions."""
 OPERATOR: Final = "operator"
@@ -187,6 +192,14 @@ def roles_script(operator: str, passwords: Mapping[str, str]) -> str:
         owner_cases=" ".join(f"WHEN '{a}' THEN '{role_name(b)}'" for a, b in OWNERS.items()),
         grants=",\n    ".join(f"('{a}', '{b}', '{_names(c)}')" for a, b, c in GRANTS),
     )
+
+
+def set_web_password(owner: "Database", verifier: str) -> None:
+    """Give the web's role the hash of a password. The caller has checked its form."""
+    with owner.transaction() as transaction:
+        # A role may change its own password, so this needs no superuser.
+        transaction.execute(f"SET LOCAL ROLE {role_name('web')}")
+        transaction.execute(f"ALTER ROLE {role_name('web')} PASSWORD '{verifier}'")
 
 
 def address_of(address: str, program: str, password: str) -> str:

@@ -42,12 +42,14 @@ def start_resolvers(deployment: Deployment, file: MarketsFile) -> list[str]:
     return [f"a quorum of {quorum} needs more resolvers than these"] * (quorum > len(names))
 
 
-def check_sources(file: MarketsFile, real_chain: int | None) -> bool:
+def check_sources(file: MarketsFile, real_chain: int | None, *, reads_here: bool = True) -> bool:
     """Return whether a file has sources for resolvers. Raises MarketsFileError if one cannot serve.
 
-    `real_chain` is the ID of the vault's chain, if the money is real.
+    `real_chain` is the ID of the vault's chain, if the money is real. `reads_here` says that
+    this machine must have what the sources need.
     """
-    check_readable(file)
+    if reads_here:
+        check_readable(file)
     tables = source_tables(file)
     try:
         for table in tables:

@@ -90,8 +90,14 @@ def create_exchange(root: Path, plan: Plan, placement: Placement, kept: KeptKeys
 class Folders:
     """Distributes a cluster that was just created, and the other parts, over their machines."""
 
-    def __init__(self, deployment: Deployment, placement: Placement, kept: KeptKeys) -> None:
-        """Write nothing yet. Keys that are in `kept` are used in place of new ones."""
+    def __init__(
+        self,
+        deployment: Deployment,
+        placement: Placement,
+        kept: KeptKeys,
+        passwords: Mapping[str, str] | None = None,
+    ) -> None:
+        """Write nothing yet. Keys in `kept`, and `passwords`, are used in place of new ones."""
         self.deployment: Final = deployment
         self.parts: Final[dict[str, list[str]]] = defaultdict(list)
         """By host: the names of its units and servers."""
@@ -109,7 +115,7 @@ class Folders:
         # With own keys, only root on the database's machine logs in as the owner.
         self._password = "" if self.has_own_keys else secrets.token_hex(24)
         self._database = server_settings.database_address(placement, self._password)
-        self._passwords = database_roles.new_passwords()
+        self._passwords = dict(passwords or database_roles.new_passwords())
         if self.has_own_keys:
             self._passwords[WEB.name] = ""
 

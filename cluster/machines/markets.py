@@ -22,6 +22,8 @@ def place_markets(
     given: tuple[str, str, tuple[str, ...]],
     default: Callable[[str], str],
     vault: Vault | None,
+    *,
+    reads_here: bool = True,
 ) -> MarketsPlacement:
     """Return the hosts of scheduler, maker and resolvers: those `given`, else their `default`.
 
@@ -29,7 +31,8 @@ def place_markets(
     """
     scheduler, maker, resolvers = given
     is_real = vault is not None and vault.chain_id not in DEVELOPMENT_CHAINS
-    has_sources = check_sources(file, vault.chain_id if vault and is_real else None)
+    real_chain = vault.chain_id if vault and is_real else None
+    has_sources = check_sources(file, real_chain, reads_here=reads_here)
     for option, host, is_needed, what in (
         ("--scheduler", scheduler, file.templates, "[[series]] or [[matches]]"),
         ("--maker", maker, cash_needed(file), "`liquidity`"),

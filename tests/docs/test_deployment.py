@@ -1,25 +1,21 @@
-"""deployment.md and real-money-launch.md, block by block, on machines that are namespaces.
+"""deployment.md and the launch by hand, block by block, on machines that are namespaces.
 
 No machine logs in to another. The test carries files between them, as people would.
 """
 
 import json
-import os
 import re
 import shlex
 import shutil
 from collections.abc import Mapping
-from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
 import pytest
-from cryptography.hazmat.primitives.serialization import Encoding
 
 from quorumbook.cluster.chain.vault_interface import Interface
 from quorumbook.cluster.chain.vault_wallet import opened
 from quorumbook.cluster.chain.wallet import send
-from quorumbook.cluster.local.certificates import make_authority, make_client_port
 from quorumbook.cluster.machines.roles import read_roles
 from quorumbook.cluster.settlement.signers.key_signers import read_key
 from quorumbook.contracts.addresses import checksummed
@@ -27,8 +23,36 @@ from quorumbook.contracts.deploy import local_account
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.contracts.devchain.server import CHAIN_ID
 from tests.support.history.postgresql_server import find_programs
+from tests.support.namespaces.by_hand import (
+    BIND,
+    CREATE_WITH_VAULT,
+    DEPLOY,
+    DEPOSIT,
+    GRANT_OPERATORS,
+    OPERATOR_KEY,
+    PROTECT,
+    SIGNER_KEY,
+)
 from tests.support.namespaces.guide import WAIT_SECONDS, await_targets, blocks_of, first_book
-from tests.support.namespaces.network import Machine, Network, isolated_network
+from tests.support.namespaces.hosts import (
+    DATABASE,
+    FORBIDDEN_CALLS,
+    JOBS,
+    OPERATOR,
+    OPERATORS,
+    PROGRAMS,
+    PROXY,
+    S3,
+    SECOND_OPERATOR,
+    SECOND_WEB,
+    THIRD_OPERATOR,
+    URL,
+    WEB,
+    prepare_outside,
+    small_files,
+    start_machine,
+)
+from tests.support.namespaces.network import Network, isolated_network
 from tests.support.paths import ROOT
 from tests.support.s3_server import running_s3
 from tests.support.series_file import SERIES
@@ -36,23 +60,10 @@ from tests.support.terminal import settle
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(1_800)]
 
-CREATE, PREPARE, API_KEY, ORDER, RESTORE, RESTORE_DATABASE = blocks_of("deployment.md")
-LAUNCH: Final = blocks_of("real-money-launch.md")
-SIGNER_KEY, DEPLOY, CREATE_WITH_VAULT, PACK, INSTALL, GRANT_DATABASE, START, GRANT = LAUNCH[:8]
-BIND, OPERATOR_KEY, GRANT_OPERATORS, PROTECT, FILL_SAFE, DEPOSIT = LAUNCH[8:]
+BY_HAND: Final = blocks_of("deployment.md")
+CREATE, PACK, INSTALL, GRANT_DATABASE, START, GRANT, FILL_SAFE = BY_HAND[:7]
+PREPARE, API_KEY, ORDER, RESTORE, RESTORE_DATABASE = BY_HAND[7:]
 STOP_REPLICA, NEW_SETTLER, REPLACE_REPLICA = blocks_of("../on-call/stolen-keys.md")
-URL: Final = "https://trade.example"
-WEB, SECOND_WEB, PROXY, DATABASE, S3 = 4, 5, 6, 7, "10.0.0.254"
-OPERATOR, SECOND_OPERATOR, THIRD_OPERATOR = OPERATORS = (21, 22, 23)
-PROGRAMS: Final = ("caddy", "curl", "openssl", "pg_createcluster", "prometheus", "systemd-sysusers")
-FORBIDDEN_CALLS: Final = "find /tmp -name 'forbidden-calls-*' -exec sed /PROCESS,.0,.19/d {} +"
-"""The unit of the backups allows the call with which a thread lowers its priority."""
-JOBS: Final = {
-    "quorumbook": 3,
-    "quorumbook-web": 2,
-    "quorumbook-history": 1,
-    "quorumbook-backup": 2,
-}
 READY: Final = (
     *((DATABASE, port) for port in (7406, 7407, 7414, 7424, 7434)),
     (SECOND_WEB, 7408),
@@ -84,26 +95,10 @@ class Site:
         self.outside = outside
         self.nodes = tuple(range(11, 11 + nodes))
         self.servers = (*self.nodes, WEB, SECOND_WEB, PROXY, DATABASE)
-        self.machines: dict[int, Machine] = {}
-        for number in self.servers:
-            users = {"quorumbook": 7_400 + number}
-            users |= {"caddy": 7_430} if number == PROXY else {}
-            users |= {"postgres": 7_431, "prometheus": 7_432} if number == DATABASE else {}
-            self.machines[number] = network.start(
-                f"10.0.0.{number}", users, has_systemd=has_systemd
-            )
-            self.home(number).mkdir(exist_ok=True)
-        media = [(str(outside), "/media", True)]
-        for number in OPERATORS:
-            self.machines[number] = network.start(f"10.0.0.{number}", {"operator": 7_409}, media)
-        self.machines[PROXY].run("mkdir /etc/caddy")
-        self.machines[DATABASE].run(
-            "mkdir -p /etc/prometheus /etc/ssl/certs /etc/ssl/private; cd /etc/ssl\n"
-            "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=db "
-            "-keyout private/ssl-cert-snakeoil.key -out certs/ssl-cert-snakeoil.pem\n"
-            "chown postgres private/*; install -d -o postgres /run/postgresql\n"
-            "pg_createcluster $(ls /usr/lib/postgresql | tail -1) main -- --no-sync"
-        )
+        self.machines = {
+            number: start_machine(network, number, outside, has_systemd=has_systemd)
+            for number in (*self.servers, *OPERATORS)
+        }
 
     def home(self, number: int) -> Path:
         """Return the folder in which a machine's person works."""
@@ -159,15 +154,6 @@ class Site:
         return answer
 
 
-def prepare_outside(folder: Path) -> None:
-    """Write the proxy's certificate and its authority, and make an empty safe."""
-    (folder / "safe").mkdir(parents=True)
-    os.chown(folder / "safe", 7_409, 7_409)
-    authority = make_authority()
-    (folder / "authority.pem").write_bytes(authority.certificate.public_bytes(Encoding.PEM))
-    (folder / "trade.pem").write_bytes(make_client_port(authority, "trade.example"))
-
-
 def check_client_address(site: Site) -> None:
     """A key's networks are compared with the client's address, which the client cannot choose."""
     site.make_key(f"--network 10.0.0.{OPERATOR}/32", "here")
@@ -182,17 +168,6 @@ def check_second_installation(site: Site) -> None:
     site.carry(OPERATOR, "again.tar", 11, "machine.tar")
     with pytest.raises(AssertionError, match="is not empty; nothing was changed"):
         site.type(INSTALL, 11)
-
-
-def small_files(*folders: Path) -> bytes:
-    """Return the content of all files that could hold settings or keys."""
-    files = (file for folder in folders for file in folder.rglob("*") if not file.is_symlink())
-    parts = []
-    for file in files:
-        with suppress(FileNotFoundError):  # The programs run.
-            if "postgresql" not in file.parts and file.is_file() and file.stat().st_size < 2**16:
-                parts.append(file.read_bytes())
-    return b"\n".join(parts)
 
 
 def check_keys_and_users(site: Site) -> None:

@@ -179,7 +179,7 @@ class PlacementOptions:
             prometheus=checked_host(self.prometheus or database),
             base_port=description.plan.base_port,
             nats=_variable("QUORUMBOOK_NATS", "--publish") if self.publish else "",
-            certificate=self._certificate(),
+            certificate=read_certificate(self.certificate),
             vault=vault,
             markets=self._markets(lambda _: recorder, vault),
             others={kind: checked_host(host) for kind, host in self.others.items()},
@@ -203,7 +203,7 @@ class PlacementOptions:
             prometheus="prometheus",
             base_port=base_port,
             nats="nats://nats:4222",
-            certificate=self._certificate(),
+            certificate=read_certificate(self.certificate),
             backups={"QUORUMBOOK_BACKUPS": "/backups"},
             in_containers=True,
             markets=self._markets(lambda service: service, None),
@@ -221,19 +221,6 @@ class PlacementOptions:
         for name in names:
             if getattr(self, name):
                 raise DeploymentError(f"--{name.replace('_', '-')} {reason}")
-
-    def _certificate(self) -> bytes:
-        if self.certificate is None:
-            return b""
-        try:
-            # With an empty password, an encrypted key fails instead of asking for one.
-            ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(self.certificate, password="")
-        except ssl.SSLError:
-            raise DeploymentError(
-                f"{self.certificate} must have a certificate and its key without a password, as "
-                "PEM: cat fullchain.pem privkey.pem"
-            ) from None
-        return self.certificate.read_bytes()
 
     def _vault(self) -> Vault | None:
         if self.vault is None and self.chain_id is None:
@@ -269,6 +256,21 @@ class PlacementOptions:
             file = placement.backup_authorities_file
             variables |= dict.fromkeys(settings.authority_variables(), file)
         return replace(placement, backups=variables, backup_authorities=authorities)
+
+
+def read_certificate(file: Path | None) -> bytes:
+    """Return the proxy's key and certificates, if a file is named. Raises DeploymentError."""
+    if file is None:
+        return b""
+    try:
+        # With an empty password, an encrypted key fails instead of asking for one.
+        ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(file, password="")
+    except ssl.SSLError:
+        raise DeploymentError(
+            f"{file} must have a certificate and its key without a password, as "
+            "PEM: cat fullchain.pem privkey.pem"
+        ) from None
+    return file.read_bytes()
 
 
 def _optional_host(host: str | None) -> str:

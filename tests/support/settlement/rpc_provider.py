@@ -48,7 +48,7 @@ class Provider:
         return {"jsonrpc": "2.0", "id": call["id"], **outcome}
 
     @contextmanager
-    def running(self) -> Iterator["Provider"]:
+    def running(self, host: str = "127.0.0.1") -> Iterator["Provider"]:
         """Answer on a free port of this machine."""
         provider = self
 
@@ -77,11 +77,11 @@ class Provider:
             def log_message(self, *_: object) -> None:
                 pass
 
-        server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+        server = ThreadingHTTPServer((host, 0), Handler)
         server.daemon_threads = True
         thread = threading.Thread(target=server.serve_forever, daemon=True)
         thread.start()
-        self.url = f"http://127.0.0.1:{server.server_port}/{KEY}"
+        self.url = f"http://{host}:{server.server_port}/{KEY}"
         try:
             yield self
         finally:

@@ -1,0 +1,35 @@
+"""`quorumbook approve`: another operator checks and signs what the first one launches."""
+
+from pathlib import Path
+
+import click
+
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.launch_options import (
+    fingerprint_option,
+    follow,
+    operator_here,
+    operators_result,
+    safe_option,
+)
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
+
+
+@click.command("approve", short_help="check and sign another operator's launch or restore")
+@click.argument("invitation")
+@safe_option
+@fingerprint_option
+@data_option
+@prints_result
+def command(invitation: str, *, safe: Path | None, fingerprint: str | None, data: Path) -> Result:
+    """Check a launch, a restore or a new machine, sign it, and vote for its keys.
+
+    It shows the public file, and asks for the fingerprint that the servers' administrators tell
+    you. It checks the vault through your own providers, in QUORUMBOOK_RPC. You may stop it at any
+    time, and repeat it.
+
+    Example: quorumbook approve qb1-eNqr...
+    """
+    from quorumbook.cluster.launch.approving import approve
+
+    return operators_result(follow(approve(invitation, operator_here(data, safe, fingerprint))))

@@ -1,0 +1,58 @@
+"""`quorumbook join`: a server becomes part of an exchange."""
+
+import os
+from pathlib import Path
+
+import click
+
+from quorumbook.cluster.commands.options.launch_options import (
+    follow,
+    person_here,
+    safe_option,
+)
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
+
+
+@click.command("join", short_help="set up this server, by an invitation")
+@click.argument("invitation")
+@safe_option
+@click.option("--new-keys", is_flag=True, help="After a loss: make the keys that no safe has.")
+@click.option(
+    "--certificate",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help="PEM file with the proxy's key and certificates. Default: the proxy obtains its own.",
+)
+@click.option("--no-history", is_flag=True, help="Restore only the web tables of the database.")
+@prints_result
+def command(
+    invitation: str,
+    *,
+    safe: Path | None,
+    new_keys: bool,
+    certificate: Path | None,
+    no_history: bool,
+) -> Result:
+    """Make this server's keys, and start its programs once two operators have approved them.
+
+    Run it as root. It shows a fingerprint, which you tell each operator, and writes one file for
+    your safe. A server that uses the chain needs QUORUMBOOK_RPC. You may stop the command at any
+    time, and repeat it with the same options.
+
+    Example: quorumbook join qb1-eNqr...
+    """
+    from quorumbook.cluster.commands.options.placement_options import read_certificate
+    from quorumbook.cluster.launch.invitations import parse_invitation
+    from quorumbook.cluster.launch.joining import Options, join
+    from quorumbook.cluster.launch.machine import Machine
+
+    with failures_explained():
+        host = parse_invitation(invitation).name
+        options = Options(read_certificate(certificate), new_keys, not no_history)
+    if os.geteuid() != 0:
+        raise click.ClickException("run it as root: it creates users and starts units")
+    agreement = follow(join(invitation, Machine(), person_here(safe), options))
+    return Result(
+        {"host": host, "fingerprint": agreement.fingerprint, "vault": agreement.vault},
+        f"{host} has joined, and its units are started",
+    )

@@ -1,0 +1,52 @@
+"""`quorumbook launch`: the first operator launches or restores an exchange with real money."""
+
+from pathlib import Path
+
+import click
+
+from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.launch_options import (
+    fingerprint_option,
+    follow,
+    operator_here,
+    operators_result,
+    safe_option,
+)
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
+
+
+@click.command("launch", short_help="launch or restore an exchange with real money")
+@click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
+@safe_option
+@click.option("--replace", metavar="HOST", help="Replace this lost machine, at the same address.")
+@click.option("--anew", is_flag=True, help="Begin again. The earlier invitations stop counting.")
+@fingerprint_option
+@data_option
+@prints_result
+def command(
+    file: Path,
+    *,
+    safe: Path | None,
+    replace: str | None,
+    anew: bool,
+    fingerprint: str | None,
+    data: Path,
+) -> Result:
+    """Launch the exchange that FILE describes, or with --safe restore it from its backups.
+
+    It writes an invitation for each server and each other operator, and waits for their `join` and
+    `approve`. It needs QUORUMBOOK_RPC, and the bucket's key in the AWS_ variables. You may stop it
+    at any time, and repeat it. docs/exchange/real-money-launch.md has the steps.
+
+    Example: quorumbook launch exchange.toml
+    """
+    from quorumbook.cluster.launch.leading import launch
+    from quorumbook.cluster.machines.placement import checked_host
+
+    if safe and replace is not None:
+        raise click.UsageError("--safe restores all machines, and --replace one: choose one")
+    with failures_explained():
+        host = "" if replace is None else checked_host(replace)
+    operator = operator_here(data, safe, fingerprint)
+    return operators_result(follow(launch(file, operator, replace=host, anew=anew)))

@@ -1,0 +1,105 @@
+"""`quorumbook approve`: another operator checks the first one's work, signs it and votes."""
+
+from typing import Final
+
+from msgspec import Struct
+
+from quorumbook.cluster.launch import messages, operator_folder, review
+from quorumbook.cluster.launch.guest import Guest
+from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint
+from quorumbook.cluster.launch.messages import Agreement, Answer, Purpose, Secrets
+from quorumbook.cluster.launch.people import Operator
+from quorumbook.cluster.launch.safes import Safe
+from quorumbook.cluster.launch.settings import markets_of, needs_of
+from quorumbook.cluster.launch.vault import VaultWork
+from quorumbook.cluster.launch.voting import Voting
+from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, until_done
+from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.secret_files import replace
+
+_FILE: Final = "approval.json"
+
+
+class _Progress(Struct):
+    """Saved before each signature, so that one proposal never gets two different ones."""
+
+    agreement: Agreement
+    signed: list[Purpose]
+    has_folder: bool = False
+
+
+def approve(invitation: str, operator: Operator) -> Waits[Agreement]:
+    """Take part until the exchange runs. Raises DeploymentError, OSError."""
+    guest = Guest(invitation)
+    proposed = (yield from guest.letter()).agreement
+    if guest.name not in proposed.proposal.file.operators:
+        raise RefusedError(f"this invitation is for the machine {guest.name}: use `join` there")
+    with locked(operator.data):
+        agreement = yield from _take_part(guest, proposed, operator)
+    yield from guest.letter(lambda letter: letter.is_done)
+    return agreement
+
+
+def _take_part(guest: Guest, proposed: Agreement, operator: Operator) -> Waits[Agreement]:
+    data, file, saved = operator.data, proposed.proposal.file, operator.data / _FILE
+    old = operator_folder.old_safe(operator)
+    name, key = operator_folder.own_key(data, file)
+    if name != guest.name:
+        raise RefusedError(f"this invitation is for {guest.name}, and your key is that of {name}")
+    found = messages.decode(saved.read_bytes(), _Progress, saved) if saved.exists() else None
+    if found is None or found.agreement.proposal != proposed.proposal:
+        found = _Progress((yield from _check(guest, proposed, operator, old)), ["approved"])
+    progress, agreement = found, found.agreement
+
+    def answer() -> Waits[None]:
+        replace(saved, messages.encode(progress))
+        signatures = {purpose: agreement.sign(purpose, key) for purpose in progress.signed}
+        return guest.answer(Answer(signatures=signatures), key)
+
+    yield from answer()
+    if not progress.has_folder:
+        letter = yield from guest.signed_letter("approved", agreement, file.operators.values())
+        secrets = messages.unseal(letter.secrets, Secrets, key)
+        if not secrets.backup_key:
+            raise RefusedError("the letter lacks the key with which you could restore the exchange")
+        operator_folder.write_folder(data, agreement, secrets)
+        operator_folder.write_operator_safe(data, operator.person)
+        progress.has_folder = True
+        replace(saved, messages.encode(progress))
+    if "checked" not in progress.signed:
+        yield from guest.letter(lambda letter: letter.are_installed)
+        yield from until_done("the exchange", Voting(operator, agreement, is_first=False).step)
+        progress.signed.append("checked")
+        yield from answer()
+    return agreement
+
+
+def _check(
+    guest: Guest, proposed: Agreement, operator: Operator, old: Safe | None
+) -> Waits[Agreement]:
+    """Return the whole agreement, once the person and the chain have confirmed it."""
+    data, person, proposal = operator.data, operator.person, proposed.proposal
+    person.check_release(proposal.file.release)
+    if proposal.replaced:
+        old = operator_folder.own_files(data)
+    else:
+        operator_folder.require_no_exchange(data)
+    review.check_proposal(proposed, old)
+    needs, vault = needs_of(proposal, data), VaultWork(proposal.file, person)
+    person.passphrase()
+    for line in review.describe(proposal, old):
+        person.tell(line)
+    if markets := markets_of(proposal, data / "proposed"):
+        person.tell(f"Read {markets.file.path} too: resolvers believe the sources that it names.")
+    if proposal.is_new:
+        yield from retried("the chain", vault.check_terms)
+    listed = (yield from guest.letter(lambda letter: letter.agreement.machines)).agreement
+    check_keys(listed, needs)
+    compare_fingerprint(listed, operator)
+    if proposal.is_new:
+        proposed = (yield from guest.letter(lambda letter: letter.agreement.vault)).agreement
+    agreement = Agreement(proposal, listed.machines, proposed.vault, proposed.vault_block)
+    if proposal.replaced and old is not None:
+        review.check_other_machines(agreement, old.agreement, data)
+    yield from retried("the chain", lambda: vault.check(agreement))
+    return agreement

@@ -1,0 +1,57 @@
+"""The side of an invited machine or operator: it reads letters, and believes only signatures."""
+
+from collections.abc import Callable, Collection
+from typing import Final
+
+from nacl.signing import SigningKey
+
+from quorumbook.cluster.launch.invitations import parse_invitation
+from quorumbook.cluster.launch.messages import QUORUM, Agreement, Answer, Letter, Purpose, digest_of
+from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried
+
+
+class Guest:
+    """The holder of one invitation. All methods raise RefusedError."""
+
+    def __init__(self, invitation: str) -> None:
+        self.invitation: Final = parse_invitation(invitation)
+        self.name: Final = self.invitation.name
+
+    def letter(self, is_enough: Callable[[Letter], object] = lambda _: True) -> Waits[Letter]:
+        """Wait for a letter that has what the next step needs."""
+        while True:
+            content = yield from retried("the bucket", self.invitation.read_letter)
+            writer, letter = self.invitation.unwrap(content, Letter)
+            proposal = letter.agreement.proposal
+            if digest_of(proposal) != self.invitation.proposal_hash:
+                raise RefusedError(
+                    "the bucket has another proposal than this invitation names, or the first "
+                    "operator runs another release"
+                )
+            if writer != proposal.file.operators.get(proposal.first_operator):
+                raise RefusedError(f"the letter is not from {proposal.first_operator}")
+            if is_enough(letter):
+                return letter
+            yield f"`launch` of {proposal.first_operator}, which last waited for {letter.awaited}"
+
+    def answer(self, answer: Answer, key: SigningKey) -> Waits[None]:
+        """Replace the earlier answer."""
+        content = self.invitation.wrap(answer, key)
+        yield from retried("the bucket", lambda: self.invitation.write_answer(content))
+
+    def signed_letter(
+        self, purpose: Purpose, compared: Agreement, operators: Collection[str]
+    ) -> Waits[Letter]:
+        """Wait until two of these operators have signed what people have compared."""
+
+        def has_quorum(letter: Letter) -> bool:
+            found, signatures = letter.agreement, letter.signatures.get(purpose, {})
+            if not signatures:
+                return False
+            if found.fingerprint != compared.fingerprint or compared.vault not in {"", found.vault}:
+                raise RefusedError("the first operator has changed a key or the vault meanwhile")
+            if len(found.signed_by(purpose, signatures, operators)) < QUORUM:
+                raise RefusedError(f"no {QUORUM} operators whom this machine knows have signed")
+            return True
+
+        return self.letter(has_quorum)

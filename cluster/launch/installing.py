@@ -1,0 +1,97 @@
+"""Gives one machine its settings, keys and data, once two operators have approved them."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.launch.machine_keys import key_text, require_no_other_signer
+from quorumbook.cluster.launch.messages import SIGNER, Agreement, Secrets, encode
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, write_files
+from quorumbook.cluster.launch.settings import Local, bucket_variables, scratch_in, write_folders
+from quorumbook.cluster.local.deployment import CLUSTER_KEY
+from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, make_own_keys, read_own_keys
+from quorumbook.node.confirmation import replica_keys
+from quorumbook.node.storage.data_directory import DataDirectory
+from quorumbook.node.tls.files import CLIENTS, FOLDER, PEERS
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.backups.store import Store
+
+
+def replicas_of(agreement: Agreement) -> bytes:
+    """Return the content of replicas.txt."""
+    numbers = range(1, len(agreement.signers) + 1)
+    keys = [bytes.fromhex(agreement.keys[f"settler-{number}"]) for number in numbers]
+    return replica_keys.encode_replica_keys(keys, agreement.proposal.restore_number)
+
+
+@dataclass(frozen=True, slots=True)
+class Installation:
+    """It starts no program of the exchange, so an interrupted one is done again."""
+
+    host: str
+    machine: Machine
+    person: Person
+    agreement: Agreement
+    secrets: Secrets
+
+    def install(self, keys: Mapping[str, bytes], local: Local) -> None:
+        """Write all files. Raises DeploymentError, OSError."""
+        machine, proposal = self.machine, self.agreement.proposal
+        require_no_other_signer(machine, keys)
+        with scratch_in(machine.progress) as scratch:
+            folder = write_folders(scratch, self.agreement, self.secrets, local).folder(self.host)
+            for key in list(folder.glob(f"data/node-*/{CLUSTER_KEY}")):
+                self._complete_node(key.parent)
+            machine.install(folder)
+            write_files(scratch / "keys", {f"{name}.key": key_text(keys[name]) for name in keys})
+            make_own_keys(machine.data, read_own_keys(machine.data), scratch / "keys")
+        machine.own(machine.data, "quorumbook")
+        if SIGNER in keys:
+            file = machine.signer_key
+            write_files(file.parent, {file.name: key_text(keys[SIGNER])})
+            machine.own(file.parent, "quorumbook-signer")
+        public = {PUBLIC_FILE: proposal.text.encode(), AGREEMENT: encode(self.agreement)}
+        write_files(machine.settings, public)
+        (machine.settings / PUBLIC_FILE).chmod(0o644)
+
+    def _complete_node(self, node: Path) -> None:
+        proposal, secrets = self.agreement.proposal, self.secrets
+        replace(node / CLUSTER_KEY, secrets.cluster_key)
+        replace(node / FOLDER / PEERS, secrets.peer_certificate)
+        replace(node / FOLDER / CLIENTS, secrets.client_certificate)
+        if proposal.replaced:
+            # The lost node may have voted. This one votes only when it has caught up.
+            DataDirectory(node).fresh.rename(DataDirectory(node).recovering)
+            replace(node / replica_keys.FILE, replicas_of(self.agreement))
+        elif proposal.restore:
+            from quorumbook.cluster.launch.restored_data import restore_node
+
+            folder = self.machine.progress
+            restore_node(self._backups(), proposal.restore, node, folder, self.person)
+
+    def fill_database(self, *, has_history: bool) -> None:
+        """Let the web processes in, and restore the tables of an exchange that has run."""
+        machine, proposal = self.machine, self.agreement.proposal
+        machine.admit_web(self.agreement.keys[DATABASE_LOGIN])
+        if not proposal.is_new:
+            from quorumbook.cluster.launch.restored_data import restore_database
+
+            point = proposal.restore.point if proposal.restore else None
+            places = machine.database(), machine.progress
+            restore_database(self._backups(), point, *places, self.person, has_history=has_history)
+
+    def _backups(self) -> "Store":
+        from quorumbook.cluster.launch.restored_data import open_backups
+
+        address = (self.agreement.proposal.restore or self.agreement.proposal).store
+        variables = bucket_variables(address, self.secrets)
+        if self.secrets.bucket_authorities:
+            file = self.machine.progress / "bucket-authorities.pem"
+            replace(file, self.secrets.bucket_authorities)
+            variables["AWS_CA_BUNDLE"] = str(file)
+        return open_backups(address, self.secrets.old_backup_key, variables)

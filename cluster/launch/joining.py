@@ -1,0 +1,220 @@
+"""`quorumbook join`: a server makes its keys, and installs itself when two operators agree."""
+
+from typing import Final, NamedTuple
+
+from msgspec import Struct, structs
+from nacl.signing import SigningKey
+
+from quorumbook.cluster.launch import machine_keys, messages
+from quorumbook.cluster.launch.guest import Guest
+from quorumbook.cluster.launch.installing import Installation
+from quorumbook.cluster.launch.key_lists import ANEW, check_keys, kinds_of
+from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Secrets, Stage
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.providers import checked_providers
+from quorumbook.cluster.launch.safes import open_safe
+from quorumbook.cluster.launch.settings import Local, markets_of, needs_of, scratch_in
+from quorumbook.cluster.launch.waiting import RefusedError, Waits
+from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.machines.own_keys import new_secret, public_part
+from quorumbook.cluster.markets.resolvers.sources import check_readable
+from quorumbook.cluster.markets.secret_addresses import VARIABLE
+
+_FILE: Final = "progress.json"
+
+
+class Options(NamedTuple):
+    """The options of `join`."""
+
+    certificate: bytes = b""
+    allows_new_keys: bool = False
+    has_history: bool = True
+
+
+class _Progress(Struct):
+    """Saved before each step that others can see."""
+
+    proposal_hash: bytes
+    host: str
+    identity: bytes
+    keys: dict[str, bytes]
+    """Empty once they are installed."""
+    operators: list[str]
+    answer: Answer
+    agreement: Agreement | None = None
+    """The one whose fingerprint was shown."""
+    is_installing: bool = False
+
+
+def join(
+    invitation: str, machine: Machine, person: Person, options: Options | None = None
+) -> Waits[Agreement]:
+    """Take a machine from wherever it is to running programs. Raises DeploymentError, OSError."""
+    guest = Guest(invitation)
+    letter = yield from guest.letter()
+    with locked(machine.progress):
+        return (yield from _Joining(guest, letter, machine, person, options or Options()).run())
+
+
+class _Joining:
+    def __init__(
+        self, guest: Guest, letter: Letter, machine: Machine, person: Person, options: Options
+    ) -> None:
+        """Check all that can be checked before the invitation is used."""
+        self._guest, self._machine, self._person, self._options = guest, machine, person, options
+        self._host, self._proposal = guest.name, letter.agreement.proposal
+        self._all_needs = needs_of(self._proposal, machine.progress)
+        if self._host not in self._all_needs or self._proposal.replaced not in {"", self._host}:
+            raise RefusedError(f"this invitation is for the operator {self._host}: use `approve`")
+        self._needs = self._all_needs[self._host]
+        self._progress = self._saved() or self._begin(letter.agreement)
+        self._key = SigningKey(self._progress.identity)
+        self._require_unused(letter)
+        self._local = self._check() if self._progress.answer.stage is Stage.JOINED else Local()
+        self._save()
+
+    def _saved(self) -> _Progress | None:
+        file = self._machine.progress / _FILE
+        if not file.exists():
+            return None
+        found = messages.decode(file.read_bytes(), _Progress, file)
+        if found.proposal_hash != self._guest.invitation.proposal_hash:
+            return None
+        if found.host != self._host:
+            raise RefusedError(f"this machine has joined as {found.host}, not as {self._host}")
+        return found
+
+    def _save(self) -> None:
+        replace(self._machine.progress / _FILE, messages.encode(self._progress))
+
+    def _begin(self, proposed: Agreement) -> _Progress:
+        self._require_empty()
+        safe = open_safe(self._person.safe, self._person) if self._person.safe else None
+        keys = machine_keys.choose_keys(
+            self._host, self._needs, proposed, safe, allows_new=self._options.allows_new_keys
+        )
+        machine_keys.require_no_other_signer(self._machine, keys)
+        operators = set(self._proposal.file.operators.values())
+        if safe is not None:  # Otherwise one operator could add a second key of their own.
+            operators &= set(safe.file.operators.values())
+        kinds = kinds_of(self._needs, with_copies=False)
+        answer = Answer({name: public_part(kind, keys[name]) for name, kind in kinds.items()})
+        digest = self._guest.invitation.proposal_hash
+        return _Progress(digest, self._host, new_secret(), keys, sorted(operators), answer)
+
+    def _require_empty(self) -> None:
+        if self._machine.data_entries():
+            raise RefusedError(
+                f"{self._machine.data} is not empty; nothing was changed. To use this machine "
+                "again, stop and disable its units, and move that folder away"
+            )
+
+    def _require_unused(self, letter: Letter) -> None:
+        if letter.accepted not in {"", messages.public_of(self._key)}:
+            raise RefusedError(
+                "another machine has used this invitation. Tell all operators at once, so that "
+                f"none approves. {ANEW}"
+            )
+
+    def _check(self) -> Local:
+        file, needs, person = self._proposal.file, self._needs, self._person
+        person.check_release(file.release)
+        self._machine.check(self._host, needs.parts)
+        if self._options.certificate and not needs.runs("caddy"):
+            raise RefusedError(f"--certificate is for the proxy's machine, {file.hosts.proxy}")
+        if any(map(needs.runs, ("resolver", "scheduler", "maker"))):
+            self._check_sources()
+        providers = checked_providers(file, person) if needs.has_chain else ()
+        person.passphrase()  # Now, because nobody may be here when the operators have approved.
+        return Local(providers, self._options.certificate)
+
+    def _check_sources(self) -> None:
+        with scratch_in(self._machine.progress) as scratch:
+            markets = markets_of(self._proposal, scratch)
+            assert markets is not None
+            names = {name for one in markets.file.matches for name in one.provider.variables}
+            if self._needs.runs("resolver"):
+                check_readable(markets.file)
+                names.update(VARIABLE.findall(markets.file.path.read_text(errors="replace")))
+        if missing := sorted(names - markets.variables.keys()):
+            raise RefusedError(f"the markets' sources need these variables: {', '.join(missing)}")
+
+    def run(self) -> Waits[Agreement]:
+        progress, proposal = self._progress, self._proposal
+        self._person.tell(
+            f"{self._host} joins {proposal.title} of {proposal.file.url}, and runs "
+            f"{', '.join(self._needs.parts)}."
+        )
+        yield from self._answer()
+        if progress.agreement is None:
+            progress.agreement = (yield from self._guest.letter(self._has_all_keys)).agreement
+            self._save()
+        self._person.tell(f"Read this to each operator: {progress.agreement.fingerprint}")
+        if progress.answer.stage is Stage.JOINED:
+            yield from self._install(progress.agreement)
+        if progress.answer.stage is Stage.INSTALLED:
+            units = (self._machine.settings / "units").read_text().split()
+            if nodes := [one for one in units if one.startswith("quorumbook-node@")]:
+                self._machine.start(nodes)
+            yield from self._guest.signed_letter("checked", progress.agreement, progress.operators)
+            if others := [one for one in units if one not in nodes]:
+                self._machine.start(others)
+            yield from self._answer(stage=Stage.STARTED)
+        return progress.agreement
+
+    def _answer(self, **changes: object) -> Waits[None]:
+        self._progress.answer = structs.replace(self._progress.answer, **changes)
+        self._save()
+        return self._guest.answer(self._progress.answer, self._key)
+
+    def _has_all_keys(self, letter: Letter) -> bool:
+        self._require_unused(letter)
+        if not letter.agreement.machines:
+            return False
+        own = messages.MachineKeys(messages.public_of(self._key), self._progress.answer.keys)
+        if letter.agreement.machines.get(self._host) != own:
+            raise RefusedError(
+                "the first operator lists other keys for this machine than it has made. Tell the "
+                "other operators at once, so that none approves"
+            )
+        check_keys(letter.agreement, self._all_needs)
+        return True
+
+    def _install(self, compared: Agreement) -> Waits[None]:
+        progress, machine = self._progress, self._machine
+        letter = yield from self._guest.signed_letter("approved", compared, progress.operators)
+        progress.agreement = agreement = letter.agreement
+        secrets = messages.unseal(letter.secrets, Secrets, self._key)
+        if missing := set(self._needs.passwords) - secrets.passwords.keys():
+            raise RefusedError(f"the letter lacks the passwords of {', '.join(sorted(missing))}")
+        keys = yield from self._share_web_keys(agreement)
+        if progress.is_installing:
+            machine.remove_unfinished()
+        self._require_empty()
+        progress.is_installing = True
+        self._save()
+        installation = Installation(self._host, machine, self._person, agreement, secrets)
+        installation.install(keys, self._local)
+        if self._needs.runs("postgresql"):
+            installation.fill_database(has_history=self._options.has_history)
+        machine_keys.write_machine_safe(machine, self._person)
+        progress.keys = {}
+        yield from self._answer(stage=Stage.INSTALLED)
+
+    def _share_web_keys(self, agreement: Agreement) -> Waits[dict[str, bytes]]:
+        """Return all keys of this machine. The installation compares them with the approved."""
+        keys, sealed = self._progress.keys, {}
+        if self._proposal.replaced:
+            return keys
+        for host, needs in self._all_needs.items():
+            if copies := {k.name: keys[k.name] for k in needs.keys if k.made_on == self._host}:
+                sealed[host] = messages.seal(copies, agreement.machines[host].identity)
+        if sealed:
+            yield from self._answer(web_keys=sealed)
+        if names := [one.name for one in self._needs.keys if one.made_on]:
+            letter = yield from self._guest.letter(lambda letter: letter.web_keys)
+            copies = messages.unseal(letter.web_keys, dict[str, bytes], self._key)
+            return keys | {name: copies.get(name, b"") for name in names}
+        return keys

@@ -1,0 +1,247 @@
+"""`quorumbook launch`: the first operator leads a launch, a restore or a replacement."""
+
+import secrets
+from dataclasses import replace as changed
+from pathlib import Path
+from typing import Final
+
+from eth_account.signers.local import LocalAccount
+from msgspec import structs
+from quorumbook.cluster.machines.exchange_file import parse_exchange
+
+from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.launch import messages, operator_folder, proposing, restored_data, review
+from quorumbook.cluster.launch.installing import replicas_of
+from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint
+from quorumbook.cluster.launch.letters import Letters, Progress, saved_progress
+from quorumbook.cluster.launch.messages import QUORUM, Agreement, MachineKeys, Purpose, Stage
+from quorumbook.cluster.launch.people import Operator
+from quorumbook.cluster.launch.settings import needs_of
+from quorumbook.cluster.launch.vault import GAS_WEI, VaultWork
+from quorumbook.cluster.launch.voting import Voting
+from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, until_done
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.settlement.signers.key_signers import make_key, read_key
+from quorumbook.config.text_files import read_text
+from quorumbook.contracts.deploy import local_account
+
+GAS_KEY: Final = "gas.key"
+
+
+def launch(
+    file: Path, operator: Operator, *, replace: str = "", anew: bool = False
+) -> Waits[Agreement]:
+    """Go on until the exchange runs. With the person's safe, restore it.
+
+    `replace` is the host of one lost machine. `anew` ends the earlier invitations. Raises
+    DeploymentError, OSError.
+    """
+    with locked(operator.data):
+        return (yield from _Leading(file, operator, replace, anew=anew).run())
+
+
+class _Leading:
+    def __init__(self, path: Path, operator: Operator, host: str, *, anew: bool) -> None:
+        """Check all that can be checked before anybody is invited."""
+        self._operator, self._data, self._person = operator, operator.data, operator.person
+        text = read_text(path)
+        self._file = file = parse_exchange(text, str(path))
+        self._person.check_release(file.release)
+        self._old = operator_folder.old_safe(operator)
+        self._name, self._key = operator_folder.own_key(self._data, file)
+        if host:
+            self._old = operator_folder.own_files(self._data)
+            if host not in (hosts := self._old.agreement.machines):
+                raise RefusedError(f"the exchange has no machine {host}, only {', '.join(hosts)}")
+        proposing.bucket_access(file.backups, operator)
+        self._vault = VaultWork(file, self._person)
+        markets = proposing.markets_beside(path, file, is_in_use=self._old is not None)
+        saved = None if anew else self._saved(text, markets, host)
+        agreement = saved.agreement if saved else self._propose(text, markets, host)
+        self._proposal = agreement.proposal
+        self._needs = needs_of(self._proposal, self._data)
+        self._hosts = [host] if host else list(self._needs)
+        self._others = {name: key for name, key in file.operators.items() if name != self._name}
+        invited = {name: secrets.token_bytes(32) for name in (*self._hosts, *self._others)}
+        self._progress = saved or Progress(agreement, invited, dict(self._others))
+        self._letters = Letters(self._progress, operator, self._key)
+
+    def _saved(self, text: str, markets: dict[str, bytes], host: str) -> Progress | None:
+        saved = saved_progress(self._data)
+        if saved is None:
+            return None
+        was = saved.agreement.proposal
+        if (was.text, was.markets, was.replaced, was.is_new) == (
+            text,
+            markets,
+            host,
+            not self._old,
+        ):
+            if was.restore and self._old:  # It may be the safe of this restore, for the next.
+                if self._old.agreement.proposal.store == was.store:
+                    operator_folder.require_no_exchange(self._data)
+                review.check_proposal(saved.agreement, self._old)
+            return saved
+        if not saved.is_done:
+            raise RefusedError(
+                f"{was.title} has begun with other files or options. Repeat it with those, or add "
+                "--anew, after which everybody needs a new invitation"
+            )
+        return None
+
+    def _propose(self, text: str, markets: dict[str, bytes], host: str) -> Agreement:
+        if not host:
+            operator_folder.require_no_exchange(self._data)
+        if self._old is None:
+            self._vault.check_terms()
+        agreement = proposing.propose(text, markets, self._name, self._operator, self._old, host)
+        review.check_proposal(agreement, self._old)
+        return agreement
+
+    def run(self) -> Waits[Agreement]:
+        progress, tell = self._progress, self._person.tell
+        self._letters.write("answers")
+        file = self._letters.invite(self._others)
+        if progress.is_done:
+            again = " To replace the machine once more, add --anew." * bool(self._proposal.replaced)
+            tell(f"This was done before. Only the links in {file} were renewed.{again}")
+            return progress.agreement
+        self._person.passphrase()
+        for line in review.describe(self._proposal, self._old):
+            tell(line)
+        tell(f"Send each person their line of {file}, over an encrypted channel.")
+        if self._proposal.is_new and not progress.agreement.vault and (lack := self._missing_gas()):
+            tell(f"The launch needs {lack}. Send it on chain {self._file.vault.chain_id}.")
+        for awaited in self._steps():
+            yield from self._write(awaited)
+            yield awaited
+            yield from retried("the bucket", self._letters.read)
+        progress.is_done = True
+        yield from self._write("nothing")
+        return progress.agreement
+
+    def _write(self, awaited: str) -> Waits[None]:
+        # Without the reason of a failure, which may name this operator's providers.
+        return retried("the bucket", lambda: self._letters.write(awaited.partition(" (")[0]))
+
+    def _steps(self) -> Waits[None]:
+        progress = self._progress
+        if not progress.agreement.machines:
+            yield from self._await_machines(Stage.JOINED, "to run `quorumbook join`")
+            self._list_keys()
+        if not progress.is_compared:
+            yield f"{self._name} to compare the fingerprint"
+            compare_fingerprint(progress.agreement, self._operator)
+            progress.is_compared = True
+        if not progress.agreement.vault:
+            yield from self._deploy()
+        if "approved" not in progress.signatures:
+            yield from retried("the chain", lambda: self._vault.check(progress.agreement))
+            signatures = yield from self._await_operators("approved", "to run `quorumbook approve`")
+            self._share_secrets()
+            progress.signatures["approved"] = signatures
+        yield from self._await_machines(Stage.INSTALLED, "to install, with `quorumbook join`")
+        progress.are_installed = True
+        if not progress.is_checked:
+            if self._proposal.is_new:
+                wallets = [progress.agreement.keys[name] for name in self._gas_wallets()]
+                yield from retried("the chain", lambda: self._vault.pay_gas(wallets, self._payer()))
+            voting = Voting(self._operator, progress.agreement, is_first=True)
+            yield from until_done("the exchange", voting.step)
+            progress.is_checked = True
+        if "checked" not in progress.signatures:
+            what = "to check the exchange, with `quorumbook approve`"
+            progress.signatures["checked"] = yield from self._await_operators("checked", what)
+        yield from self._await_machines(Stage.STARTED, "to start, with `quorumbook join`")
+        yield from until_done("the nodes", self._unconfirmed_nodes)
+        if not self._proposal.replaced:
+            yield from until_done("the bucket", self._missing_backup)
+
+    def _await_machines(self, stage: Stage, what: str) -> Waits[None]:
+        answers = self._progress.answers
+        while late := [h for h in self._hosts if h not in answers or answers[h].stage < stage]:
+            yield f"{', '.join(late)} {what}"
+
+    def _await_operators(self, purpose: Purpose, what: str) -> Waits[dict[str, bytes]]:
+        """Return enough signatures. A launch needs all, which shows that each key works."""
+        agreement, answers = self._progress.agreement, self._progress.answers
+        needs_all = self._proposal.is_new
+        found = {messages.public_of(self._key): agreement.sign(purpose, self._key)}
+        while True:
+            for name in self._others.keys() & answers.keys():
+                found[self._others[name]] = answers[name].signatures.get(purpose, b"")
+            valid = agreement.signed_by(purpose, found, found)
+            late = [name for name, key in self._others.items() if key not in valid]
+            if not late or (len(valid) >= QUORUM and not needs_all):
+                return {key: found[key] for key in valid}
+            yield f"{(' and ' if needs_all else ' or ').join(late)} {what}"
+
+    def _list_keys(self) -> None:
+        progress = self._progress
+        old = self._old.agreement if self._old and self._proposal.replaced else None
+        machines = dict(old.machines) if old else {}
+        for host in self._hosts:
+            machines[host] = MachineKeys(progress.identities[host], progress.answers[host].keys)
+        agreement = structs.replace(progress.agreement, machines=machines)
+        check_keys(agreement, self._needs)
+        if old:
+            review.check_other_machines(agreement, old, self._data)
+        progress.agreement = agreement
+
+    def _payer(self) -> LocalAccount:
+        """Return a wallet that holds only gas, so that nobody exports the key of their own."""
+        file = self._data / GAS_KEY
+        return local_account(read_key(file) if file.exists() else make_key(file))
+
+    def _gas_wallets(self) -> list[str]:
+        keys = (key for needs in self._needs.values() for key in needs.keys)
+        return [one.name for one in keys if one.kind == "wallet" and one.name != "maker-wallet"]
+
+    def _missing_gas(self) -> str:
+        return self._vault.missing_gas(self._payer(), GAS_WEI * (len(self._gas_wallets()) + 1))
+
+    def _deploy(self) -> Waits[None]:
+        """Deploy the vault. One that a killed command has left is never used: nobody signs it."""
+        yield from until_done("the chain", self._missing_gas)
+        progress = self._progress
+        address, block = self._vault.deploy(progress.agreement, self._payer())
+        progress.agreement = structs.replace(progress.agreement, vault=address, vault_block=block)
+        self._letters.save()
+
+    def _share_secrets(self) -> None:
+        progress, data = self._progress, self._data
+        own = proposing.operators_secrets(data, is_first=True)
+        operator_folder.write_folder(data, progress.agreement, own)
+        operator_folder.write_operator_safe(data, self._person)
+        shares = dict.fromkeys(self._others, proposing.operators_secrets(data, is_first=False))
+        for host in self._hosts:
+            needs = self._needs[host]
+            shares[host] = proposing.machines_secrets(self._operator, self._proposal, host, needs)
+        for name, share in shares.items():
+            progress.sealed[name] = messages.seal(share, progress.identities[name])
+
+    def _unconfirmed_nodes(self) -> str:
+        deployment = open_deployment(self._data)
+        for number, status in poll_status(deployment).items():
+            if (host := deployment.member(number).host) not in self._hosts:
+                continue
+            if status is None or status.recovering:
+                return f"the node on {host} to catch up"
+            own = status.confirmation
+            if own.waits_for or not (own.has_key and own.stated_index):
+                return f"the node on {host} to confirm the log (`quorumbook doctor` says more)"
+        return ""
+
+    def _missing_backup(self) -> str:
+        """Return "" once a restore would work with the operators' new safes."""
+        address, replicas = self._proposal.store, replicas_of(self._progress.agreement)
+        key = proposing.operators_secrets(self._data, is_first=False).backup_key
+        store = restored_data.open_backups(address, key, self._person.environment)
+        quiet = changed(self._person, tell=lambda _: None)
+        try:
+            restored_data.confirmed_point(store, replicas, self._data, quiet)
+        except StoreError:  # Until statements are stored, its message would speak of a forgery.
+            return f"a confirmed backup in {address} (the units quorumbook-backup@N make it)"
+        return ""

@@ -1,0 +1,126 @@
+"""The first operator's side of the bucket: it writes a letter to each guest, and reads answers."""
+
+from collections.abc import Mapping
+from datetime import timedelta
+from pathlib import Path
+from typing import Final
+
+from msgspec import Struct
+from nacl.signing import SigningKey
+
+from quorumbook.cluster.backups.files import MissingFileError
+from quorumbook.cluster.backups.store import open_files
+from quorumbook.cluster.launch import invitations, messages
+from quorumbook.cluster.launch.invitations import Invitation
+from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Purpose
+from quorumbook.cluster.launch.people import Operator
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.secret_files import replace
+
+_FILE: Final = "launch.json"
+_ANSWER_BYTES_MAX: Final = 1 << 20
+
+
+class Progress(Struct):
+    """All that the first operator knows. It is saved before any letter tells of it."""
+
+    agreement: Agreement
+    invited: dict[str, bytes]
+    """The secret of each invitation."""
+    identities: dict[str, str]
+    """Whose answers count: an operator's key, or that of the first machine that has answered."""
+    answers: dict[str, Answer] = {}
+    is_compared: bool = False
+    signatures: dict[Purpose, dict[str, bytes]] = {}
+    sealed: dict[str, bytes] = {}
+    are_installed: bool = False
+    is_checked: bool = False
+    is_done: bool = False
+
+
+def saved_progress(data: Path) -> Progress | None:
+    """Return how far the last `launch` in a folder has come."""
+    file = data / _FILE
+    return messages.decode(file.read_bytes(), Progress, file) if file.exists() else None
+
+
+class Letters:
+    """Methods raise StoreError or OSError if the bucket fails."""
+
+    def __init__(self, progress: Progress, operator: Operator, key: SigningKey) -> None:
+        self._progress, self._operator, self._key = progress, operator, key
+        proposal = progress.agreement.proposal
+        address = f"{proposal.file.backups.rstrip('/')}/invitations/{proposal.id}"
+        self._files = open_files(address, operator.person.environment)
+        self._files.create()
+        self._places = {name: number for number, name in enumerate(sorted(progress.invited))}
+        life, digest = timedelta(days=invitations.DAYS), messages.digest_of(proposal)
+        self._invitations = {
+            name: Invitation(
+                name,
+                digest,
+                progress.invited[name],
+                self._files.link("GET", f"{place}.letter", life),
+                self._files.link("PUT", f"{place}.answer", life),
+            )
+            for name, place in self._places.items()
+        }
+        self._saved = b""
+        self._written: dict[str, bytes] = {}
+        self._warnings: set[str] = set()
+
+    def invite(self, operators: Mapping[str, str]) -> Path:
+        """Write the file of invitations."""
+        lines = [
+            f"{name}: quorumbook {'approve' if name in operators else 'join'} {one.text}\n"
+            for name, one in self._invitations.items()
+        ]
+        file = self._operator.data / invitations.FILE
+        replace(file, "\n".join(lines).encode())
+        return file
+
+    def save(self) -> None:
+        """Save the progress, if it has changed."""
+        if (content := messages.encode(self._progress)) != self._saved:
+            replace(self._operator.data / _FILE, content)
+            self._saved = content
+
+    def write(self, awaited: str) -> None:
+        """Write the letters that have changed."""
+        self.save()
+        progress = self._progress
+        first_web = progress.answers.get(progress.agreement.proposal.file.hosts.web[0], Answer())
+        for name, invitation in self._invitations.items():
+            letter = Letter(
+                progress.agreement,
+                awaited,
+                progress.identities.get(name, ""),
+                progress.signatures,
+                progress.sealed.get(name, b""),
+                first_web.web_keys.get(name, b""),
+                progress.are_installed,
+                progress.is_done,
+            )
+            if (digest := messages.digest_of(letter)) != self._written.get(name):
+                content = invitation.wrap(letter, self._key)
+                self._files.write(f"{self._places[name]}.letter", content)
+                self._written[name] = digest
+
+    def read(self) -> None:
+        """Take the new answers. A false one is reported, and does not count."""
+        for name in self._invitations:
+            try:
+                self._progress.answers[name] = self._answer_of(name)
+            except MissingFileError:
+                continue
+            except RefusedError as error:
+                if str(error) not in self._warnings:
+                    self._warnings.add(str(error))
+                    self._operator.person.warn(str(error))
+
+    def _answer_of(self, name: str) -> Answer:
+        content = next(self._files.parts(f"{self._places[name]}.answer"), b"")
+        writer, answer = self._invitations[name].unwrap(content[:_ANSWER_BYTES_MAX], Answer)
+        if self._progress.identities.setdefault(name, writer) != writer:
+            raise RefusedError(f"a second key has used the invitation of {name}: was it stolen?")
+        return answer

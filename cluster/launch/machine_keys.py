@@ -1,0 +1,82 @@
+"""The secret keys of a machine: new ones, those from its safe, and its file for the safe."""
+
+import re
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Final
+
+from quorumbook.cluster.launch.key_lists import kinds_of
+from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.launch.messages import SIGNER, Agreement
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, write_safe
+from quorumbook.cluster.launch.settings import Needs
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.deployment import read_key
+from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, new_secret, read_own_keys
+
+HOST: Final = "host"
+_RENEWED: Final = re.compile(r"(settler|stopper)-\d+")
+"""These keys end with their machine, so no safe has them."""
+_GAS: Final = re.compile(r"settler-\d+-wallet")
+
+
+def choose_keys(
+    host: str, needs: Needs, proposed: Agreement, safe: Safe | None, *, allows_new: bool
+) -> dict[str, bytes]:
+    """Return the keys that a machine brings along, by name. Raises RefusedError."""
+    proposal = proposed.proposal
+    if safe is not None:
+        if proposal.is_new:
+            raise RefusedError("this invitation is for a new exchange: leave --safe out")
+        safe.require_exchange(proposed)
+        if (owner := safe.read(HOST).decode()) != host and proposal.replaced:
+            raise RefusedError(f"{safe.origin} is the file of {owner}, not of {host}")
+    elif not proposal.is_new and not allows_new:
+        raise RefusedError(
+            f"{proposal.title} needs the lost machine's file: add --safe FILE. If there is none, "
+            "add --new-keys"
+        )
+    kept = {
+        name: (safe.files if safe else {}).get(_file_of(name), b"")
+        for name in kinds_of(needs, with_copies=bool(proposal.replaced))
+    }
+    missing = [name for name in kept if not kept[name] and not _RENEWED.fullmatch(name)]
+    if proposal.replaced and DATABASE_LOGIN in missing:
+        raise RefusedError("a web machine of a running exchange needs its old keys: add --safe")
+    if missing and safe and not allows_new:
+        raise RefusedError(
+            f"{safe.origin} lacks these keys: {', '.join(missing)}. Use the file of the machine "
+            "that ran these programs. If there is none, add --new-keys"
+        )
+    return {name: bytes.fromhex(text.decode()) or new_secret() for name, text in kept.items()}
+
+
+def _file_of(name: str) -> str:
+    """Return a key's name in the safe. A restored node may have another number."""
+    return f"keys/{_GAS.sub('settler-wallet', name)}.key"
+
+
+def write_machine_safe(machine: Machine, person: Person) -> Path:
+    """Write a file for the safe with the keys that are installed now."""
+    wanted = read_own_keys(machine.data)
+    places = {one.name: machine.data / one.file for one in wanted.keys}
+    if machine.signer_key.exists():
+        places[SIGNER] = machine.signer_key
+    files = {name: (machine.settings / name).read_bytes() for name in (PUBLIC_FILE, AGREEMENT)}
+    for name, place in places.items():
+        if not _RENEWED.fullmatch(name):
+            files[_file_of(name)] = key_text(bytes(read_key(place)))
+    return write_safe(wanted.host, {**files, HOST: wanted.host.encode()}, person)
+
+
+def require_no_other_signer(machine: Machine, keys: Mapping[str, bytes]) -> None:
+    """Raise RefusedError if the installation would replace a signer's key."""
+    file = machine.signer_key
+    if SIGNER in keys and file.exists() and bytes(read_key(file)) != keys[SIGNER]:
+        raise RefusedError(f"{file} is another key, which a vault may need. Move its folder away")
+
+
+def key_text(secret: bytes) -> bytes:
+    """Return the content of a key's file."""
+    return f"{secret.hex()}\n".encode()

@@ -1,0 +1,84 @@
+"""An operator's folder: what `create` leaves there, the public file, and the last agreement."""
+
+from pathlib import Path
+from typing import Final
+
+from nacl.signing import SigningKey
+from quorumbook.cluster.machines.exchange_file import ExchangeFile
+
+from quorumbook.cluster.backups import backup_key
+from quorumbook.cluster.backups.restore_point import write_point
+from quorumbook.cluster.launch import safes
+from quorumbook.cluster.launch.installing import replicas_of
+from quorumbook.cluster.launch.messages import Agreement, Secrets, encode, public_of
+from quorumbook.cluster.launch.people import Operator, Person
+from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe
+from quorumbook.cluster.launch.settings import Local, scratch_in, write_folders
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.deployment import holds_cluster, read_key
+from quorumbook.cluster.machines.kept_keys import KeptKeys
+from quorumbook.cluster.machines.signing_record import record_signing
+from quorumbook.node.confirmation import replica_keys
+
+KEY: Final = "operator.key"
+_WRITTEN: Final = ("node-*/**/*", "history/address", "roles.toml", replica_keys.FILE)
+_KEPT: Final = (*_WRITTEN, "*.key", "*.toml", "keys/*", "authority/*", "restored.json", AGREEMENT)
+
+
+def own_files(data: Path) -> Safe:
+    """Return what a new file for the safe would have."""
+    return Safe(safes.files_in(data, *_KEPT), data)
+
+
+def old_safe(operator: Operator) -> Safe | None:
+    """Open the safe that was named, if any. A folder without a key gets the safe's."""
+    if operator.person.safe is None:
+        return None
+    safe = safes.open_safe(operator.person.safe, operator.person)
+    if not (operator.data / KEY).exists():
+        safes.write_files(operator.data, {KEY: safe.read(KEY)})
+    return safe
+
+
+def own_key(data: Path, file: ExchangeFile) -> tuple[str, SigningKey]:
+    """Return the operator's name and key. Raises DeploymentError."""
+    if not (data / KEY).exists():
+        raise RefusedError(
+            f"there is no {data / KEY}: name your folder with --data or QUORUMBOOK_DATA. For a "
+            "restore, add --safe FILE"
+        )
+    key = read_key(data / KEY)
+    for name, public in file.operators.items():
+        if public == public_of(key):
+            return name, key
+    raise RefusedError(f"[operators] does not have your public key, {public_of(key)}")
+
+
+def require_no_exchange(data: Path) -> None:
+    """Raise RefusedError if a launch or a restore would replace the files of an exchange."""
+    if holds_cluster(data):
+        raise RefusedError(f"{data} has an exchange already: name a new folder with --data")
+
+
+def write_folder(data: Path, agreement: Agreement, secrets: Secrets) -> None:
+    """Write what commands need to reach the exchange, and what its restore needs."""
+    proposal = agreement.proposal
+    with scratch_in(data) as scratch:
+        root = write_folders(scratch, agreement, secrets, Local()).deployment.root
+        record_signing(root, KeptKeys(replicas=replicas_of(agreement)))
+        if proposal.replaced:
+            files = safes.files_in(root, "roles.toml", replica_keys.FILE)
+        else:
+            files = safes.files_in(root, *_WRITTEN, "authority/authorities.pem")
+            files[backup_key.FILE] = f"{secrets.backup_key}\n".encode()
+    if proposal.restore:  # With it, each vote to end the halt checks the vault.
+        write_point(data, proposal.restore.point)
+    files |= {PUBLIC_FILE: proposal.text.encode(), AGREEMENT: encode(agreement)}
+    safes.write_files(data, files)
+
+
+def write_operator_safe(data: Path, person: Person) -> Path:
+    """Write a file for the safe with the folder as it is now."""
+    own = own_files(data)
+    name, _ = own_key(data, own.file)
+    return safes.write_safe(name, own.files, person)

@@ -1,0 +1,36 @@
+"""What the procedures need from the person who runs them."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+
+@dataclass(frozen=True, slots=True)
+class Person:
+    """An operator, or the administrator of a machine."""
+
+    environment: Mapping[str, str]
+    """Has QUORUMBOOK_RPC, and the first operator's AWS_ variables."""
+    tell: Callable[[str], None]
+    passphrase: Callable[[], str]
+    """Of the files for the safe."""
+    safes: Path
+    """The folder that gets a new file for the safe."""
+    safe: Path | None = None
+    """The file of the lost machine."""
+    check_release: Callable[[str], None] = lambda _: None
+    """Raises DeploymentError unless this program is the release with that hash."""
+
+    def warn(self, text: str) -> None:
+        """Show a warning."""
+        self.tell(f"warning: {text}")
+
+
+@dataclass(frozen=True, slots=True)
+class Operator:
+    """A person with an operator's key."""
+
+    data: Path
+    person: Person
+    heard: Callable[[str], str]
+    """Gets the right fingerprint, and returns the one that the administrators have read out."""

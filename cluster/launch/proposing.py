@@ -1,0 +1,173 @@
+"""The first operator makes a proposal, and the secrets that several machines share."""
+
+import secrets
+import time
+from pathlib import Path
+from typing import Final
+
+from msgspec import structs
+from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
+
+from quorumbook.cluster.backups import backup_key
+from quorumbook.cluster.backups.files import is_address
+from quorumbook.cluster.backups.s3_settings import S3Settings
+from quorumbook.cluster.deploy import database_roles
+from quorumbook.cluster.launch import restored_data
+from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Secrets, decode, encode
+from quorumbook.cluster.launch.people import Operator
+from quorumbook.cluster.launch.review import store_of
+from quorumbook.cluster.launch.safes import Safe, write_files
+from quorumbook.cluster.launch.settings import Needs, genesis_of, scratch_in
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local import deployment
+from quorumbook.cluster.local.certificates import Certificates
+from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_series
+from quorumbook.cluster.machines.program_settings import environment
+from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.node.confirmation import replica_keys
+from quorumbook.node.tls.files import CLIENTS, PEERS
+
+_PASSWORDS: Final = "authority/passwords.json"
+_CLUSTER_KEY: Final = "authority/cluster.key"
+_AUTHORITIES: Final = "authority/authorities.pem"
+_OLD_BACKUP_KEY: Final = "old-backup.key"
+_MARKETS_BYTES_MAX: Final = 8 << 20
+
+
+def markets_beside(path: Path, file: ExchangeFile, *, is_in_use: bool) -> dict[str, bytes]:
+    """Return the markets file that the public file names, and its pictures."""
+    if not file.markets:
+        return {}
+    markets = read_markets_file(path.parent / file.markets, is_in_use=is_in_use)
+    found = {str(name): picture for name, picture in pictures_of_series(markets).items()}
+    found[name_on_machines(markets)] = markets.path.read_bytes()
+    if sum(map(len, found.values())) > _MARKETS_BYTES_MAX:
+        raise RefusedError(f"{markets.path} and the pictures of its series have more than 8 MiB")
+    return found
+
+
+def propose(
+    text: str, markets: dict[str, bytes], name: str, operator: Operator, old: Safe | None, host: str
+) -> Agreement:
+    """Propose a launch; with `old` a restore; with `host` too, that machine's replacement."""
+    data, file = operator.data, parse_exchange(text, "the public file")
+    if host:
+        _check_replaceable(data, host)
+    else:
+        _make_secrets(data, file)
+    own_id = f"{time.strftime('%Y%m%d', time.gmtime())}-{secrets.token_hex(4)}"
+    proposal = Proposal(
+        id=own_id,
+        first_operator=name,
+        text=text,
+        markets=markets,
+        genesis=genesis_of(file, secrets.token_bytes(deployment.CLUSTER_ID_SIZE), name).encode(),
+        authorities=(data / _AUTHORITIES).read_bytes(),
+        store=store_of(file.backups, own_id),
+        backup_key=backup_key.read_key(data / backup_key.FILE).public.hex(),
+    )
+    if old is None:
+        return Agreement(proposal)
+    before = old.agreement
+    lost = (one.keys for at, one in before.machines.items() if host in {"", at})
+    stoppers = tuple(keys[one] for keys in lost for one in keys if one.startswith("stopper-"))
+    restore = None if host else _find_point(operator, old, file)
+    proposal = structs.replace(
+        proposal,
+        genesis=before.proposal.genesis,
+        store=before.proposal.store if host else proposal.store,
+        restore_number=restore.point.restored_ns if restore else before.proposal.restore_number,
+        restore=restore,
+        replaced=host,
+        old_stoppers=stoppers,
+    )
+    return Agreement(proposal, {}, file.vault.address or before.vault, before.vault_block)
+
+
+def _make_secrets(data: Path, file: ExchangeFile) -> None:
+    """Make those that are missing. None has left this folder yet."""
+    if not (data / "authority").exists():
+        with scratch_in(data) as scratch:
+            Certificates(scratch, ()).make()
+            passwords = encode(database_roles.new_passwords())
+            key = secrets.token_bytes(deployment.CLUSTER_KEY_SIZE)
+            write_files(scratch, {_PASSWORDS: passwords, _CLUSTER_KEY: key})
+            (scratch / "authority").rename(data / "authority")
+    secret = (backup_key.key_in(data) or backup_key.BackupKey.new()).secret
+    if not secret or not (data / _PASSWORDS).exists():
+        raise RefusedError(f"{data} has keys of another exchange: name a new folder with --data")
+    whole = backup_key.BackupKey.of_secret(secret, encrypts=file.encrypt_backups)
+    backup_key.write_key(data / backup_key.FILE, whole)
+
+
+def _find_point(operator: Operator, old: Safe, file: ExchangeFile) -> Restore:
+    person, replicas = operator.person, old.read(replica_keys.FILE)
+    # By the file, so that a copy of the backups in another bucket can be restored.
+    address = store_of(file.backups, old.agreement.proposal.store.rpartition("/")[2])
+    key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin).for_reading()
+    backup_key.write_key(operator.data / _OLD_BACKUP_KEY, key)
+    store = restored_data.open_backups(address, key.line, person.environment)
+    point = restored_data.confirmed_point(store, replicas, operator.data, person)
+    return Restore(address, replicas, point)
+
+
+def _check_replaceable(data: Path, host: str) -> None:
+    if not (data / _PASSWORDS).exists():
+        raise RefusedError("only the operator who ran the last `launch` can replace a machine")
+    cluster = deployment.open_deployment(data)
+    running = [one for one in poll_status(cluster).values() if one]
+    if cluster.members_version or any(one.members.version for one in running):
+        raise RefusedError("the members have changed since the launch: see `quorumbook members`")
+    if any(cluster.member(one.node).host == host for one in running):
+        raise RefusedError(f"the node on {host} still runs. Switch that machine off for good")
+    if not any(one.leader for one in running):
+        raise RefusedError("no node leads. If most nodes are lost, restore with --safe")
+
+
+def bucket_access(address: str, operator: Operator) -> Secrets:
+    """Return what lets this shell reach the bucket. Raises DeploymentError."""
+    if not is_address(address):
+        return Secrets()
+    if operator.person.environment.get("AWS_SESSION_TOKEN"):
+        raise RefusedError("backups need a key of the bucket that does not expire, not a session's")
+    settings = S3Settings(address, operator.person.environment)
+    environment(settings.portable_variables())  # Units must be able to read them.
+    return Secrets(bucket=settings.portable_variables(), bucket_authorities=settings.authorities())
+
+
+def operators_secrets(data: Path, *, is_first: bool) -> Secrets:
+    """Return an operator's. With them, each can restore the exchange."""
+    key, role = backup_key.read_key(data / backup_key.FILE), database_roles.OPERATOR
+    line = (key if is_first else key.for_reading()).line
+    return Secrets(passwords={role: _passwords(data)[role]}, backup_key=line)
+
+
+def machines_secrets(operator: Operator, proposal: Proposal, host: str, needs: Needs) -> Secrets:
+    """Return those that one machine needs."""
+    data, found = operator.data, Secrets()
+    key = backup_key.read_key(data / backup_key.FILE)
+    reads = needs.runs("postgresql") and not proposal.is_new
+    reads = reads or (needs.runs("node") and proposal.restore is not None)
+    if reads or needs.runs("backup") or needs.runs("backup-trial"):
+        old = backup_key.read_key(data / _OLD_BACKUP_KEY) if proposal.restore else key
+        found = structs.replace(
+            bucket_access(proposal.store, operator),
+            backup_key=(key if needs.runs("backup") else key.for_reading()).line,
+            old_backup_key=old.for_reading().line if reads else "",
+        )
+    members = deployment.open_deployment(data).members
+    for member in (one for one in members if one.host == host):
+        issued = Certificates(data, members).files_for(member)
+        found = structs.replace(
+            found,
+            cluster_key=(data / _CLUSTER_KEY).read_bytes(),
+            peer_certificate=issued[PEERS],
+            client_certificate=issued[CLIENTS],
+        )
+    passwords = _passwords(data)
+    return structs.replace(found, passwords={role: passwords[role] for role in needs.passwords})
+
+
+def _passwords(data: Path) -> dict[str, str]:
+    return decode((data / _PASSWORDS).read_bytes(), dict[str, str], data / _PASSWORDS)

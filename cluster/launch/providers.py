@@ -1,0 +1,47 @@
+"""Each operator and administrator names chain providers of their own."""
+
+import json
+from typing import Final
+
+from quorumbook.cluster.machines.exchange_file import ExchangeFile
+
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.machines.program_settings import environment
+from quorumbook.config.chain_providers import are_providers, company, provider_name, provider_urls
+from quorumbook.config.outgoing.blocking import fetch
+from quorumbook.config.outgoing.messages import Request
+
+VARIABLE: Final = "QUORUMBOOK_RPC"
+_QUESTION: Final = b'{"jsonrpc":"2.0","id":1,"method":"eth_chainId","params":[]}'
+_SECONDS: Final = 30.0
+
+
+def checked_providers(file: ExchangeFile, person: Person) -> tuple[str, ...]:
+    """Return a person's providers. One of three may be down. Raises DeploymentError."""
+    text, vault = person.environment.get(VARIABLE, ""), file.vault
+    urls = provider_urls(text)
+    if not are_providers(text) or len(set(map(company, urls))) < vault.providers:
+        raise RefusedError(
+            f"set {VARIABLE} to the https:// addresses of {vault.providers} different providers of "
+            f"chain {vault.chain_id}, with spaces between them. Choose them yourself"
+        )
+    environment({VARIABLE: " ".join(urls)})  # Units must be able to read it.
+    chains = {url: _chain_of(url) for url in urls}
+    for url, chain in chains.items():
+        if chain is None:
+            person.warn(f"the provider {provider_name(url)} does not answer, or refuses its key")
+        elif chain != vault.chain_id:
+            raise RefusedError(f"{provider_name(url)} serves chain {chain}, not {vault.chain_id}")
+    if sum(chain is not None for chain in chains.values()) < min(2, len(urls)):
+        raise RefusedError(f"too few providers in {VARIABLE} answer")
+    return urls
+
+
+def _chain_of(url: str) -> int | None:
+    headers = {"Content-Type": "application/json"}
+    try:
+        answer = fetch(Request(url, "POST", _QUESTION, headers, _SECONDS, is_idempotent=True))
+        return int(json.loads(answer.content)["result"], 16)
+    except (OSError, ValueError, LookupError, TypeError):
+        return None

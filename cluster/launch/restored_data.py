@@ -1,0 +1,84 @@
+"""Reads the backups for a restore. Each node does so itself, and believes only the old replicas."""
+
+import time
+from collections.abc import Mapping
+from contextlib import closing
+from pathlib import Path
+
+from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
+from quorumbook.cluster.backups import database_restore, restoring
+from quorumbook.cluster.backups.backup_key import parse_key
+from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
+from quorumbook.cluster.backups.restore_point import RestorePoint, write_point
+from quorumbook.cluster.backups.store import Store, open_files
+from quorumbook.cluster.deploy.restored_history import align_history
+from quorumbook.cluster.launch.messages import Restore
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.settings import scratch_in
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.output.progress import Progress
+from quorumbook.node.confirmation import restores
+from quorumbook.node.confirmation.replica_keys import decode_replica_keys
+
+
+def open_backups(address: str, key: str, variables: Mapping[str, str]) -> Store:
+    """Return a store of which only files with that key's signature count."""
+    return Store(open_files(address, variables), parse_key(key, "the safe"))
+
+
+def _replay(store: Store, replicas: bytes, scratch: Path, person: Person) -> restoring.Reached:
+    keys, last = decode_replica_keys(replicas), restores.restore_in(replicas)
+    confirmed = ConfirmedLog(store, keys, person.warn, last)
+    with Progress() as progress:
+        return restoring.replay_confirmed(store, scratch, progress, person.warn, confirmed)
+
+
+def confirmed_point(store: Store, replicas: bytes, folder: Path, person: Person) -> RestorePoint:
+    """Return the last point that the replicas have confirmed. Raises StoreError."""
+    with scratch_in(folder) as scratch:
+        reached = _replay(store, replicas, scratch, person)
+        return restoring.point_of(store, reached, halted=True, is_verified=True)
+
+
+def restore_node(store: Store, restore: Restore, node: Path, folder: Path, person: Person) -> None:
+    """Give a new node's folder the approved state. Raises DeploymentError."""
+    point = restore.point
+    with scratch_in(folder, "backups") as scratch:
+        state = _replay(store, restore.replicas, scratch, person).state
+        found = (state.digests().index, state.stamp_ns, state.chain_digest.hex())
+        if found != (point.log_index, point.stamp_ns, point.chain_digest):
+            raise RefusedError(
+                f"the replicas confirm another state, at index {found[0]}, than the approved one "
+                f"at {point.log_index}. Either the old exchange still writes to {store.address}, "
+                "or that point is FORGED"
+            )
+        # All nodes must get the same state and number, so none uses its own clock.
+        state.halt(point.restored_ns)
+        state.write_nodes([node], scratch)
+    replace(node / restores.FILE, restores.restore_line(point.restored_ns))
+    write_point(node, point)
+
+
+def restore_database(
+    store: Store,
+    point: RestorePoint | None,
+    address: str,
+    folder: Path,
+    person: Person,
+    *,
+    has_history: bool,
+) -> None:
+    """Add what a database lacks. Without a point, the exchange still runs."""
+    with (
+        scratch_in(folder, "backups") as scratch,
+        closing(open_database(address, limits=MAINTENANCE_LIMITS)) as database,
+        Progress() as progress,
+    ):
+        database_restore.require_own(database, database_restore.cluster_of(store, point))
+        tables = database_restore.restore_tables(store, database, point, scratch, person.warn)
+        minutes = (time.time_ns() - tables.copied_ns) // (60 * 10**9)
+        person.tell(f"{tables.keys.valid:,} API keys are valid, as of {minutes:,} minutes ago.")
+        if point is not None and has_history:
+            done = align_history(store, database, point, scratch, progress, person.warn)
+            person.tell(f"History: {done}.")

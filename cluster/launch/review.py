@@ -1,0 +1,139 @@
+"""What each operator checks and reads before signing a proposal."""
+
+import time
+from difflib import ndiff
+from pathlib import Path
+from typing import Final
+
+from msgspec import structs, to_builtins
+
+from quorumbook.cluster.backups import backup_key
+from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore
+from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
+from quorumbook.cluster.launch.settings import genesis_of
+from quorumbook.cluster.launch.voting import active_keys
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
+from quorumbook.cluster.output.times import at_text
+from quorumbook.node.confirmation import replica_keys
+from quorumbook.node.domain.terms import Role
+
+_CLOCKS_DIFFER_NS: Final = 300 * 10**9
+_WINDOWS_STAND_NS: Final = 86_400 * 10**9
+
+
+def check_proposal(proposed: Agreement, old: Safe | None) -> None:
+    """Check what no person can see in the file. `old` has the operator's own earlier files."""
+    proposal = proposed.proposal
+    file = proposal.file
+    if file.kind != "real":
+        raise RefusedError('only kind = "real" is launched this way: see `quorumbook create`')
+    if not proposal.replaced and proposal.store != store_of(file.backups, proposal.id):
+        raise RefusedError("the backups would go to another place than the file names")
+    if proposal.is_new:
+        _check_launch(proposal, old)
+        return
+    if old is None:
+        raise RefusedError("a restore needs the file from your safe: add --safe FILE")
+    old.require_exchange(proposed)
+    if file.operators != old.file.operators:
+        raise RefusedError(
+            f"[operators] differs from {PUBLIC_FILE} in {old.origin}. If an operator's key was "
+            "replaced, correct your copy: see `quorumbook safe --help`"
+        )
+    vault = file.vault.address or old.agreement.vault
+    if (proposed.vault, file.vault.chain_id) != (vault, old.file.vault.chain_id):
+        raise RefusedError(f"the exchange has the vault {vault} on chain {old.file.vault.chain_id}")
+    if proposal.replaced:
+        _check_replacement(proposal, old)
+    elif proposal.restore:
+        _check_restore(proposal, proposal.restore, old)
+
+
+def store_of(backups: str, proposal_id: str) -> str:
+    """Return where an exchange's backups go. A restored one needs a new place."""
+    return f"{backups.rstrip('/')}/{proposal_id}"
+
+
+def _check_launch(proposal: Proposal, old: Safe | None) -> None:
+    if old is not None:
+        raise RefusedError("this invitation is for a new exchange: leave --safe out")
+    if proposal.file.vault.address:
+        raise RefusedError("a new exchange gets a new vault: delete `address` under [vault]")
+    cluster_id = proposal.genesis[GENESIS_CLUSTER_ID:][:CLUSTER_ID_SIZE].ljust(CLUSTER_ID_SIZE)
+    genesis = genesis_of(proposal.file, cluster_id, proposal.first_operator)
+    if proposal.genesis != genesis.encode() or proposal.restore_number:
+        raise RefusedError("the exchange would begin with another key or limit than the file has")
+
+
+def _check_restore(proposal: Proposal, restore: Restore, old: Safe) -> None:
+    key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin)
+    own = (old.read(replica_keys.FILE), key.public.hex())
+    if (restore.replicas, restore.point.backup_key) != own:
+        raise RefusedError(
+            f"the backups would be verified by other keys than {old.origin} has. Both of you need "
+            "your newest file. If you have them, the proposed state may be FORGED"
+        )
+    point = restore.point
+    if not point.is_halted or proposal.restore_number != point.restored_ns:
+        raise RefusedError("the restored point is not as `launch` writes it")
+    if not point.stamp_ns <= point.restored_ns <= time.time_ns() + _CLOCKS_DIFFER_NS:
+        raise RefusedError(f"the restore is dated {at_text(point.restored_ns)}: check the clocks")
+
+
+def _check_replacement(proposal: Proposal, old: Safe) -> None:
+    before = old.agreement.proposal
+    if structs.replace(proposal.file, release=old.file.release) != old.file:
+        raise RefusedError(
+            f"only `release` may differ from {old.origin / PUBLIC_FILE}: the new machine takes "
+            "the old one's address and programs"
+        )
+    own = (None, before.restore_number, before.store, old.read("authority/authorities.pem"))
+    if (proposal.restore, proposal.restore_number, proposal.store, proposal.authorities) != own:
+        raise RefusedError(f"the backups or the authority differ from those in {old.origin}")
+
+
+def check_other_machines(proposed: Agreement, old: Agreement, data: Path) -> None:
+    """Refuse a replacement that changes the keys of a machine which does not take part."""
+    active, replaced = active_keys(data), proposed.proposal.replaced
+    for host in old.machines.keys() - {replaced}:
+        before, now = old.machines[host].keys, proposed.machines[host].keys
+        # This operator may have missed an earlier replacement, which has revoked the old keys.
+        changed = [name for name in before if before[name] != now[name]]
+        is_renewed = any(now[name] in active for name in changed)
+        if changed and (not is_renewed or any(before[name] in active for name in changed)):
+            raise RefusedError(f"the proposal also changes keys of {host}: {', '.join(changed)}")
+    for number, host in enumerate(proposed.proposal.file.hosts.nodes, 1):
+        if host != replaced and active.get(proposed.keys[f"settler-{number}"]) is not Role.REPLICA:
+            raise RefusedError(f"the proposal does not have the replica key that {host} uses")
+
+
+def describe(proposal: Proposal, old: Safe | None) -> list[str]:
+    """Return what the operator is asked to sign. Values are shown as they were understood."""
+    lines = [f"{proposal.first_operator} proposes {proposal.title} of {proposal.file.url}."]
+    values = _values(to_builtins(proposal.file))
+    if old is not None:
+        changes = ndiff(_values(to_builtins(old.file)), values)
+        values = [one for one in changes if one[0] in "+-"] or ["The file is unchanged."]
+    lines += [f"  {one}" for one in values]
+    if proposal.restore:
+        point = proposal.restore.point
+        until = at_text(point.restored_ns + _WINDOWS_STAND_NS)
+        lines += [
+            f"The exchange goes back to {at_text(point.stamp_ns)}, log index {point.log_index}.",
+            "Check that time: no signature shows whether the end of the backups was deleted.",
+            f"Challenge windows stand still until {until}.",
+        ]
+    return lines
+
+
+def _values(table: dict[str, object], prefix: str = "") -> list[str]:
+    lines = []
+    for name, value in table.items():
+        if isinstance(value, dict):
+            lines += _values(value, f"{name}.")
+        elif isinstance(value, list | tuple):
+            lines += [f"{prefix}{name}: {', '.join(value)}"] * bool(value)
+        elif value != "":
+            lines.append(f"{prefix}{name}: {value}")
+    return lines

@@ -1,0 +1,90 @@
+"""The one encrypted file that each person keeps offline.
+
+An operator's has that operator's folder. A server's has its keys, as `keys init-all` copies them.
+Both have the public file and the agreement.
+"""
+
+import time
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Final
+
+from quorumbook.cluster.local.passphrases import lock, unlock
+from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
+
+from quorumbook.cluster.launch.messages import Agreement, decode, encode
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.secret_files import create, make_folder, replace
+
+PUBLIC_FILE: Final = "exchange.toml"
+AGREEMENT: Final = "agreement.json"
+
+
+class Safe:
+    """The files of a safe. All methods raise RefusedError."""
+
+    def __init__(self, files: Mapping[str, bytes], origin: Path) -> None:
+        self.files: Final = files
+        self.origin: Final = origin
+
+    def read(self, name: str) -> bytes:
+        """Return a file that must be there."""
+        if name not in self.files:
+            raise RefusedError(
+                f"{self.origin} has no {name}. Operators and servers each need their own file, "
+                "from `launch`, `approve` or `join`"
+            )
+        return self.files[name]
+
+    @property
+    def agreement(self) -> Agreement:
+        """The last one that its owner has taken part in."""
+        return decode(self.read(AGREEMENT), Agreement, self.origin)
+
+    @property
+    def file(self) -> ExchangeFile:
+        """Its owner's copy of the public file."""
+        return parse_exchange(self.read(PUBLIC_FILE).decode(), f"{self.origin}: {PUBLIC_FILE}")
+
+    def require_exchange(self, proposed: Agreement) -> None:
+        """Refuse the safe of another exchange."""
+        if self.agreement.proposal.genesis != proposed.proposal.genesis:
+            raise RefusedError(f"{self.origin} belongs to another exchange")
+
+
+def open_safe(path: Path, person: Person) -> Safe:
+    """Return a safe's file, or the folder that `safe open` has made of one."""
+    if path.is_dir():
+        return Safe(files_in(path, "**/*"), path)
+    content = unlock(path.read_bytes(), person.passphrase(), str(path))
+    return Safe(decode(content, dict[str, bytes], path), path)
+
+
+def write_safe(owner: str, files: Mapping[str, bytes], person: Person) -> Path:
+    """Write a new file. No earlier one is replaced: a restore may fail, and need it again."""
+    content = lock(encode(files), person.passphrase())
+    # USB sticks take no colon in a name, and IPv6 addresses have some.
+    name = f"{owner.replace(':', '-')}-{time.strftime('%Y%m%d-%H%M%S', time.gmtime())}"
+    while (file := person.safes / f"{name}.safe").exists():
+        name += "_"
+    create(file, content)
+    person.tell(f"Move {file} into your safe. A restore needs it, and its passphrase.")
+    return file
+
+
+def files_in(folder: Path, *patterns: str) -> dict[str, bytes]:
+    """Return the files that match, by their paths from the folder."""
+    found = (file for pattern in patterns for file in folder.glob(pattern) if file.is_file())
+    return {str(file.relative_to(folder)): file.read_bytes() for file in found}
+
+
+def write_files(folder: Path, files: Mapping[str, bytes]) -> None:
+    """Write files that only their owner can read. Raises RefusedError for a path that leaves."""
+    for name, content in files.items():
+        path = Path(name)
+        if path.is_absolute() or ".." in path.parts:
+            raise RefusedError(f"the file {name!r} would be outside {folder}")
+        for parent in reversed(path.parents):
+            make_folder(folder / parent)
+        replace(folder / path, content)

@@ -1,0 +1,200 @@
+"""Writes the folders of `create` from an agreement.
+
+Everybody does this alone, and keeps one folder. So the first operator chooses no setting that the
+public file does not show.
+"""
+
+import re
+import shutil
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from quorumbook.cluster.machines.exchange_file import ExchangeFile
+
+from quorumbook.cluster.backups.backup_key import parse_key
+from quorumbook.cluster.backups.files import is_address
+from quorumbook.cluster.backups.s3_settings import S3Settings
+from quorumbook.cluster.deploy.database_roles import ROLES
+from quorumbook.cluster.deploy.programs import PROGRAMS
+from quorumbook.cluster.launch.messages import Agreement, Proposal, Secrets
+from quorumbook.cluster.launch.safes import files_in, write_files
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.deployment import Plan, create_deployment, genesis_limits
+from quorumbook.cluster.local.secret_files import make_folder, replace
+from quorumbook.cluster.machines.folders import Folders
+from quorumbook.cluster.machines.kept_keys import KeptKeys
+from quorumbook.cluster.machines.markets import place_markets
+from quorumbook.cluster.machines.own_keys import OwnKey, read_own_keys
+from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, Vault
+from quorumbook.cluster.machines.roles import Roles
+from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.node.domain.genesis import Genesis
+from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.limits import Limit
+from quorumbook.node.tls.files import AUTHORITIES
+
+_NO_PROVIDER: Final = "https://provider.invalid"
+_NO_VAULT: Final = "0x" + "00" * 20
+_MARKETS: Final = ("markets.toml", "markets.csv")
+_PICTURE: Final = re.compile(r".+\.(png|jpe?g|gif|webp|svg)", re.IGNORECASE)
+
+
+class Local(NamedTuple):
+    """What an administrator chooses for one machine."""
+
+    providers: tuple[str, ...] = ()
+    certificate: bytes = b""
+
+
+class Needs(NamedTuple):
+    """What one machine runs, and what it needs for that."""
+
+    parts: list[str]
+    keys: list[OwnKey]
+    passwords: list[str]
+    """The roles in the database."""
+    has_chain: bool
+
+    def runs(self, program: str) -> bool:
+        """Return whether it has a process of a program."""
+        return any(part.partition("@")[0] == program for part in self.parts)
+
+
+def genesis_of(file: ExchangeFile, cluster_id: bytes, first_operator: str) -> Genesis:
+    """Return the genesis of a new exchange."""
+    key = bytes.fromhex(file.operators[first_operator])
+    return Genesis(cluster_id, 0, key, limits_of(file), NEWEST_RULES)
+
+
+def limits_of(file: ExchangeFile) -> tuple[int, ...]:
+    """Return all limits of a new exchange."""
+    limits = list(genesis_limits(file.profile))
+    for name, value in file.limits.items():
+        limits[Limit[name.upper()]] = value
+    return tuple(limits)
+
+
+@contextmanager
+def scratch_in(folder: Path, name: str = "scratch") -> Iterator[Path]:
+    """Yield an empty folder. It may get secrets, so one that a killed command left is deleted."""
+    scratch = folder / name
+    shutil.rmtree(scratch, ignore_errors=True)
+    make_folder(scratch)
+    try:
+        yield scratch
+    finally:
+        shutil.rmtree(scratch)
+
+
+def needs_of(proposal: Proposal, folder: Path) -> dict[str, Needs]:
+    """Return the needs of each host. They are read from its settings, so no list can differ."""
+    with scratch_in(folder) as scratch:
+        folders = write_folders(scratch, Agreement(proposal), Secrets(), Local())
+        needs = {}
+        for host, parts in folders.parts.items():
+            text = b"".join(
+                files_in(folders.folder(host), "data/**/*", "env/*", "*/*.sql").values()
+            )
+            needs[host] = Needs(
+                parts,
+                list({one.name: one for one in _own_keys(folders, host)}.values()),
+                [role for role in ROLES if _no_password(role).encode() in text],
+                _NO_PROVIDER.encode() in text,
+            )
+        return needs
+
+
+def _own_keys(folders: Folders, host: str) -> list[OwnKey]:
+    return read_own_keys(folders.folder(host) / "data").keys
+
+
+def _no_password(role: str) -> str:
+    return f"no-password-of-{role}-here"
+
+
+def write_folders(scratch: Path, agreement: Agreement, secrets: Secrets, local: Local) -> Folders:
+    """Write all folders. Only the one whose secrets are given can be used."""
+    proposal, root = agreement.proposal, scratch / "exchange"
+    file = proposal.file
+    nodes = tuple(file.hosts.nodes)
+    plan = Plan(len(nodes), file.base_port, file.profile, client_tls=True, hosts=nodes)
+    deployment = create_deployment(root, plan)
+    for name, content in (("genesis.bin", proposal.genesis), (AUTHORITIES, proposal.authorities)):
+        for copy in list(root.rglob(name)):
+            replace(copy, content)
+    key = parse_key(secrets.backup_key, "the letter") if secrets.backup_key else None
+    if key and (key.public.hex() != proposal.backup_key):
+        raise RefusedError("the first operator has sent another backup key than was approved")
+    kept = KeptKeys(roles=Roles(own_keys=True, others=agreement.keys), backup_key=key)
+    passwords = {role: secrets.passwords.get(role, _no_password(role)) for role in ROLES}
+    folders = Folders(deployment, _placement(scratch, agreement, secrets, local), kept, passwords)
+    folders.write_all(has_tls=True)
+    return folders
+
+
+def _placement(scratch: Path, agreement: Agreement, secrets: Secrets, local: Local) -> Placement:
+    proposal = agreement.proposal
+    file = proposal.file
+    hosts, providers = file.hosts, local.providers or (_NO_PROVIDER,)
+    vault = Vault(agreement.vault or _NO_VAULT, file.vault.chain_id, providers)
+    backups = {"QUORUMBOOK_BACKUPS": proposal.store, **bucket_variables(proposal.store, secrets)}
+    placement = Placement(
+        url=file.url,
+        web=tuple(hosts.web),
+        proxy=hosts.proxy,
+        proxy_address=hosts.proxy,
+        database=hosts.database,
+        recorder=hosts.recorder,
+        publisher=hosts.recorder,
+        prometheus=hosts.prometheus,
+        base_port=file.base_port,
+        certificate=local.certificate,
+        vault=vault,
+        backups=backups,
+        backup_authorities=secrets.bucket_authorities,
+        markets=markets_of(proposal, scratch / "markets"),
+        others={one: host for one in PROGRAMS if (host := getattr(hosts, one.option, ""))},
+        encrypts_backups=file.encrypt_backups,
+        own_keys=True,
+        signed_commands=True,
+    )
+    if secrets.bucket_authorities:
+        backups["AWS_CA_BUNDLE"] = placement.backup_authorities_file
+    return placement
+
+
+def bucket_variables(store: str, secrets: Secrets) -> dict[str, str]:
+    """Return only variables of S3. With others, their sender could run code on this machine."""
+    if not secrets.bucket or not is_address(store):
+        return {}
+    return S3Settings(store, secrets.bucket).portable_variables()
+
+
+def markets_of(proposal: Proposal, folder: Path) -> MarketsPlacement | None:
+    """Write the markets file into a folder, and return its programs. Raises DeploymentError."""
+    file = proposal.file
+    name = next((one for one in _MARKETS if one in proposal.markets), None)
+    if name is None or not file.markets:
+        return None
+    for other in proposal.markets.keys() - {name}:
+        if not _PICTURE.fullmatch(other):  # It is installed beside the programs' variables.
+            raise RefusedError(f"the name of the picture {other!r} must end like .png or .jpg")
+    write_files(folder, proposal.markets)
+    hosts = file.hosts
+    markets = place_markets(
+        read_markets_file(folder / name, is_in_use=True),
+        (hosts.scheduler, hosts.maker, tuple(hosts.resolvers)),
+        lambda _: hosts.recorder,
+        Vault(_NO_VAULT, file.vault.chain_id, ()),
+        reads_here=False,
+    )
+    for host, count in Counter(markets.resolvers).items():
+        if count >= limits_of(file)[Limit.RESOLVER_QUORUM]:
+            raise RefusedError(
+                f"{host} would have a quorum of resolvers, and could decide results alone. Name "
+                "three different machines as `resolvers` under [hosts]"
+            )
+    return markets

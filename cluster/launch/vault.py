@@ -1,0 +1,138 @@
+"""An operator's work on the chain: deploy the vault, check it, and pay for the programs' gas."""
+
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+from typing import Final
+
+from eth_account.signers.local import LocalAccount
+from quorumbook.cluster.machines.exchange_file import ExchangeFile
+from web3 import Web3
+
+from quorumbook.cluster.chain.deployment import deploy_vault, usdc_of
+from quorumbook.cluster.chain.executing import execute
+from quorumbook.cluster.chain.sender import Transaction
+from quorumbook.cluster.chain.vault_chain import ChainError
+from quorumbook.cluster.chain.vault_reader import VaultReader
+from quorumbook.cluster.launch.messages import Agreement
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.providers import checked_providers
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.settlement.procedures.lasting_terms import doubts, mistakes
+from quorumbook.contracts import deploy
+from quorumbook.contracts.artefacts import DEFAULT_VERSION
+
+GAS_WEI: Final = 10**16
+"""For each program that sends transactions, and for the deployment: 0.01 ETH."""
+_MICRO: Final = 10**6
+
+
+class VaultWork:
+    """Methods raise RefusedError for a wrong vault, and DeploymentError if providers fail."""
+
+    def __init__(self, file: ExchangeFile, person: Person) -> None:
+        """Check the person's providers."""
+        self._vault, self._person = file.vault, person
+        self._urls = " ".join(checked_providers(file, person))
+
+    @contextmanager
+    def _chain(self) -> Iterator[Web3]:
+        try:
+            with deploy.connect(self._urls, needs_two=True, agree=True) as web3:
+                yield web3
+        except (ChainError, *deploy.FAILURES) as error:
+            raise DeploymentError(str(error)) from error
+
+    def _terms(self, web3: Web3, signers: Collection[str]) -> deploy.Terms:
+        vault = self._vault
+        terms = deploy.Terms(
+            usdc=usdc_of(web3, None, vault.usdc or None),
+            guardian=deploy.address(vault.guardian),
+            fee_owner=deploy.address(vault.fee_owner),
+            least_amount=vault.least_amount * _MICRO,
+            least_cap=vault.least_cap * _MICRO,
+            threshold=vault.threshold,
+            signers=deploy.ascending([*signers]),
+            version=DEFAULT_VERSION,
+            withdrawal_delay=vault.withdrawal_delay,
+        )
+        if wrong := list(mistakes(web3, terms)):
+            raise RefusedError(f"[vault] is wrong: {'; '.join(wrong)}")
+        return terms
+
+    def check_terms(self) -> None:
+        """Refuse mistakes in the file that only the chain shows, and warn of likely ones."""
+        with self._chain() as web3:
+            terms = self._terms(web3, ())
+            for doubt in doubts(web3, terms.guardian, terms.fee_owner):
+                self._person.warn(doubt)
+
+    def missing_gas(self, payer: LocalAccount, wei: int) -> str:
+        """Return what a wallet lacks, in words; "" if nothing."""
+        with self._chain() as web3:
+            lack = wei - web3.eth.get_balance(payer.address)
+        if lack <= 0:
+            return ""
+        return f"{Web3.from_wei(lack, 'ether')} ETH at {payer.address}, for gas"
+
+    def deploy(self, agreement: Agreement, payer: LocalAccount) -> deploy.Deployed:
+        """Deploy a vault for the machines' signers."""
+        with self._chain() as web3:
+            return deploy_vault(web3, payer, self._terms(web3, agreement.signers.values()))
+
+    def pay_gas(self, wallets: Collection[str], payer: LocalAccount) -> None:
+        """Send ETH to the wallets that have not got it yet."""
+        with self._chain() as web3:
+            for wallet in map(deploy.address, wallets):
+                if web3.eth.get_balance(wallet) < GAS_WEI // 2:
+                    execute(web3, payer, [Transaction(wallet, b"", value=GAS_WEI)])
+
+    def check(self, agreement: Agreement) -> None:
+        """Check that the machines of an agreement can settle with its vault."""
+        with self._chain() as web3:
+            vault = VaultReader(self._urls, web3, deploy.address(agreement.vault))
+            if not web3.eth.get_code(vault.vault):
+                raise DeploymentError(f"the providers show no contract at {vault.vault}")
+            if agreement.proposal.is_new:
+                self._check_new(vault, agreement)
+            else:
+                self._check_signers(vault, agreement)
+            if vault.call("frozenAt"):
+                raise RefusedError(f"the vault {vault.vault} is frozen")
+
+    def _check_new(self, vault: VaultReader, agreement: Agreement) -> None:
+        terms = self._terms(vault.web3, agreement.signers.values())
+        deployed = deploy.Deployed(vault.vault, agreement.vault_block)
+        findings = deploy.compare(vault.web3, deployed, terms)
+        wrong = [f"{one.what}: {one.found}" for one in findings if not one.holds]
+        if not wrong and not _has_plain_creation(vault.web3, deployed, terms):
+            wrong.append("it was not created by the code of this release")
+        if wrong:
+            raise RefusedError(
+                f"the vault {vault.vault} is not that of the file and the machines' keys "
+                f"({'; '.join(wrong)}). Nothing was signed"
+            )
+
+    def _check_signers(self, vault: VaultReader, agreement: Agreement) -> None:
+        terms = vault.read_history(lambda chain: chain.terms(), agreement.vault_block)
+        signers = agreement.signers
+        others = [host for host in signers if bytes.fromhex(signers[host][2:]) not in terms.signers]
+        text = f"the vault does not know the signers of {', '.join(others)}"
+        if agreement.proposal.restore and len(signers) - len(others) < terms.threshold:
+            raise RefusedError(f"{text}, so nothing could settle. They need their newest safes")
+        if others:
+            self._person.warn(f"{text}. Rotate the signers: docs/exchange/vault-keys.md")
+
+
+def _has_plain_creation(web3: Web3, vault: deploy.Deployed, terms: deploy.Terms) -> bool:
+    """Return whether our constructor has made a vault.
+
+    Another one could leave the same code and events, and hide more signers in the storage.
+    """
+    *arguments, version, delay = terms
+    code = deploy.creation_code(web3, deploy.newest_code(version).artefact, *arguments, delay)
+    block = vault.block
+    logs = web3.eth.get_logs({"address": vault.address, "fromBlock": block, "toBlock": block})
+    sent = logs[0]["transactionHash"]
+    created = web3.eth.get_transaction_receipt(sent)["contractAddress"]
+    return created == vault.address and bytes(web3.eth.get_transaction(sent)["input"]) == code

@@ -1,0 +1,143 @@
+"""Operators give the approved keys their roles, protect a new exchange, and check the result."""
+
+import time
+from collections.abc import Awaitable, Callable, Mapping
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from quorumbook.client import Client, RejectedError
+from quorumbook.client.record_types.key_records import KeyRecord
+from quorumbook.cluster.launch.messages import QUORUM, Agreement
+from quorumbook.cluster.launch.people import Operator
+from quorumbook.cluster.launch.settings import limits_of
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.machines.roles import read_grants
+from quorumbook.cluster.venue.clients import read, trade
+from quorumbook.contracts.addresses import parse_address
+from quorumbook.contracts.artefacts import DEFAULT_VERSION
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.terms import Role
+
+_REPEAT_SECONDS: Final = 60.0
+"""A vote can end or be dropped, so it is sent again."""
+_Commands = dict[str, Callable[[], Awaitable[object]]]
+
+
+def active_keys(data: Path) -> dict[str, Role]:
+    """Return the roles of a running exchange, by public key."""
+    keys = read(data, lambda client: client.queries.keys())
+    return {one.public_key.hex(): Role(one.role) for one in keys if not one.revoked}
+
+
+class Voting:
+    """One operator's votes. Each follows from the agreement, and none from another's vote."""
+
+    def __init__(self, operator: Operator, agreement: Agreement, *, is_first: bool) -> None:
+        self._data, self._person, self._is_first = operator.data, operator.person, is_first
+        self._agreement, self._proposal = agreement, agreement.proposal
+        self._file = self._proposal.file
+        self._sent_at: dict[str, float] = {}
+        grants = read_grants(self._data).values()
+        self._roles = {bytes.fromhex(one.public_key): Role[one.role.upper()] for one in grants}
+        if self._proposal.is_new:
+            operators = map(bytes.fromhex, self._file.operators.values())
+            self._roles |= dict.fromkeys(operators, Role.OPERATOR)
+
+    def step(self) -> str:
+        """Send what is missing, and return what to wait for; "" if the exchange is as agreed."""
+        if not self._proposal.replaced:
+            # A node that misses these votes would not confirm them.
+            deployment = open_deployment(self._data)
+            states = poll_status(deployment).items()
+            if down := [deployment.member(n).host for n, one in states if not (one and one.leader)]:
+                return f"the nodes on {', '.join(down)} to answer and to find a leader"
+        return trade(self._data, self._launch if self._proposal.is_new else self._renew)
+
+    async def _send(self, commands: _Commands) -> None:
+        for name, command in commands.items():
+            if (
+                name not in self._sent_at
+                or time.monotonic() > self._sent_at[name] + _REPEAT_SECONDS
+            ):
+                try:
+                    await command()
+                except RejectedError as error:
+                    if error.code not in {Code.VOTES_MISSING, Code.KEY_EXISTS}:
+                        raise
+                self._sent_at[name] = time.monotonic()
+
+    def _grants(self, client: Client, known: Mapping[bytes, KeyRecord]) -> _Commands:
+        return {
+            key.hex(): partial(client.admin.grant_key, role, key)
+            for key, role in self._roles.items()
+            if key not in known
+        }
+
+    async def _launch(self, client: Client) -> str:
+        # First, because one operator can change everything until both are on.
+        protection, signing = await client.queries.protection(), await client.queries.signing()
+        known = {one.public_key: one for one in await client.queries.keys()}
+        missing = self._grants(client, known)
+        if await client.vault.state(linearizable=True) is None:
+            vault = self._file.vault
+            address, owner = parse_address(self._agreement.vault), parse_address(vault.fee_owner)
+            bind = partial(client.vault.bind, vault.chain_id, address, owner, DEFAULT_VERSION)
+            missing = {"bind": bind, **missing}
+        if missing:
+            await self._send(missing if self._is_first else {})
+            return f"{self._proposal.first_operator} to bind the vault and to grant the keys"
+        if wrong := await self._differences(client, known):
+            raise RefusedError(
+                f"the exchange is not as agreed: it has {', '.join(wrong)}. DO NOT USE IT. Only "
+                f"the key of {self._proposal.first_operator} could do that"
+            )
+        if not protection.operators:
+            await self._send({"protect": partial(client.admin.protect, QUORUM)})
+        elif protection.complete and not signing.required:
+            await self._send({"sign": client.admin.require_signatures})
+        return "" if signing.required else "a second operator's votes to protect the exchange"
+
+    async def _differences(self, client: Client, known: Mapping[bytes, KeyRecord]) -> list[str]:
+        """Return what the first operator has done beyond the agreement, while nobody had a vote."""
+        queries, terms, limits = client.queries, self._file.vault, limits_of(self._file)
+        vault, treasury = await client.vault.state(linearizable=True), await queries.treasury()
+        accounts = [(one.number, one.address) for one in await queries.accounts()]
+        status = await queries.status(linearizable=True)
+        bound = (terms.chain_id, parse_address(self._agreement.vault))
+        found = {
+            "other keys": {key: one.role for key, one in known.items()} != self._roles,
+            "revoked keys": any(one.revoked for one in known.values()),
+            "stops": bool(await queries.kill_switches()),
+            "another vault": vault is None or (vault.chain_id, vault.address) != bound,
+            "other accounts": accounts != [(treasury.fee_account, parse_address(terms.fee_owner))],
+            "deposits": bool(treasury.deposits),
+            "markets": bool(treasury.events),
+            "other limits": tuple(status.limits)[: len(limits)] != limits,
+        }
+        return [text for text, differs in found.items() if differs]
+
+    async def _renew(self, client: Client) -> str:
+        known = {one.public_key: one for one in await client.queries.keys()}
+        commands = self._grants(client, known)
+        if host := self._proposal.replaced:  # Nobody has compared the other machines' keys.
+            own = self._agreement.machines[host].keys.values()
+            commands = {key: grant for key, grant in commands.items() if key in own}
+        commands = commands or {
+            key.hex(): partial(client.admin.revoke_key, key)
+            for key, one in known.items()
+            if not one.revoked and key not in self._roles and self._has_ended(one)
+        }
+        if commands:
+            await self._send(commands)
+            return "the other operators' votes for the new keys"
+        for name, grant in read_grants(self._data).items():
+            if (key := known.get(bytes.fromhex(grant.public_key))) and key.revoked:
+                self._person.warn(f"the key {name} is revoked: was its safe out of date?")
+        return ""
+
+    def _has_ended(self, key: KeyRecord) -> bool:
+        is_listed = key.public_key.hex() in self._proposal.old_stoppers
+        return key.role == Role.REPLICA or (key.role == Role.STOPPER and is_listed)

@@ -1,0 +1,1 @@
+"""Tests of `launch`, `join` and `approve`."""

@@ -1,0 +1,139 @@
+"""What machines and safes have after a launch whose commands were killed on the way."""
+
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack
+from pathlib import Path
+
+import pytest
+from msgspec.structs import replace
+from nacl.signing import SigningKey
+
+from quorumbook.cluster.backups.restore_point import RestorePoint
+from quorumbook.cluster.launch import review
+from quorumbook.cluster.launch.machine_keys import choose_keys
+from quorumbook.cluster.launch.messages import SIGNER, Agreement, Restore, public_of
+from quorumbook.cluster.launch.safes import Safe, files_in, open_safe
+from quorumbook.cluster.launch.settings import needs_of
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.machines.own_keys import public_part
+from quorumbook.cluster.venue.roles import grant_role
+from quorumbook.node.domain.terms import Role
+from tests.cluster.launch.founders import HOSTS, NODES, OTHERS, WEBS, Founders
+from tests.support.settlement.development_chain import Development
+from tests.support.terminal import settle
+
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
+NODE = NODES[0]
+
+
+@pytest.fixture(scope="module")
+def installed(tmp_path_factory: pytest.TempPathFactory, chain: Development) -> Iterator[Founders]:
+    """Return founders whose nodes are about to start."""
+
+    def crash(_path: Path, _user: str) -> None:
+        raise InterruptedError
+
+    with ExitStack() as ending:
+        founders = Founders(tmp_path_factory.mktemp("launch"), chain, ending)
+        for stage in ("to compare", "to run `quorumbook approve`", "to install"):
+            founders.run_until(stage)
+            founders.kill("ana", "ben", NODE, WEBS[0])
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(founders.machines[NODE], "own", crash)
+            with pytest.raises(InterruptedError):
+                founders.step(NODE)
+        founders.kill(NODE)
+        founders.run_until("to find a leader")
+        founders.kill("ana", "ben", NODE)
+        founders.run_until("to find a leader")
+        yield founders
+
+
+def safe_of(founders: Founders, name: str) -> Safe:
+    """Return a person's only file."""
+    (file,) = founders.folder.glob(f"{name}-*.safe")
+    return open_safe(file, founders.person(name))
+
+
+def restore_of(safe: Safe) -> Agreement:
+    """Return an honest proposal to restore."""
+    old, now = safe.agreement, time.time_ns()
+    point = RestorePoint("", "", 9, 1, 0, now, "", "", "", is_halted=True)
+    point = replace(point, backup_key=old.proposal.backup_key)
+    restore = Restore(old.proposal.store, safe.read("replicas.txt"), point)
+    return replace(old, proposal=replace(old.proposal, restore=restore, restore_number=now))
+
+
+def test_each_secret_is_only_where_it_is_used(installed: Founders) -> None:
+    places = ("ana", *OTHERS, *HOSTS, "bucket")
+    content = {one: b"".join(files_in(installed.folder / one, "**/*").values()) for one in places}
+
+    def holders(secret: bytes) -> set[str]:
+        return {place for place in places if secret.strip() in content[place]}
+
+    node, web = installed.machines[NODE], installed.machines[WEBS[0]]
+    assert holders(node.signer_key.read_bytes()) == holders(f"key-of={NODE}".encode()) == {NODE}
+    assert holders(b"key-of=ana") == set()
+    assert holders((web.data / "web-1/broker.key").read_bytes()) == {*WEBS}
+    assert holders((node.data / "node-1/cluster.key").read_bytes()) == {"ana", *NODES}
+    assert holders((node.data / "backup.key").read_bytes()) == {"ana", *NODES[:2]}
+    assert holders(b"no-password-of") == holders(b"provider.invalid") == set()
+
+
+def test_vault_and_gas_are_paid_once(installed: Founders) -> None:
+    agreement, eth = installed.letter("ben").agreement, installed.chain.web3.eth
+    assert safe_of(installed, NODE).agreement == agreement
+    wallet = installed.chain.web3.to_checksum_address(agreement.keys["settler-1-wallet"])
+    assert eth.get_balance(wallet) == 10**16
+
+
+def test_restored_node_keeps_signer_and_wallet_and_needs_its_own_safe(installed: Founders) -> None:
+    proposed, safe = restore_of(safe_of(installed, "ben")), safe_of(installed, NODE)
+    needs = needs_of(proposed.proposal, installed.folder)[NODES[1]]
+    keys = choose_keys(NODES[1], needs, proposed, safe, allows_new=False)
+    assert public_part("wallet", keys[SIGNER]) == proposed.signers[NODE]
+    assert public_part("wallet", keys["settler-2-wallet"]) == proposed.keys["settler-1-wallet"]
+    assert public_part("role", keys["settler-2"]) not in proposed.keys.values()
+    for wrong, reason in ((None, "add --safe"), (safe_of(installed, WEBS[0]), "lacks these keys")):
+        with pytest.raises(RefusedError, match=reason):
+            choose_keys(NODE, needs, proposed, wrong, allows_new=False)
+
+
+def test_restore_with_other_replicas_operators_or_vault_is_refused(installed: Founders) -> None:
+    safe, thief = safe_of(installed, "ben"), public_of(SigningKey.generate())
+    honest = restore_of(safe)
+    review.check_proposal(honest, safe)
+    true = honest.proposal
+    assert true.restore is not None
+    text = true.text.replace("[operators]", f'[operators]\ndan = "{thief}"')
+    for reason, false in {
+        "FORGED": replace(true, restore=replace(true.restore, replicas=thief.encode())),
+        "operators. differs": replace(true, text=text),
+        "another exchange": replace(true, genesis=true.genesis[::-1]),
+        "another place": replace(true, store="/elsewhere"),
+    }.items():
+        with pytest.raises(RefusedError, match=reason):
+            review.check_proposal(replace(honest, proposal=false), safe)
+    with pytest.raises(RefusedError, match="has the vault"):
+        review.check_proposal(replace(honest, vault="0x" + "66" * 20), safe)
+
+
+def test_no_program_starts_if_the_first_operator_grants_a_second_key(installed: Founders) -> None:
+    installed.start_nodes()
+    installed.run_until("votes to protect", HOSTS)
+    true = installed.letter("ben").agreement
+    replacing = replace(true, proposal=replace(true.proposal, replaced=NODE))
+    review.check_other_machines(replacing, true, installed.folder / "ben")
+    other = true.machines[NODES[1]]
+    other = replace(other, keys=other.keys | {"settler-2": true.keys["settler-1"]})
+    replacing = replace(replacing, machines=true.machines | {NODES[1]: other})
+    with pytest.raises(RefusedError, match=f"also changes keys of {NODES[1]}"):
+        review.check_other_machines(replacing, true, installed.folder / "ben")
+
+    grant_role(installed.folder / "ana", Role.OPERATOR, bytes(SigningKey.generate().verify_key))
+    with pytest.raises(RefusedError, match=r"it has other keys\. DO NOT USE IT"):
+        settle(lambda: not installed.step("ben"))
+    installed.step(*HOSTS)
+    started = {unit for one in installed.machines.values() for unit in one.started}
+    assert started == {f"quorumbook-node@{number}" for number in (1, 2, 3)}
