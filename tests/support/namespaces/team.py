@@ -14,6 +14,9 @@ from tests.support.namespaces.hosts import OPERATORS, PROXY, start_machine
 from tests.support.namespaces.network import Machine, Network
 
 NAMES: Final = dict(zip(OPERATORS, ("ana", "ben", "cleo"), strict=True))
+_INSTALL: Final = """cd /{home}; rm /opt/quorumbook; mount -t tmpfs -o mode=755 none /usr/local/bin
+python3 -I source/cluster/releases/installing.py; chown -R --reference=. source
+echo 'PATH=/usr/local/bin:$PATH' >.profile"""
 _PATIENT_NODES: Final = """[Service]
 ExecStartPre=sh -c 'cd /var/lib/quorumbook/node-%i; grep -q timing node.toml || \
 cat /etc/timing.toml >>node.toml'
@@ -26,20 +29,23 @@ class Team:
     """Only invitations and the fingerprint pass between its people."""
 
     def __init__(self, network: Network, outside: Path, providers: str) -> None:
-        """`outside` has the safes and the proxy's certificate."""
+        """`outside` has the safes, the project's checkout `source`, and the proxy's certificate."""
         self.machines: Final[dict[int, Machine]] = {}
         self.outside: Final = outside
         self._network, self._providers = network, providers
         self._begun: set[int] = set()
 
     def add(self, number: int) -> Machine:
-        """Start an empty machine, and set its person's variables."""
+        """Start a machine, install the programs, and set its person's variables."""
         machine = start_machine(self._network, number, self.outside, has_systemd=True)
         self.machines[number] = machine
         folder = machine.root / "etc/systemd/system/quorumbook-node@.service.d"
         folder.mkdir()
         (folder / "timing.conf").write_text(_PATIENT_NODES)
         (machine.root / "etc/timing.toml").write_text(_TIMING)
+        shutil.copytree(self.outside / "source", self.home(number) / "source")
+        home = self.home(number).relative_to(machine.root)
+        machine.run(_INSTALL.format(home=home))
         data = "/var/lib/operator/exchange" if number in OPERATORS else "/var/lib/quorumbook"
         self.export(number, {"QUORUMBOOK_DATA": data, "QUORUMBOOK_RPC": self._providers})
         self.export(number, {"QUORUMBOOK_PASSPHRASE": f"the long passphrase of {number}"})

@@ -1,0 +1,288 @@
+"""The pages on launch, upgrade and lost machines, block by block, under real systemd."""
+
+import json
+import re
+import shutil
+import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, Final
+
+import pytest
+
+from quorumbook.cluster.machines.roles import read_roles
+from quorumbook.contracts import deploy, toolchain
+from quorumbook.contracts.devchain.accounts import development_keys
+from tests.support.arbitrum.chain import Arbitrum, Safe, running_arbitrum
+from tests.support.arbitrum.provider import ArbitrumProvider
+from tests.support.history.postgresql_server import find_programs
+from tests.support.namespaces.guide import WAIT_SECONDS, await_targets, blocks_of
+from tests.support.namespaces.hosts import (
+    DATABASE,
+    JOBS,
+    OPERATORS,
+    PROGRAMS,
+    PROXY,
+    S3,
+    SECOND_WEB,
+    URL,
+    WEB,
+    prepare_outside,
+)
+from tests.support.namespaces.network import isolated_network
+from tests.support.namespaces.team import NAMES, Team
+from tests.support.paths import ROOT
+from tests.support.releases import commit_release
+from tests.support.s3_server import running_s3
+from tests.support.settlement.development_chain import need_anvil
+
+pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
+
+PAGE: Final = (ROOT / "docs/exchange/real-money-launch.md").read_text()
+FILE, MARKETS = re.findall(r"```(?:toml|csv)\n(.*?)```", PAGE, re.DOTALL)
+KEY, LAUNCH, JOIN, APPROVE = blocks_of("real-money-launch.md")
+RESTORE, JOIN_AGAIN, APPROVE_RESTORE, RESUME, REPLACE = blocks_of("../on-call/lost-machines.md")
+(ORDER,) = (one for one in blocks_of("deployment.md") if "/v1/orders" in one)
+ANA, BEN, CLEO = OPERATORS
+SERVERS: Final = (11, 12, 13, 14, 15, WEB, SECOND_WEB, PROXY, DATABASE)
+WALLETS: Final = dict(zip(("alice", "bob"), development_keys()[1:3], strict=True))
+OWNERS: Final = {name: deploy.local_account(key).address for name, key in WALLETS.items()}
+ORDERS: Final = {
+    "alice": ORDER,
+    "bob": ORDER.replace("alice", "bob").replace('"yes"', '"no"').replace("0.62", "0.38"),
+}
+DEPOSIT: Final = 10_000_000_001
+
+
+@dataclass
+class World:
+    """The people, and what outlives their machines."""
+
+    team: Team
+    chain: Arbitrum
+    bucket: dict[str, str]
+    file: str = FILE
+    vault: str = ""
+
+    def ask(self, command: str) -> Any:
+        """Return the result of one of Ben's commands."""
+        return json.loads(self.team.type(BEN, f"quorumbook {command} --json"))
+
+    def lead(self, number: int, command: str) -> None:
+        """Let an operator begin `launch`."""
+        self.team.export(number, self.bucket)
+        (self.team.home(number) / "exchange.toml").write_text(self.file)
+        self.team.begin(number, self.team.with_safe(number, command))
+
+    def replicas(self) -> set[str]:
+        """Return the replica keys that count."""
+        keys = self.ask("keys roles")
+        return {
+            one["public_key"] for one in keys if one["role"] == "replica" and not one["revoked"]
+        }
+
+    def accounts(self) -> list[Any]:
+        """Return the traders' cash and positions."""
+        return [self.ask(f"account show {owner}") for owner in OWNERS.values()]
+
+
+@contextmanager
+def running_world(folder: Path) -> Iterator[World]:
+    """Run the network, the bucket, and the chain with three providers."""
+    if lack := toolchain.missing() or ("" if find_programs() else "PostgreSQL is not installed"):
+        pytest.skip(lack)
+    need_anvil()  # Both come from npm, which the network below cannot reach.
+    toolchain.install(ROOT / "tests/support/arbitrum")
+    with (
+        isolated_network(folder / "machines", S3, (*PROGRAMS, "git", "make")) as network,
+        running_s3(folder / "s3", host=S3) as s3,
+        running_arbitrum() as chain,
+        ExitStack() as ending,
+    ):
+        urls = [ending.enter_context(ArbitrumProvider(chain.url).running(S3)).url for _ in range(3)]
+        prepare_outside(folder / "outside")
+        network.names["trade.example"] = f"10.0.0.{PROXY}"
+        yield World(Team(network, folder / "outside", " ".join(urls)), chain, s3.environment)
+
+
+def wait(is_reached: Callable[[], object]) -> None:
+    """Ask seldom, because each question starts a program."""
+    end = time.monotonic() + WAIT_SECONDS
+    while not is_reached():
+        assert time.monotonic() < end
+        time.sleep(5)
+
+
+def describe(world: World) -> None:
+    """Do steps 1 and 2."""
+    team, safe = world.team, Safe(world.chain, development_keys()[4:6]).address
+    release = commit_release(team.outside / "source", "1")
+    world.file = re.sub("GUARDIAN|FEE_OWNER", safe, FILE).replace("RELEASE", release)
+    for number in (*OPERATORS, *SERVERS):
+        team.add(number)
+    for number, name in NAMES.items():
+        key = re.findall("[0-9a-f]{64}", team.type(number, KEY))[0]
+        world.file = world.file.replace(f"KEY_OF_{name.upper()}", key)
+
+
+def launch(world: World) -> None:
+    """Do step 3. The first operator's command is killed once."""
+    team = world.team
+    world.lead(ANA, LAUNCH)
+    amount, payer = team.read(ANA, r"needs (\S+) ETH at (\w+)").groups()
+    world.chain.ask("anvil_setBalance", payer, hex(world.chain.web3.to_wei(amount, "ether")))
+    for number in (*SERVERS, BEN, CLEO):
+        team.accept(ANA, number, APPROVE if number in OPERATORS else JOIN)
+    team.call(OPERATORS, SERVERS)
+    team.read(ANA, "to install")
+    team.kill(ANA)
+    world.lead(ANA, LAUNCH)
+    team.finish()
+    world.vault = team.read(BEN, r"vault: (\w+)")[1]
+    assert "kind: real" in team.type(CLEO, "quorumbook status")
+
+
+def admit_traders(world: World) -> None:
+    """List the page's market, and give two wallets money and API keys."""
+    team = world.team
+    for owner in OWNERS.values():
+        world.chain.deposit(world.vault, owner, DEPOSIT)
+    (team.home(ANA) / "markets.csv").write_text(MARKETS)
+    team.type(ANA, "quorumbook market import markets.csv")
+    with pytest.raises(AssertionError, match="exit code 3"):
+        team.type(ANA, "quorumbook config late-limit 100000")
+    team.type(BEN, "quorumbook config late-limit 100000")
+    wait(lambda: world.ask(f"account show {OWNERS['bob']}")["account"])
+    broker = read_roles(team.home(BEN) / "exchange").public("web")
+    for name, key in WALLETS.items():
+        team.type(BEN, f"umask 077; echo {key.hex()} >/media/safe/{name}.key")
+        world.ask(f"keys approve {broker} --wallet /media/safe/{name}.key --spend 10000")
+        api_key = team.type(WEB, f"quorumbook web key {OWNERS[name]}")
+        (team.outside / f"{name}.api-key").write_text(api_key)
+
+
+def trade(world: World) -> None:
+    """Let both traders buy ten shares, through the proxy."""
+    start = "cd /media; export CURL_CA_BUNDLE=authority.pem\n"
+    world.team.type(BEN, f"{start}until curl -fs {URL}/readyz; do sleep 1; done")
+    for order in ORDERS.values():
+        assert json.loads(world.team.type(BEN, start + order))["status"] == "accepted"
+
+
+def upgrade(world: World) -> None:
+    """Upgrade all machines at once, while the traders go on."""
+    team, (sign, command) = world.team, blocks_of("upgrades.md")[:2]
+    release = commit_release(team.outside / "source", "2")
+    for number in (ANA, BEN):
+        team.type(number, "rm -rf source; cp -r /media/source .; cp /media/safe/*.release . || :")
+        team.type(number, f"{sign}cp next.release /media/safe")
+    loop = "".join(f"{order}echo\n" for order in ORDERS.values())
+    team.type(
+        CLEO,
+        "set +e; cd /media; export CURL_CA_BUNDLE=authority.pem\n"
+        f"(until [ -e ~/enough ]; do\n{loop}sleep 3; done; rm ~/enough) &>~/orders &",
+    )
+    for number in SERVERS:
+        shutil.copy(team.outside / "safe/next.release", team.home(number))
+        team.begin(number, command)
+    team.finish()
+    orders = team.type(CLEO, "touch enough; while [ -e enough ]; do sleep 1; done; cat orders")
+    assert orders.count('"accepted"') > 2
+    for number in SERVERS:
+        assert team.type(number, "cat /opt/quorumbook/VERSION") == "2"
+    world.file = re.sub('(?<=release = ")[^"]+', release, world.file)
+
+
+def await_settled(world: World) -> None:
+    """Wait until the vault has all trades, and compare every balance with it."""
+
+    def is_settled() -> bool:
+        vault = world.ask("settlement status")["vault"]
+        return bool(vault["sequence"] == vault["final"] > 0 and not vault["lanes"] + vault["gas"])
+
+    wait(is_settled)
+    settler = "/var/lib/quorumbook/settler-3/settler.toml"
+    world.team.type(13, f"quorumbook settlement reconcile --config {settler}")
+
+
+def lose_all_machines(world: World) -> None:
+    """Only the safes, the bucket and the chain are left. Ana is away from now on."""
+    team = world.team
+    for number in (*SERVERS, *OPERATORS):
+        team.machines.pop(number).lose_power()
+    for number in (BEN, CLEO, *SERVERS):
+        team.add(number)
+
+
+def restore(world: World) -> None:
+    """Restore the exchange. Another operator leads than at the launch."""
+    team = world.team
+    world.lead(BEN, RESTORE)
+    for number in (*SERVERS, CLEO):
+        team.accept(BEN, number, APPROVE_RESTORE if number == CLEO else JOIN_AGAIN)
+    team.call((BEN, CLEO), SERVERS)
+    team.finish()
+
+
+def resume(world: World) -> None:
+    """End the halt. No vote works without the chain."""
+    with pytest.raises(AssertionError, match="exit code 3") as vote:
+        world.team.type(BEN, RESUME)
+    joining = re.findall(r"quorumbook votes join \w+", str(vote.value))[0]
+    for command in (RESUME, f"{joining} --yes"):
+        with pytest.raises(AssertionError, match="compared with its vault"):
+            world.team.type(CLEO, f"unset QUORUMBOOK_RPC; {command}")
+    assert "has every batch of the vault" in world.team.type(CLEO, RESUME)
+
+
+def replace(world: World, number: int) -> None:
+    """Lose one machine, and replace it."""
+    team = world.team
+    team.machines.pop(number).lose_power()
+    team.add(number)
+    world.lead(BEN, REPLACE.replace("10.0.0.13", f"10.0.0.{number}"))
+    team.accept(BEN, number, JOIN_AGAIN)
+    team.accept(BEN, CLEO, APPROVE)
+    team.call((BEN, CLEO), [number])
+    team.finish()
+
+
+def withdraw(world: World) -> None:
+    """Pay a part of Alice's cash to her wallet."""
+    wallet, balance = "--wallet /media/safe/alice.key", world.chain.usdc.functions.balanceOf
+    world.ask(f"keys register alice {wallet} --rights withdraw")
+    before = world.ask("settlement status")["vault"]["sequence"]
+    world.ask("account withdraw alice 1234.567891")
+    wait(lambda: world.ask("settlement status")["vault"]["final"] > before)
+    await_settled(world)
+    world.chain.skip_delay(OWNERS["alice"])
+    world.ask(f"settlement claim {OWNERS['alice']} {wallet} --vault {world.vault}")
+    assert balance(OWNERS["alice"]).call() == 1_234_567_891
+    assert balance(world.vault).call() == 2 * DEPOSIT - 1_234_567_891
+
+
+def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_path: Path) -> None:
+    with running_world(tmp_path) as world:
+        describe(world)
+        launch(world)
+        admit_traders(world)
+        trade(world)
+        upgrade(world)
+        await_settled(world)
+        accounts, lost = world.accounts(), world.replicas()
+
+        lose_all_machines(world)
+        restore(world)
+        restored = world.replicas()
+        assert len(restored) == len(restored - lost) == 5
+        assert world.accounts() == accounts
+        resume(world)
+        trade(world)
+
+        replace(world, 13)
+        assert len(world.replicas() ^ restored) == 2
+        withdraw(world)
+        jobs = {**JOBS, "quorumbook": 5, "quorumbook-settler": 5, "quorumbook-backup": 3}
+        await_targets(world.team.machines[DATABASE], jobs)
