@@ -67,7 +67,9 @@ def _take_part(guest: Guest, proposed: Agreement, operator: Operator) -> Waits[A
         progress.has_folder = True
         replace(saved, messages.encode(progress))
     if "checked" not in progress.signed:
-        yield from guest.letter(lambda letter: letter.are_installed)
+        letter = yield from guest.letter(lambda letter: letter.are_installed)
+        if "checked" in letter.signatures and not agreement.proposal.is_new:
+            return agreement  # The others have voted, and the keys may have changed again since.
         yield from until_done("the exchange", Voting(operator, agreement, is_first=False).step)
         progress.signed.append("checked")
         yield from answer()

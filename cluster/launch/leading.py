@@ -7,7 +7,6 @@ from typing import Final
 
 from eth_account.signers.local import LocalAccount
 from msgspec import structs
-from quorumbook.cluster.machines.exchange_file import parse_exchange
 
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.launch import messages, operator_folder, proposing, restored_data, review
@@ -23,6 +22,7 @@ from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, unti
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.machines.exchange_file import parse_exchange
 from quorumbook.cluster.settlement.signers.key_signers import make_key, read_key
 from quorumbook.config.text_files import read_text
 from quorumbook.contracts.deploy import local_account
@@ -242,6 +242,6 @@ class _Leading:
         quiet = changed(self._person, tell=lambda _: None)
         try:
             restored_data.confirmed_point(store, replicas, self._data, quiet)
-        except StoreError:  # Until statements are stored, its message would speak of a forgery.
+        except (StoreError, FileNotFoundError):  # Too early, its message speaks of a forgery.
             return f"a confirmed backup in {address} (the units quorumbook-backup@N make it)"
         return ""

@@ -88,7 +88,7 @@ class Voting:
             missing = {"bind": bind, **missing}
         if missing:
             await self._send(missing if self._is_first else {})
-            return f"{self._proposal.first_operator} to bind the vault and to grant the keys"
+            return "the exchange to get its vault and its keys"
         if wrong := await self._differences(client, known):
             raise RefusedError(
                 f"the exchange is not as agreed: it has {', '.join(wrong)}. DO NOT USE IT. Only "
@@ -112,8 +112,10 @@ class Voting:
             "revoked keys": any(one.revoked for one in known.values()),
             "stops": bool(await queries.kill_switches()),
             "another vault": vault is None or (vault.chain_id, vault.address) != bound,
+            "another version of the vault": vault is None or vault.version != DEFAULT_VERSION,
             "other accounts": accounts != [(treasury.fee_account, parse_address(terms.fee_owner))],
             "deposits": bool(treasury.deposits),
+            "a fee on withdrawals": bool((await queries.withdrawal_terms()).fee),
             "markets": bool(treasury.events),
             "other limits": tuple(status.limits)[: len(limits)] != limits,
         }

@@ -145,7 +145,7 @@ def launch(world: World) -> None:
 
 
 def admit_traders(world: World) -> None:
-    """List the page's market, and give two wallets money and API keys."""
+    """List the page's market, and give two wallets money."""
     team = world.team
     for owner in OWNERS.values():
         world.chain.deposit(world.vault, owner, DEPOSIT)
@@ -155,11 +155,17 @@ def admit_traders(world: World) -> None:
         team.type(ANA, "quorumbook config late-limit 100000")
     team.type(BEN, "quorumbook config late-limit 100000")
     wait(lambda: world.ask(f"account show {OWNERS['bob']}")["account"])
+
+
+def make_api_keys(world: World) -> None:
+    """Let both wallets approve the web processes, and log in."""
+    team = world.team
     broker = read_roles(team.home(BEN) / "exchange").public("web")
     for name, key in WALLETS.items():
         team.type(BEN, f"umask 077; echo {key.hex()} >/media/safe/{name}.key")
         world.ask(f"keys approve {broker} --wallet /media/safe/{name}.key --spend 10000")
-        api_key = team.type(WEB, f"quorumbook web key {OWNERS[name]}")
+        example = f"python {ROOT}/docs/examples/api_key.py {URL} /media/safe/{name}.key"
+        api_key = team.type(BEN, f"SSL_CERT_FILE=/media/authority.pem {example}")
         (team.outside / f"{name}.api-key").write_text(api_key)
 
 
@@ -268,6 +274,7 @@ def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_pa
         describe(world)
         launch(world)
         admit_traders(world)
+        make_api_keys(world)
         trade(world)
         upgrade(world)
         await_settled(world)
