@@ -8,6 +8,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.launch_options import (
     fingerprint_option,
     follow,
+    invitation_argument,
     operator_here,
     operators_result,
     safe_option,
@@ -16,7 +17,7 @@ from quorumbook.cluster.commands.reporting.result import Result, prints_result
 
 
 @click.command("approve", short_help="check and sign another operator's launch or restore")
-@click.argument("invitation")
+@invitation_argument
 @safe_option
 @fingerprint_option
 @data_option
@@ -27,6 +28,8 @@ def command(invitation: str, *, safe: Path | None, fingerprint: str | None, data
     It shows the public file, and asks for the fingerprint that the servers' administrators tell
     you. It checks the vault through your own providers, in QUORUMBOOK_RPC. You may stop it at any
     time, and repeat it.
+
+    Other users of this machine can see arguments. With - as INVITATION, it is asked for.
 
     Example: quorumbook approve qb1-eNqr...
     """

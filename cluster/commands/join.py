@@ -7,6 +7,7 @@ import click
 
 from quorumbook.cluster.commands.options.launch_options import (
     follow,
+    invitation_argument,
     person_here,
     safe_option,
 )
@@ -15,7 +16,7 @@ from quorumbook.cluster.commands.reporting.result import Result, prints_result
 
 
 @click.command("join", short_help="set up this server, by an invitation")
-@click.argument("invitation")
+@invitation_argument
 @safe_option
 @click.option("--new-keys", is_flag=True, help="After a loss: make the keys that no safe has.")
 @click.option(
@@ -38,6 +39,8 @@ def command(
     Run it as root. It shows a fingerprint, which you tell each operator, and writes one file for
     your safe. A server that uses the chain needs QUORUMBOOK_RPC. You may stop the command at any
     time, and repeat it with the same options.
+
+    Other users of this machine can see arguments. With - as INVITATION, it is asked for.
 
     Example: quorumbook join qb1-eNqr...
     """

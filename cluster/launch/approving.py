@@ -5,8 +5,8 @@ from typing import Final
 from msgspec import Struct
 
 from quorumbook.cluster.launch import messages, operator_folder, review
-from quorumbook.cluster.launch.guest import Guest
-from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint
+from quorumbook.cluster.launch.guest import ALL_KEYS, Guest
+from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
 from quorumbook.cluster.launch.messages import Agreement, Answer, Purpose, Secrets
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.safes import Safe
@@ -36,7 +36,7 @@ def approve(invitation: str, operator: Operator) -> Waits[Agreement]:
         raise RefusedError(f"this invitation is for the machine {guest.name}: use `join` there")
     with locked(operator.data):
         agreement = yield from _take_part(guest, proposed, operator)
-    yield from guest.letter(lambda letter: letter.is_done)
+    yield from guest.letter("the programs to start", lambda one: one.is_done)
     return agreement
 
 
@@ -67,7 +67,7 @@ def _take_part(guest: Guest, proposed: Agreement, operator: Operator) -> Waits[A
         progress.has_folder = True
         replace(saved, messages.encode(progress))
     if "checked" not in progress.signed:
-        letter = yield from guest.letter(lambda letter: letter.are_installed)
+        letter = yield from guest.letter("all machines to install", lambda one: one.are_installed)
         if "checked" in letter.signatures and not agreement.proposal.is_new:
             return agreement  # The others have voted, and the keys may have changed again since.
         yield from until_done("the exchange", Voting(operator, agreement, is_first=False).step)
@@ -95,11 +95,13 @@ def _check(
         person.tell(f"Read {markets.file.path} too: resolvers believe the sources that it names.")
     if proposal.is_new:
         yield from retried("the chain", vault.check_terms)
-    listed = (yield from guest.letter(lambda letter: letter.agreement.machines)).agreement
+    listed = (yield from guest.letter(ALL_KEYS, lambda one: one.agreement.machines)).agreement
     check_keys(listed, needs)
+    note_old_keys(listed, old, operator)
     compare_fingerprint(listed, operator)
     if proposal.is_new:
-        proposed = (yield from guest.letter(lambda letter: letter.agreement.vault)).agreement
+        awaited = f"{proposal.first_operator} to deploy the vault"
+        proposed = (yield from guest.letter(awaited, lambda one: one.agreement.vault)).agreement
     agreement = Agreement(proposal, listed.machines, proposed.vault, proposed.vault_block)
     if proposal.replaced and old is not None:
         review.check_other_machines(agreement, old.agreement, data)

@@ -9,6 +9,8 @@ from quorumbook.cluster.launch.invitations import parse_invitation
 from quorumbook.cluster.launch.messages import QUORUM, Agreement, Answer, Letter, Purpose, digest_of
 from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried
 
+ALL_KEYS: Final = "all machines to join; the first operator's `launch` names the missing ones"
+
 
 class Guest:
     """The holder of one invitation. All methods raise RefusedError."""
@@ -17,7 +19,9 @@ class Guest:
         self.invitation: Final = parse_invitation(invitation)
         self.name: Final = self.invitation.name
 
-    def letter(self, is_enough: Callable[[Letter], object] = lambda _: True) -> Waits[Letter]:
+    def letter(
+        self, awaited: str = "", is_enough: Callable[[Letter], object] = lambda _: True
+    ) -> Waits[Letter]:
         """Wait for a letter that has what the next step needs."""
         while True:
             content = yield from retried("the bucket", self.invitation.read_letter)
@@ -29,10 +33,10 @@ class Guest:
                     "operator runs another release"
                 )
             if writer != proposal.file.operators.get(proposal.first_operator):
-                raise RefusedError(f"the letter is not from {proposal.first_operator}")
+                raise RefusedError("the letter is not from the first operator")
             if is_enough(letter):
                 return letter
-            yield f"`launch` of {proposal.first_operator}, which last waited for {letter.awaited}"
+            yield awaited
 
     def answer(self, answer: Answer, key: SigningKey) -> Waits[None]:
         """Replace the earlier answer."""
@@ -54,4 +58,5 @@ class Guest:
                 raise RefusedError(f"no {QUORUM} operators whom this machine knows have signed")
             return True
 
-        return self.letter(has_quorum)
+        what = "approve" if purpose == "approved" else "check the running nodes"
+        return self.letter(f"the operators to {what}", has_quorum)

@@ -6,7 +6,7 @@ from msgspec import Struct, structs
 from nacl.signing import SigningKey
 
 from quorumbook.cluster.launch import machine_keys, messages
-from quorumbook.cluster.launch.guest import Guest
+from quorumbook.cluster.launch.guest import ALL_KEYS, Guest
 from quorumbook.cluster.launch.installing import Installation
 from quorumbook.cluster.launch.key_lists import ANEW, check_keys, kinds_of
 from quorumbook.cluster.launch.machine import Machine
@@ -142,14 +142,13 @@ class _Joining:
             raise RefusedError(f"the markets' sources need these variables: {', '.join(missing)}")
 
     def run(self) -> Waits[Agreement]:
-        progress, proposal = self._progress, self._proposal
-        self._person.tell(
-            f"{self._host} joins {proposal.title} of {proposal.file.url}, and runs "
-            f"{', '.join(self._needs.parts)}."
-        )
+        progress = self._progress
+        # Nothing that the first operator has written: it could pose as the fingerprint.
+        self._person.tell(f"This machine runs {', '.join(self._needs.parts)}.")
         yield from self._answer()
         if progress.agreement is None:
-            progress.agreement = (yield from self._guest.letter(self._has_all_keys)).agreement
+            letter = yield from self._guest.letter(ALL_KEYS, self._has_all_keys)
+            progress.agreement = letter.agreement
             self._save()
         self._person.tell(f"Read this to each operator: {progress.agreement.fingerprint}")
         if progress.answer.stage is Stage.JOINED:
@@ -189,6 +188,8 @@ class _Joining:
         secrets = messages.unseal(letter.secrets, Secrets, self._key)
         if missing := set(self._needs.passwords) - secrets.passwords.keys():
             raise RefusedError(f"the letter lacks the passwords of {', '.join(sorted(missing))}")
+        if self._needs.runs("backup") and not secrets.backup_key:
+            raise RefusedError("the letter lacks the backup key")
         keys = yield from self._share_web_keys(agreement)
         if progress.is_installing:
             machine.remove_unfinished()
@@ -214,7 +215,9 @@ class _Joining:
         if sealed:
             yield from self._answer(web_keys=sealed)
         if names := [one.name for one in self._needs.keys if one.made_on]:
-            letter = yield from self._guest.letter(lambda letter: letter.web_keys)
+            letter = yield from self._guest.letter(
+                "the first web machine", lambda one: one.web_keys
+            )
             copies = messages.unseal(letter.web_keys, dict[str, bytes], self._key)
             return keys | {name: copies.get(name, b"") for name in names}
         return keys

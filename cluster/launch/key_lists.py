@@ -6,11 +6,15 @@ from typing import Final
 
 from quorumbook.cluster.launch.messages import SIGNER, Agreement
 from quorumbook.cluster.launch.people import Operator
+from quorumbook.cluster.launch.safes import Safe
 from quorumbook.cluster.launch.settings import Needs
 from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.own_keys import Kind
 
 ANEW: Final = "The first operator begins again with `launch --anew`"
+OLD_KEYS: Final = "old-keys.txt"
+"""In an operator's folder: the public keys of all earlier agreements."""
 _BASE64: Final = "[A-Za-z0-9+/=]+"
 _FORMS: Final[dict[Kind, str]] = {
     "role": "[0-9a-f]{64}",
@@ -41,6 +45,17 @@ def check_keys(agreement: Agreement, needs: Mapping[str, Needs]) -> None:
                 raise RefusedError(f"{own} is no public key. {ANEW}")
             if (other := holders.setdefault(public.lower(), own)) != own:
                 raise RefusedError(f"{other} and {own} are the same key. {ANEW}")
+
+
+def note_old_keys(agreement: Agreement, old: Safe | None, operator: Operator) -> None:
+    """Show which keys change, and save the old ones. Whoever reports a loss may still have them."""
+    if old is None:
+        return
+    before, now = old.agreement.keys, agreement.keys
+    if ending := sorted(name for name, public in before.items() if public not in now.values()):
+        operator.person.tell(f"These keys end: {', '.join(ending)}.")
+    known = {*old.files.get(OLD_KEYS, b"").decode().split(), *before.values()}
+    replace(operator.data / OLD_KEYS, "\n".join(sorted(known)).encode())
 
 
 def compare_fingerprint(agreement: Agreement, operator: Operator) -> None:

@@ -11,7 +11,7 @@ from msgspec import structs
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.launch import messages, operator_folder, proposing, restored_data, review
 from quorumbook.cluster.launch.installing import replicas_of
-from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint
+from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
 from quorumbook.cluster.launch.letters import Letters, Progress, saved_progress
 from quorumbook.cluster.launch.messages import QUORUM, Agreement, MachineKeys, Purpose, Stage
 from quorumbook.cluster.launch.people import Operator
@@ -57,7 +57,7 @@ class _Leading:
                 raise RefusedError(f"the exchange has no machine {host}, only {', '.join(hosts)}")
         proposing.bucket_access(file.backups, operator)
         self._vault = VaultWork(file, self._person)
-        markets = proposing.markets_beside(path, file, is_in_use=self._old is not None)
+        markets = proposing.markets_beside(path, file, self._old)
         saved = None if anew else self._saved(text, markets, host)
         agreement = saved.agreement if saved else self._propose(text, markets, host)
         self._proposal = agreement.proposal
@@ -102,7 +102,7 @@ class _Leading:
 
     def run(self) -> Waits[Agreement]:
         progress, tell = self._progress, self._person.tell
-        self._letters.write("answers")
+        self._letters.write()
         file = self._letters.invite(self._others)
         if progress.is_done:
             again = " To replace the machine once more, add --anew." * bool(self._proposal.replaced)
@@ -115,16 +115,12 @@ class _Leading:
         if self._proposal.is_new and not progress.agreement.vault and (lack := self._missing_gas()):
             tell(f"The launch needs {lack}. Send it on chain {self._file.vault.chain_id}.")
         for awaited in self._steps():
-            yield from self._write(awaited)
+            yield from retried("the bucket", self._letters.write)
             yield awaited
             yield from retried("the bucket", self._letters.read)
         progress.is_done = True
-        yield from self._write("nothing")
+        yield from retried("the bucket", self._letters.write)
         return progress.agreement
-
-    def _write(self, awaited: str) -> Waits[None]:
-        # Without the reason of a failure, which may name this operator's providers.
-        return retried("the bucket", lambda: self._letters.write(awaited.partition(" (")[0]))
 
     def _steps(self) -> Waits[None]:
         progress = self._progress
@@ -133,6 +129,7 @@ class _Leading:
             self._list_keys()
         if not progress.is_compared:
             yield f"{self._name} to compare the fingerprint"
+            note_old_keys(progress.agreement, self._old, self._operator)
             compare_fingerprint(progress.agreement, self._operator)
             progress.is_compared = True
         if not progress.agreement.vault:

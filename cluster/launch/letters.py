@@ -85,7 +85,7 @@ class Letters:
             replace(self._operator.data / _FILE, content)
             self._saved = content
 
-    def write(self, awaited: str) -> None:
+    def write(self) -> None:
         """Write the letters that have changed."""
         self.save()
         progress = self._progress
@@ -93,7 +93,6 @@ class Letters:
         for name, invitation in self._invitations.items():
             letter = Letter(
                 progress.agreement,
-                awaited,
                 progress.identities.get(name, ""),
                 progress.signatures,
                 progress.sealed.get(name, b""),

@@ -10,10 +10,10 @@ from msgspec import Meta, Struct
 from nacl.exceptions import CryptoError
 from nacl.public import SealedBox
 from nacl.signing import SigningKey, VerifyKey
-from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
 
 from quorumbook.cluster.backups.restore_point import RestorePoint
 from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
 
 _T = TypeVar("_T")
 QUORUM: Final = 2
@@ -49,12 +49,14 @@ class Proposal(Struct, frozen=True):
     store: str
     """Where backups go."""
     backup_key: PublicKey
+    backup_key_hash: bytes = b""
+    """Of the part that reads, so that operators can decrypt what nodes write."""
+    bucket_url: str = ""
     restore_number: int = 0
     """See `node.confirmation.restores`."""
     restore: Restore | None = None
     replaced: str = ""
     """The one host that joins, if the exchange runs."""
-    old_stoppers: tuple[PublicKey, ...] = ()
 
     @property
     def file(self) -> ExchangeFile:
@@ -157,10 +159,12 @@ class Answer(Struct, frozen=True):
 
 
 class Letter(Struct, frozen=True):
-    """All that the first operator has to say to one machine or operator so far."""
+    """All that the first operator has to say to one machine or operator so far.
+
+    It has no text for people: on their screens, that could pose as the fingerprint.
+    """
 
     agreement: Agreement
-    awaited: str = ""
     accepted: str = ""
     """The identity that has used this invitation."""
     signatures: dict[Purpose, dict[str, bytes]] = {}

@@ -4,18 +4,20 @@ from pathlib import Path
 from typing import Final
 
 from nacl.signing import SigningKey
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
 
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.restore_point import write_point
 from quorumbook.cluster.launch import safes
 from quorumbook.cluster.launch.installing import replicas_of
+from quorumbook.cluster.launch.key_lists import OLD_KEYS
 from quorumbook.cluster.launch.messages import Agreement, Secrets, encode, public_of
 from quorumbook.cluster.launch.people import Operator, Person
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe
 from quorumbook.cluster.launch.settings import Local, scratch_in, write_folders
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import holds_cluster, read_key
+from quorumbook.cluster.local.secret_files import make_folder
+from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.signing_record import record_signing
 from quorumbook.node.confirmation import replica_keys
@@ -27,7 +29,7 @@ _KEPT: Final = (*_WRITTEN, "*.key", "*.toml", "keys/*", "authority/*", "restored
 
 def own_files(data: Path) -> Safe:
     """Return what a new file for the safe would have."""
-    return Safe(safes.files_in(data, *_KEPT), data)
+    return Safe(safes.files_in(data, *_KEPT, OLD_KEYS), data)
 
 
 def old_safe(operator: Operator) -> Safe | None:
@@ -74,6 +76,7 @@ def write_folder(data: Path, agreement: Agreement, secrets: Secrets) -> None:
     if proposal.restore:  # With it, each vote to end the halt checks the vault.
         write_point(data, proposal.restore.point)
     files |= {PUBLIC_FILE: proposal.text.encode(), AGREEMENT: encode(agreement)}
+    make_folder(data / "keys")
     safes.write_files(data, files)
 
 

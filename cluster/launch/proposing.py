@@ -6,10 +6,9 @@ from pathlib import Path
 from typing import Final
 
 from msgspec import structs
-from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
 
 from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.backups.files import is_address
+from quorumbook.cluster.backups.files import StoreError, is_address
 from quorumbook.cluster.backups.s3_settings import S3Settings
 from quorumbook.cluster.deploy import database_roles
 from quorumbook.cluster.launch import restored_data
@@ -17,11 +16,18 @@ from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Sec
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.review import store_of
 from quorumbook.cluster.launch.safes import Safe, write_files
-from quorumbook.cluster.launch.settings import Needs, genesis_of, scratch_in
+from quorumbook.cluster.launch.settings import (
+    Needs,
+    bucket_url,
+    genesis_of,
+    hash_of_key,
+    scratch_in,
+)
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local import deployment
 from quorumbook.cluster.local.certificates import Certificates
 from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
 from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_series
 from quorumbook.cluster.machines.program_settings import environment
 from quorumbook.cluster.markets.file import read_markets_file
@@ -35,11 +41,13 @@ _OLD_BACKUP_KEY: Final = "old-backup.key"
 _MARKETS_BYTES_MAX: Final = 8 << 20
 
 
-def markets_beside(path: Path, file: ExchangeFile, *, is_in_use: bool) -> dict[str, bytes]:
+def markets_beside(path: Path, file: ExchangeFile, old: Safe | None) -> dict[str, bytes]:
     """Return the markets file that the public file names, and its pictures."""
     if not file.markets:
         return {}
-    markets = read_markets_file(path.parent / file.markets, is_in_use=is_in_use)
+    if old and old.file.markets == file.markets and not (path.parent / file.markets).exists():
+        return old.agreement.proposal.markets
+    markets = read_markets_file(path.parent / file.markets, is_in_use=old is not None)
     found = {str(name): picture for name, picture in pictures_of_series(markets).items()}
     found[name_on_machines(markets)] = markets.path.read_bytes()
     if sum(map(len, found.values())) > _MARKETS_BYTES_MAX:
@@ -57,6 +65,7 @@ def propose(
     else:
         _make_secrets(data, file)
     own_id = f"{time.strftime('%Y%m%d', time.gmtime())}-{secrets.token_hex(4)}"
+    key = backup_key.read_key(data / backup_key.FILE)
     proposal = Proposal(
         id=own_id,
         first_operator=name,
@@ -65,13 +74,13 @@ def propose(
         genesis=genesis_of(file, secrets.token_bytes(deployment.CLUSTER_ID_SIZE), name).encode(),
         authorities=(data / _AUTHORITIES).read_bytes(),
         store=store_of(file.backups, own_id),
-        backup_key=backup_key.read_key(data / backup_key.FILE).public.hex(),
+        backup_key=key.public.hex(),
+        backup_key_hash=hash_of_key(key),
+        bucket_url=bucket_url(file.backups, operator.person.environment),
     )
     if old is None:
         return Agreement(proposal)
     before = old.agreement
-    lost = (one.keys for at, one in before.machines.items() if host in {"", at})
-    stoppers = tuple(keys[one] for keys in lost for one in keys if one.startswith("stopper-"))
     restore = None if host else _find_point(operator, old, file)
     proposal = structs.replace(
         proposal,
@@ -80,7 +89,6 @@ def propose(
         restore_number=restore.point.restored_ns if restore else before.proposal.restore_number,
         restore=restore,
         replaced=host,
-        old_stoppers=stoppers,
     )
     return Agreement(proposal, {}, file.vault.address or before.vault, before.vault_block)
 
@@ -108,7 +116,15 @@ def _find_point(operator: Operator, old: Safe, file: ExchangeFile) -> Restore:
     key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin).for_reading()
     backup_key.write_key(operator.data / _OLD_BACKUP_KEY, key)
     store = restored_data.open_backups(address, key.line, person.environment)
-    point = restored_data.confirmed_point(store, replicas, operator.data, person)
+    try:
+        point = restored_data.confirmed_point(store, replicas, operator.data, person)
+    except (StoreError, FileNotFoundError) as error:
+        if old.agreement.proposal.is_new:
+            raise
+        raise StoreError(
+            f"{error}. If {old.agreement.proposal.title} that wrote {old.origin} was never done, "
+            "the operators need their files from before it"
+        ) from error
     return Restore(address, replicas, point)
 
 

@@ -1,7 +1,7 @@
 """What each operator checks and reads before signing a proposal."""
 
 import time
-from difflib import ndiff
+from difflib import ndiff, unified_diff
 from pathlib import Path
 from typing import Final
 
@@ -10,7 +10,7 @@ from msgspec import structs, to_builtins
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore
 from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
-from quorumbook.cluster.launch.settings import genesis_of
+from quorumbook.cluster.launch.settings import MARKETS, genesis_of, hash_of_key
 from quorumbook.cluster.launch.voting import active_keys
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
@@ -44,6 +44,8 @@ def check_proposal(proposed: Agreement, old: Safe | None) -> None:
     vault = file.vault.address or old.agreement.vault
     if (proposed.vault, file.vault.chain_id) != (vault, old.file.vault.chain_id):
         raise RefusedError(f"the exchange has the vault {vault} on chain {old.file.vault.chain_id}")
+    if proposed.vault_block != old.agreement.vault_block:
+        raise RefusedError(f"the exchange began in block {old.agreement.vault_block}")
     if proposal.replaced:
         _check_replacement(proposal, old)
     elif proposal.restore:
@@ -75,7 +77,8 @@ def _check_restore(proposal: Proposal, restore: Restore, old: Safe) -> None:
             "your newest file. If you have them, the proposed state may be FORGED"
         )
     point = restore.point
-    if not point.is_halted or proposal.restore_number != point.restored_ns:
+    is_cut_early = point.cut_ns and point.cut_ns < point.stamp_ns  # That would revoke API keys.
+    if is_cut_early or not point.is_halted or proposal.restore_number != point.restored_ns:
         raise RefusedError("the restored point is not as `launch` writes it")
     if not point.stamp_ns <= point.restored_ns <= time.time_ns() + _CLOCKS_DIFFER_NS:
         raise RefusedError(f"the restore is dated {at_text(point.restored_ns)}: check the clocks")
@@ -91,6 +94,9 @@ def _check_replacement(proposal: Proposal, old: Safe) -> None:
     own = (None, before.restore_number, before.store, old.read("authority/authorities.pem"))
     if (proposal.restore, proposal.restore_number, proposal.store, proposal.authorities) != own:
         raise RefusedError(f"the backups or the authority differ from those in {old.origin}")
+    key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin)
+    if (proposal.backup_key_hash, proposal.bucket_url) != (hash_of_key(key), before.bucket_url):
+        raise RefusedError(f"the backup key or the server of S3 differ from those in {old.origin}")
 
 
 def check_other_machines(proposed: Agreement, old: Agreement, data: Path) -> None:
@@ -114,8 +120,11 @@ def describe(proposal: Proposal, old: Safe | None) -> list[str]:
     values = _values(to_builtins(proposal.file))
     if old is not None:
         changes = ndiff(_values(to_builtins(old.file)), values)
-        values = [one for one in changes if one[0] in "+-"] or ["The file is unchanged."]
+        values = [one for one in changes if one[0] in "+-"]
+        values += unified_diff(_markets(old.agreement.proposal), _markets(proposal), lineterm="")
+        values = values or ["The file and its markets are unchanged."]
     lines += [f"  {one}" for one in values]
+    lines += [f"The bucket is at {proposal.bucket_url}."] * bool(proposal.bucket_url)
     if proposal.restore:
         point = proposal.restore.point
         until = at_text(point.restored_ns + _WINDOWS_STAND_NS)
@@ -125,6 +134,11 @@ def describe(proposal: Proposal, old: Safe | None) -> list[str]:
             f"Challenge windows stand still until {until}.",
         ]
     return lines
+
+
+def _markets(proposal: Proposal) -> list[str]:
+    texts = ((name, proposal.markets.get(name, b"").decode(errors="replace")) for name in MARKETS)
+    return [f"{name}: {line}" for name, text in texts for line in text.splitlines()]
 
 
 def _values(table: dict[str, object], prefix: str = "") -> list[str]:

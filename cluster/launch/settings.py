@@ -7,23 +7,22 @@ public file does not show.
 import re
 import shutil
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
-
-from quorumbook.cluster.backups.backup_key import parse_key
+from quorumbook.cluster.backups.backup_key import BackupKey, parse_key
 from quorumbook.cluster.backups.files import is_address
 from quorumbook.cluster.backups.s3_settings import S3Settings
 from quorumbook.cluster.deploy.database_roles import ROLES
 from quorumbook.cluster.deploy.programs import PROGRAMS
-from quorumbook.cluster.launch.messages import Agreement, Proposal, Secrets
+from quorumbook.cluster.launch.messages import Agreement, Proposal, Secrets, digest_of
 from quorumbook.cluster.launch.safes import files_in, write_files
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import Plan, create_deployment, genesis_limits
 from quorumbook.cluster.local.secret_files import make_folder, replace
+from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.machines.folders import Folders
 from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.markets import place_markets
@@ -38,7 +37,7 @@ from quorumbook.node.tls.files import AUTHORITIES
 
 _NO_PROVIDER: Final = "https://provider.invalid"
 _NO_VAULT: Final = "0x" + "00" * 20
-_MARKETS: Final = ("markets.toml", "markets.csv")
+MARKETS: Final = ("markets.toml", "markets.csv")
 _PICTURE: Final = re.compile(r".+\.(png|jpe?g|gif|webp|svg)", re.IGNORECASE)
 
 
@@ -126,8 +125,10 @@ def write_folders(scratch: Path, agreement: Agreement, secrets: Secrets, local: 
         for copy in list(root.rglob(name)):
             replace(copy, content)
     key = parse_key(secrets.backup_key, "the letter") if secrets.backup_key else None
-    if key and (key.public.hex() != proposal.backup_key):
+    if key and hash_of_key(key) != proposal.backup_key_hash:
         raise RefusedError("the first operator has sent another backup key than was approved")
+    if secrets.bucket and bucket_url(proposal.store, secrets.bucket) != proposal.bucket_url:
+        raise RefusedError("the first operator has sent another server of S3 than was approved")
     kept = KeptKeys(roles=Roles(own_keys=True, others=agreement.keys), backup_key=key)
     passwords = {role: secrets.passwords.get(role, _no_password(role)) for role in ROLES}
     folders = Folders(deployment, _placement(scratch, agreement, secrets, local), kept, passwords)
@@ -166,6 +167,16 @@ def _placement(scratch: Path, agreement: Agreement, secrets: Secrets, local: Loc
     return placement
 
 
+def hash_of_key(key: BackupKey) -> bytes:
+    """Return the same for a whole backup key, and for its part that reads."""
+    return digest_of(key.for_reading().line)
+
+
+def bucket_url(store: str, variables: Mapping[str, str]) -> str:
+    """Return the server that has a store; "" for a folder."""
+    return S3Settings(store, variables).url if is_address(store) else ""
+
+
 def bucket_variables(store: str, secrets: Secrets) -> dict[str, str]:
     """Return only variables of S3. With others, their sender could run code on this machine."""
     if not secrets.bucket or not is_address(store):
@@ -176,7 +187,7 @@ def bucket_variables(store: str, secrets: Secrets) -> dict[str, str]:
 def markets_of(proposal: Proposal, folder: Path) -> MarketsPlacement | None:
     """Write the markets file into a folder, and return its programs. Raises DeploymentError."""
     file = proposal.file
-    name = next((one for one in _MARKETS if one in proposal.markets), None)
+    name = next((one for one in MARKETS if one in proposal.markets), None)
     if name is None or not file.markets:
         return None
     for other in proposal.markets.keys() - {name}:

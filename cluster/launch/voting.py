@@ -8,6 +8,7 @@ from typing import Final
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.record_types.key_records import KeyRecord
+from quorumbook.cluster.launch.key_lists import OLD_KEYS
 from quorumbook.cluster.launch.messages import QUORUM, Agreement
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.settings import limits_of
@@ -20,9 +21,11 @@ from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Role
+from quorumbook.node.domain.withdrawal_terms import DEFAULT_MINIMUM, DEFAULT_PER_DAY
 
 _REPEAT_SECONDS: Final = 60.0
 """A vote can end or be dropped, so it is sent again."""
+_WITHDRAWAL_TERMS: Final = (DEFAULT_MINIMUM, 0, DEFAULT_PER_DAY)
 _Commands = dict[str, Callable[[], Awaitable[object]]]
 
 
@@ -115,7 +118,7 @@ class Voting:
             "another version of the vault": vault is None or vault.version != DEFAULT_VERSION,
             "other accounts": accounts != [(treasury.fee_account, parse_address(terms.fee_owner))],
             "deposits": bool(treasury.deposits),
-            "a fee on withdrawals": bool((await queries.withdrawal_terms()).fee),
+            "other terms of withdrawals": await queries.withdrawal_terms() != _WITHDRAWAL_TERMS,
             "markets": bool(treasury.events),
             "other limits": tuple(status.limits)[: len(limits)] != limits,
         }
@@ -127,12 +130,13 @@ class Voting:
         if host := self._proposal.replaced:  # Nobody has compared the other machines' keys.
             own = self._agreement.machines[host].keys.values()
             commands = {key: grant for key, grant in commands.items() if key in own}
-        commands = commands or {
-            key.hex(): partial(client.admin.revoke_key, key)
-            for key, one in known.items()
-            if not one.revoked and key not in self._roles and self._has_ended(one)
-        }
-        if commands:
+        # A machine never has two resolvers' keys, and the exchange never too few replicas.
+        old = (self._data / OLD_KEYS).read_text().split()
+        ended = [one for key, one in known.items() if not one.revoked and key not in self._roles]
+        others = [one for one in ended if one.role not in {Role.REPLICA, Role.OPERATOR}]
+        first = _revocations(client, [one for one in others if one.public_key.hex() in old])
+        last = _revocations(client, [one for one in ended if one.role == Role.REPLICA])
+        if commands := first or commands or last:
             await self._send(commands)
             return "the other operators' votes for the new keys"
         for name, grant in read_grants(self._data).items():
@@ -140,6 +144,6 @@ class Voting:
                 self._person.warn(f"the key {name} is revoked: was its safe out of date?")
         return ""
 
-    def _has_ended(self, key: KeyRecord) -> bool:
-        is_listed = key.public_key.hex() in self._proposal.old_stoppers
-        return key.role == Role.REPLICA or (key.role == Role.STOPPER and is_listed)
+
+def _revocations(client: Client, keys: list[KeyRecord]) -> _Commands:
+    return {one.public_key.hex(): partial(client.admin.revoke_key, one.public_key) for one in keys}

@@ -214,7 +214,8 @@ class Folders:
         self._backup_settings(placement.recorder)
         key = self._kept.backup_key or backup_key.BackupKey.new()
         encrypts = key.encrypts or placement.encrypts_backups
-        key = backup_key.BackupKey.of_secret(key.secret, encrypts=encrypts)
+        if key.secret:  # A machine that joins may have only the part that reads.
+            key = backup_key.BackupKey.of_secret(key.secret, encrypts=encrypts)
         backup_key.write_key(self._root / backup_key.FILE, key)
         # The trial's machine can write to the store, so it must not be able to sign.
         self._variables(placement.recorder, "backup", {backup_key.VARIABLE: key.for_reading().line})

@@ -76,11 +76,13 @@ class World:
         (self.team.home(number) / "exchange.toml").write_text(self.file)
         self.team.begin(number, self.team.with_safe(number, command))
 
-    def replicas(self) -> set[str]:
-        """Return the replica keys that count."""
+    def nodes_keys(self) -> set[str]:
+        """Return the replicas' and stoppers' keys that count."""
         keys = self.ask("keys roles")
         return {
-            one["public_key"] for one in keys if one["role"] == "replica" and not one["revoked"]
+            one["public_key"]
+            for one in keys
+            if one["role"] in {"replica", "stopper"} and not one["revoked"]
         }
 
     def accounts(self) -> list[Any]:
@@ -278,18 +280,19 @@ def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_pa
         trade(world)
         upgrade(world)
         await_settled(world)
-        accounts, lost = world.accounts(), world.replicas()
+        accounts, lost = world.accounts(), world.nodes_keys()
 
         lose_all_machines(world)
         restore(world)
-        restored = world.replicas()
-        assert len(restored) == len(restored - lost) == 5
+        restored = world.nodes_keys()
+        assert len(restored) == len(restored - lost) == 10
         assert world.accounts() == accounts
         resume(world)
         trade(world)
 
         replace(world, 13)
-        assert len(world.replicas() ^ restored) == 2
+        assert len(world.nodes_keys() ^ restored) == 4
         withdraw(world)
+        world.team.type(DATABASE, "systemctl start quorumbook-backup-trial")
         jobs = {**JOBS, "quorumbook": 5, "quorumbook-settler": 5, "quorumbook-backup": 3}
         await_targets(world.team.machines[DATABASE], jobs)

@@ -9,12 +9,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 import click
-from quorumbook.cluster.local.passphrases import ask_passphrase
 
 from quorumbook.cluster.commands.options.backup_options import backup_failures_explained
 from quorumbook.cluster.commands.reporting.result import Result
 from quorumbook.cluster.launch.people import Operator, Person
 from quorumbook.cluster.launch.waiting import Waits
+from quorumbook.cluster.local.passphrases import ask_passphrase
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 
@@ -30,6 +30,13 @@ safe_option: Final = click.option(
 fingerprint_option: Final = click.option(
     "--fingerprint", help="What the administrators have read out. Default: ask for it."
 )
+
+
+def _typed_invitation(_context: click.Context, _parameter: click.Parameter, text: str) -> str:
+    return str(click.prompt("Invitation", err=True)) if text == "-" else text
+
+
+invitation_argument: Final = click.argument("invitation", callback=_typed_invitation)
 
 
 def person_here(safe: Path | None) -> Person:

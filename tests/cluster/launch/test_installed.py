@@ -12,9 +12,9 @@ from nacl.signing import SigningKey
 from quorumbook.cluster.backups.restore_point import RestorePoint
 from quorumbook.cluster.launch import review
 from quorumbook.cluster.launch.machine_keys import choose_keys
-from quorumbook.cluster.launch.messages import SIGNER, Agreement, Restore, public_of
+from quorumbook.cluster.launch.messages import SIGNER, Agreement, Restore, Secrets, public_of
 from quorumbook.cluster.launch.safes import Safe, files_in, open_safe
-from quorumbook.cluster.launch.settings import needs_of
+from quorumbook.cluster.launch.settings import Local, needs_of, write_folders
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.machines.own_keys import public_part
 from quorumbook.cluster.venue.roles import grant_role
@@ -78,6 +78,7 @@ def test_each_secret_is_only_where_it_is_used(installed: Founders) -> None:
     assert holders((web.data / "web-1/broker.key").read_bytes()) == {*WEBS}
     assert holders((node.data / "node-1/cluster.key").read_bytes()) == {"ana", *NODES}
     assert holders((node.data / "backup.key").read_bytes()) == {"ana", *NODES[:2]}
+    assert holders((installed.folder / "ben/backup.key").read_bytes()) == {*OTHERS, WEBS[0]}
     assert holders(b"no-password-of") == holders(b"provider.invalid") == set()
 
 
@@ -117,6 +118,17 @@ def test_restore_with_other_replicas_operators_or_vault_is_refused(installed: Fo
             review.check_proposal(replace(honest, proposal=false), safe)
     with pytest.raises(RefusedError, match="has the vault"):
         review.check_proposal(replace(honest, vault="0x" + "66" * 20), safe)
+
+
+def test_operator_sees_changed_markets_and_refuses_a_false_backup_key(
+    installed: Founders, tmp_path: Path
+) -> None:
+    safe = safe_of(installed, "ben")
+    changed = replace(restore_of(safe).proposal, markets={"markets.toml": b"source = 1"})
+    assert "  +markets.toml: source = 1" in review.describe(changed, safe)
+    false = Secrets(backup_key=f"read:{changed.backup_key}{'00' * 32}")
+    with pytest.raises(RefusedError, match="another backup key"):
+        write_folders(tmp_path, safe.agreement, false, Local())
 
 
 def test_no_program_starts_if_the_first_operator_grants_a_second_key(installed: Founders) -> None:

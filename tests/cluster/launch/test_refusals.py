@@ -8,7 +8,6 @@ from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
-from quorumbook.cluster.machines.exchange_file import read_exchange
 
 from quorumbook.cluster.chain import deployment
 from quorumbook.cluster.launch import vault
@@ -20,6 +19,7 @@ from quorumbook.cluster.launch.messages import SIGNER, Letter, Secrets, public_o
 from quorumbook.cluster.launch.providers import checked_providers
 from quorumbook.cluster.launch.settings import bucket_variables
 from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.machines.exchange_file import read_exchange
 from tests.cluster.launch.founders import HOSTS, NODES, FolderMachine, Founders
 from tests.support.series_file import SERIES
 
@@ -63,7 +63,7 @@ def test_changed_files_in_the_bucket_are_refused_until_they_are_written_again(
 def test_letter_with_another_file_or_writer_is_refused(founders: Founders) -> None:
     founders.step("ana")
     founders.forge(NODE, lambda letter: letter, writer="ben")
-    refused(founders, NODE, "not from ana")
+    refused(founders, NODE, "not from the first")
     true = founders.letter(NODE).agreement
     false = replace(true.proposal, text=true.proposal.text.replace("trade.", "thief."))
     founders.forge(NODE, lambda letter: replace(letter, agreement=replace(true, proposal=false)))
@@ -102,6 +102,13 @@ def test_first_operator_cannot_swap_a_nodes_key(founders: Founders) -> None:
     refused(founders, NODE, "no 2 operators")
     founders.forge(NODE, with_other_signer)
     refused(founders, NODE, "has changed a key")
+
+
+def test_machine_shows_no_text_of_the_first_operator(founders: Founders) -> None:
+    founders.file.write_text(founders.file.read_text().replace("trade.", "read-this-out."))
+    shown = founders.step("ana", NODE) + founders.screens[NODE]
+    assert "node@1" in shown
+    assert not [word for word in ("read-this-out", "ana", NODES[1]) if word in shown]
 
 
 def test_first_operator_cannot_name_another_vault(founders: Founders) -> None:
