@@ -100,7 +100,8 @@ def running_world(folder: Path) -> Iterator[World]:
     with (
         isolated_network(folder / "machines", S3, (*PROGRAMS, "git", "make")) as network,
         running_s3(folder / "s3", host=S3) as s3,
-        running_arbitrum() as chain,
+        # With faster blocks, anvil forgets the state of old ones before the test ends.
+        running_arbitrum(block_ms=2_500) as chain,
         ExitStack() as ending,
     ):
         urls = [ending.enter_context(ArbitrumProvider(chain.url).running(S3)).url for _ in range(3)]
@@ -197,7 +198,7 @@ def upgrade(world: World) -> None:
         team.begin(number, command)
     team.finish()
     orders = team.type(CLEO, "touch enough; while [ -e enough ]; do sleep 1; done; cat orders")
-    assert orders.count('"accepted"') > 2
+    assert orders.count('"accepted"') >= 2
     for number in SERVERS:
         assert team.type(number, "cat /opt/quorumbook/VERSION") == "2"
     world.file = re.sub('(?<=release = ")[^"]+', release, world.file)

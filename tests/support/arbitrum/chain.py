@@ -129,14 +129,14 @@ class Safe:
 
 
 @contextmanager
-def running_arbitrum(fork_of: Arbitrum | None = None) -> Iterator[Arbitrum]:
+def running_arbitrum(fork_of: Arbitrum | None = None, block_ms: int = 500) -> Iterator[Arbitrum]:
     """Run the chain, or a copy that goes its own way. Blocks are final eight blocks late."""
     if lack := toolchain.missing():
         pytest.skip(f"Circle's token and the Safe come from npm: {lack}")
     need_anvil()
     toolchain.install(_FOLDER)
     (port,) = free_ports(1)
-    words = [*anvil.command(port, 500, safe=4), "--chain-id", str(CHAIN_ID), "--mixed-mining"]
+    words = [*anvil.command(port, block_ms, safe=4), "--chain-id", str(CHAIN_ID), "--mixed-mining"]
     words += ["--fork-url", fork_of.url, "--no-storage-caching"] if fork_of else []
     with subprocess.Popen(
         [*words, "--prune-history", "10000"], stdout=subprocess.DEVNULL
