@@ -3,10 +3,9 @@
 import json
 from typing import Final
 
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
-
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.machines.program_settings import environment
 from quorumbook.config.chain_providers import are_providers, company, provider_name, provider_urls
 from quorumbook.config.outgoing.blocking import fetch

@@ -9,13 +9,12 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.local.passphrases import lock, unlock
-from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
-
 from quorumbook.cluster.launch.messages import Agreement, decode, encode
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.passphrases import lock, unlock
 from quorumbook.cluster.local.secret_files import create, make_folder, replace
+from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
 
 PUBLIC_FILE: Final = "exchange.toml"
 AGREEMENT: Final = "agreement.json"

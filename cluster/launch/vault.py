@@ -5,7 +5,6 @@ from contextlib import contextmanager
 from typing import Final
 
 from eth_account.signers.local import LocalAccount
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from web3 import Web3
 
 from quorumbook.cluster.chain.deployment import deploy_vault, usdc_of
@@ -17,6 +16,7 @@ from quorumbook.cluster.launch.messages import Agreement
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.providers import checked_providers
 from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.procedures.lasting_terms import doubts, mistakes
 from quorumbook.contracts import deploy
