@@ -67,11 +67,11 @@ class Switching:
     def restart(self, release: Path, units: Collection[str]) -> None:
         """Run the units with a release. No program runs while its files are replaced."""
         old = self.releases.link.resolve()
+        if old != release and units:
+            self.services.systemctl("stop", *units)
+        for file in self.services.write_units(release, [old, *self.releases.folder.glob("*/")]):
+            self.tell(f"warning: {file} was edited, and is kept. Compare it with the release's")
         if old != release:
-            if units:
-                self.services.systemctl("stop", *units)
-            for file in self.services.write_units(release, [old, *self.releases.folder.glob("*/")]):
-                self.tell(f"warning: {file} was edited, and is kept. Compare it with the release's")
             self.releases.switch(release)
         self.services.systemctl("daemon-reload")
         if units:

@@ -174,7 +174,10 @@ class MachineUpgrade:
         except (DeploymentError, OSError) as error:
             return reason_of(error)
         finally:
-            self._note_release()
+            try:
+                self._note_release()
+            except (DeploymentError, OSError) as error:  # It must not prevent going back.
+                self._tell(f"warning: correct `release` in {self._path}: {reason_of(error)}")
         self._save(record, "done")
         return ""
 

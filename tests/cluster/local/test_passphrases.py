@@ -16,6 +16,7 @@ from quorumbook.client.keys import load_key
 from quorumbook.cluster.app import app
 from quorumbook.cluster.local.deployment import read_key, read_public_key, write_key
 from quorumbook.cluster.local.passphrases import ask_passphrase, lock, unlock
+from quorumbook.cluster.local.programs import Program
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config.locked_files import VARIABLE
 
@@ -87,3 +88,8 @@ def test_terminal_is_asked_once_and_a_script_is_told_the_variable(tmp_path: Path
     os.close(ours)
     os.close(theirs)
     assert process.returncode == 0
+
+
+def test_programs_do_not_inherit_a_passphrase(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv(VARIABLE, WORDS)
+    assert WORDS not in Program.own().variables().values()
