@@ -35,7 +35,7 @@ DEVELOPMENT_CHAINS: Final = frozenset({1_337, 31_337})
 """Both are as in `contracts.deploy`, whose import takes seconds. A test compares them."""
 _LEAST_DELAY: Final = 600
 _MOST_DELAY: Final = 3 * 86_400
-_DEFAULT_LIMITS: Final = {"challenge_seconds": 3_600, "rate_refill": 1_000}
+DEFAULT_LIMITS: Final = {"challenge_seconds": 3_600, "rate_refill": 1_000}
 _NAME: Final = re.compile(r"[a-z][a-z0-9-]{0,62}")
 
 
@@ -248,7 +248,7 @@ def _completed(top: dict[str, Any], tables: dict[str, dict[str, Any]]) -> Exchan
         operators=tables["operators"],
         hosts=Hosts(**hosts),
         vault=VaultTerms(**vault),
-        limits=_DEFAULT_LIMITS | tables["limits"],
+        limits=DEFAULT_LIMITS | tables["limits"],
     )
 
 
