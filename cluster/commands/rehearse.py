@@ -1,0 +1,63 @@
+"""`quorumbook rehearse`: practise a launch, the guardian's pause and a restore."""
+
+from contextlib import suppress
+from pathlib import Path
+
+import click
+
+from quorumbook.cluster.commands.options.backup_options import backup_failures_explained
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.local.signals import end_on_sigterm
+from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.releases.installed import own_release
+
+
+@click.command("rehearse", short_help="practise a launch and a restore on this machine")
+@click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
+@click.option(
+    "--folder",
+    type=click.Path(file_okay=False, path_type=Path),
+    default="rehearsal",
+    show_default=True,
+    help="A new folder for all its files.",
+)
+@click.option(
+    "--by-hand", is_flag=True, help="Let operators and the guardian type their own commands."
+)
+@click.option("--keep", is_flag=True, help="Keep the restored exchange running until Ctrl-C.")
+@prints_result
+def command(file: Path, *, folder: Path, by_hand: bool, keep: bool) -> Result:
+    """Launch the exchange of FILE on this machine, pause its vault, lose it and restore it.
+
+    It has a development chain and keys of its own, and never uses the file's hosts, bucket or
+    chain. It needs no root.
+
+    Example: quorumbook rehearse exchange.toml
+    """
+    from quorumbook.cluster.rehearsal.rehearsing import rehearsal_of
+    from quorumbook.contracts.deploy import FAILURES
+
+    if by_hand and not own_release():
+        raise click.ClickException(
+            "--by-hand needs an installed release, as `launch` does: see "
+            "docs/exchange/real-money-launch.md"
+        )
+    end_on_sigterm()
+    with (
+        failures_explained(*FAILURES),
+        backup_failures_explained(),
+        rehearsal_of(
+            file, folder, lambda line: print_lines(line, err=True), by_hand=by_hand
+        ) as one,
+    ):
+        one.launch()
+        one.pause()
+        one.restore()
+        if keep:
+            with suppress(KeyboardInterrupt):
+                one.keep_running()
+    return Result(
+        {"folder": str(folder), "vault": one.vault, "deposited": one.deposited},
+        f"the launch, the pause and the restore have worked; you may delete {folder}",
+    )

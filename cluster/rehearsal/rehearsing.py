@@ -1,0 +1,231 @@
+"""The three exercises. They use the code and the commands of a real launch."""
+
+import shutil
+import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, closing, contextmanager
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Final
+
+from quorumbook.cluster.launch import invitations
+from quorumbook.cluster.launch.approving import approve
+from quorumbook.cluster.launch.joining import join
+from quorumbook.cluster.launch.leading import GAS_KEY, launch
+from quorumbook.cluster.launch.letters import saved_progress
+from quorumbook.cluster.launch.messages import Agreement, public_of
+from quorumbook.cluster.launch.people import Operator
+from quorumbook.cluster.launch.waiting import Waits, until_done
+
+from quorumbook.client import Client
+from quorumbook.cluster.deploy.programs import WEB
+from quorumbook.cluster.local.deployment import ensure_key
+from quorumbook.cluster.local.secret_files import create
+from quorumbook.cluster.machines.exchange_file import (
+    FILE,
+    ExchangeFile,
+    exchange_text,
+    read_exchange,
+)
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.rehearsal.local_chain import LocalChain
+from quorumbook.cluster.rehearsal.local_file import check_file, local_file, local_hosts
+from quorumbook.cluster.rehearsal.local_machine import LocalMachine
+from quorumbook.cluster.rehearsal.people import Participant
+from quorumbook.cluster.rehearsal.processes import without_real_variables
+from quorumbook.cluster.releases.services import why_unready
+from quorumbook.cluster.venue import clients
+from quorumbook.config import Endpoint
+
+_TRADER: Final = 2
+"""The first account after that of the fees."""
+_MICRO: Final = 10**6
+_PAUSE_SECONDS: Final = 1.0
+_STUCK_SECONDS: Final = 900
+
+
+@contextmanager
+def rehearsal_of(
+    path: Path, folder: Path, tell: Callable[[str], None], *, by_hand: bool = False
+) -> Iterator["Rehearsal"]:
+    """Prepare a rehearsal in a new folder, and end all its processes afterwards."""
+    real, folder = read_exchange(path), folder.resolve()
+    if any(folder.glob("*")):
+        raise DeploymentError(f"{folder} is not empty: name another --folder, or delete it")
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    with without_real_variables(), ExitStack() as ending:
+        check_file(path, real, folder)
+        if real.markets:
+            tell("The markets file is checked, but not run: its sources are real.")
+        yield Rehearsal(real, folder, tell, ending, by_hand=by_hand)
+
+
+class Rehearsal:
+    """It plays all administrators. Unless `by_hand`, it also plays operators and the guardian."""
+
+    def __init__(
+        self,
+        real: ExchangeFile,
+        folder: Path,
+        tell: Callable[[str], None],
+        ending: ExitStack,
+        *,
+        by_hand: bool,
+    ) -> None:
+        """Start the chain, and write the people's keys and the public file."""
+        self._tell, self._ending, self._by_hand = tell, ending, by_hand
+        self._servers, self._machines = folder / "servers", list[LocalMachine]()
+        self._names = {local: host for host, local in local_hosts(real).items()}
+        self._database = self._servers / "history.db"
+        self.vault, self.deposited = "", 0
+        self.chain: Final = LocalChain(folder)
+        ending.callback(self.chain.process.kill)
+        self._await("the development chain", self.chain.is_up)
+        self.chain.deploy_token()
+        variables = {"QUORUMBOOK_RPC": self.chain.url, "QUORUMBOOK_HISTORY": str(self._database)}
+        self.operators: Final = {
+            name: Participant(folder / "operators" / name, variables) for name in real.operators
+        }
+        self.first: Final = next(iter(self.operators.values()))
+        self._guardian = Participant(folder / "guardian", variables)
+        create(self.first.data / GAS_KEY, self.chain.keys["gas"].hex().encode())
+        create(self._guardian.home / "guardian.key", self.chain.keys["guardian"].hex().encode())
+        keys = {
+            n: public_of(ensure_key(one.data / "operator.key")) for n, one in self.operators.items()
+        }
+        self.file: Final = local_file(real, folder / "bucket", keys, self.chain.addresses)
+        create(self.first.home / FILE, exchange_text(self.file).encode())
+        self._administrators = {
+            host: Participant(folder / "administrators" / self._names[host], variables)
+            for host in self.file.hosts.all
+        }
+
+    def launch(self) -> None:
+        """Launch the exchange, and settle a deposit."""
+        self._tell("1. The launch")
+        self._follow(self._start(list(self.operators)))
+        self._deposit()
+
+    def pause(self) -> None:
+        """Let the guardian stop payments, and allow them again."""
+        self._tell("2. The guardian's pause")
+        command = f"settlement guardian {{}} --vault {self.vault} --wallet guardian.key"
+        began, delay = time.monotonic(), self.file.vault.withdrawal_delay
+        self._ask(self._guardian, command.format("pause"))
+        self._await("the pause", lambda: self.chain.is_paused(self.vault))
+        self._tell(f"Paused after {time.monotonic() - began:.0f} s. A thief waits {delay} s.")
+        self._ask(self._guardian, command.format("resume"))
+        self._await("the end of the pause", lambda: not self.chain.is_paused(self.vault))
+
+    def restore(self) -> None:
+        """Lose all but the bucket and the safes, restore, and settle another deposit."""
+        self._tell("3. The restore. All servers and the operators' folders are deleted now.")
+        while self._machines:
+            self._machines.pop().lose_power()
+        for folder in (self._servers, *(one.data for one in self.operators.values())):
+            shutil.rmtree(folder)
+        two = list(self.operators)[:2]
+        self._follow(self._start(two))
+        for name in two:
+            self._ask(self.operators[name], "pause none")
+        self._await(
+            "two votes that end the halt",
+            lambda: not clients.read(self.first.data, lambda client: client.queries.pauses()),
+        )
+        self._deposit()
+
+    def keep_running(self) -> None:
+        """Run the exchange until the process is interrupted."""
+        self._by_hand = True
+        self._await("Ctrl-C", lambda: False)
+
+    def _start(self, operators: list[str]) -> Waits[None]:
+        """Take one step of each person's command after the other."""
+        commands = self._operate(
+            self.first, f"launch {FILE}", partial(launch, self.first.home / FILE)
+        )
+        is_invited, data = False, self.first.data
+        while True:
+            awaited = [next(one, "") for one in commands]
+            progress = saved_progress(data)
+            if progress and progress.is_done and not any(awaited):
+                self.vault = progress.agreement.vault
+                return
+            if not is_invited and (data / invitations.FILE).exists():
+                is_invited, invited = True, invitations.invitations_in(data)
+                commands += [self._join(host, invited[host]) for host in self._administrators]
+                for name in operators[1:]:
+                    words = f"approve {invited[name] if self._by_hand else 'INVITATION'}"
+                    commands += self._operate(
+                        self.operators[name], words, partial(approve, invited[name])
+                    )
+            yield next(filter(None, awaited), "`launch`")
+
+    def _operate(
+        self, who: Participant, words: str, command: Callable[[Operator], Waits[Agreement]]
+    ) -> list[Waits[Agreement]]:
+        self._show(who, words + (f" --safe {who.safe.name}" if who.safe else ""))
+        if self._by_hand:
+            return []
+        person = who.person(self._teller(who.home.name) if who is self.first else lambda _: None)
+        steps = command(Operator(who.data, person, lambda fingerprint: fingerprint))
+        return [self._ending.enter_context(closing(steps))]
+
+    def _join(self, host: str, invitation: str) -> Waits[Agreement]:
+        socket = Path(self._ending.enter_context(TemporaryDirectory()), "s")
+        machine = LocalMachine(self._servers / host, self._database, socket)
+        self._machines.append(machine)
+        self._ending.callback(machine.lose_power)
+        person = self._administrators[host].person(self._teller(f"for {self._names[host]}"))
+        return self._ending.enter_context(closing(join(invitation, machine, person)))
+
+    def _deposit(self) -> None:
+        """Show that money arrives, that the signers sign, and that nothing was lost."""
+        amount = max(100, self.file.vault.least_amount) * _MICRO
+        self.chain.deposit(self.vault, amount)
+        self.deposited += amount
+        self._await("a deposit to settle", lambda: clients.read(self.first.data, self._is_settled))
+        self._tell(f"Exchange and vault agree: the trader has {self.deposited // _MICRO} USDC.")
+        web = Endpoint(self.file.hosts.web[0], WEB.port_of(self.file.base_port))
+        self._await(f"the trading page, http://{web}", lambda: not why_unready(web))
+        self._tell(f"The trading page is at http://{web}")
+
+    async def _is_settled(self, client: Client) -> bool:
+        if self.chain.settled_money(self.vault) != self.deposited:
+            return False
+        account = await client.queries.account(_TRADER)
+        return account is not None and account.cash_free == self.deposited
+
+    def _ask(self, who: Participant, words: str) -> None:
+        self._show(who, words)
+        if not self._by_hand:
+            who.run(words)
+
+    def _show(self, who: Participant, words: str) -> None:
+        self._tell(
+            f"Type in another terminal: {who.line(words)}"
+            if self._by_hand
+            else f"{who.home.name} runs: quorumbook {words}"
+        )
+
+    def _teller(self, name: str) -> Callable[[str], None]:
+        return lambda line: self._tell(f"  [{name}] {line}")
+
+    def _await(self, what: str, is_done: Callable[[], bool]) -> None:
+        self._follow(until_done(what, lambda: "" if is_done() else what))
+
+    def _follow(self, steps: Waits[None]) -> None:
+        shown, deadline = "", time.monotonic() + _STUCK_SECONDS
+        for awaited in steps:
+            if awaited != shown:
+                self._tell(f"  waiting for {awaited}")
+            shown = awaited
+            if time.monotonic() > deadline and not self._by_hand:
+                raise DeploymentError(
+                    f"still waiting for {awaited}: see the logs in {self._servers}"
+                )
+            running = (one for machine in self._machines for one in machine.processes.values())
+            for process in (self.chain.process, *running):
+                process.keep_running()
+            time.sleep(_PAUSE_SECONDS)

@@ -1,0 +1,57 @@
+"""A rehearsal does its exercises, and reaches nothing that is real."""
+
+import select
+import socket
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+from msgspec import structs
+
+from quorumbook.cluster.app import app
+from quorumbook.cluster.machines.exchange_file import exchange_text, parse_exchange, read_exchange
+from quorumbook.cluster.rehearsal.local_file import local_file
+from quorumbook.cluster.rehearsal.rehearsing import rehearsal_of
+from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC
+from tests.support.terminal import Terminal
+
+
+def test_nothing_real_stays_in_its_file(tmp_path: Path) -> None:
+    names = "proxy database recorder prometheus scheduler maker claimer payer audit resolvers"
+    hosts = "".join(f'{name} = "192.0.2.{n}"\n' for n, name in enumerate(names.split(), 20))
+    text = EXAMPLE.replace("[vault]", f'{hosts}[vault]\naddress = "{GUARDIAN}"\nleast_cap = 7')
+    real = parse_exchange(f'markets = "real.csv"\n{text}', "x")
+    own = dict.fromkeys(("guardian", "fee_owner", "usdc"), "own")
+    made = local_file(real, tmp_path, {}, own)
+    for value in ("192.0.2.", "s3:", "trade.example", "= 42161", "real.csv", "0x", *PUBLIC):
+        assert value not in exchange_text(made).replace(str(tmp_path), "")
+    assert (made.vault.least_cap, len(made.hosts.all)) == (7, 11)
+
+
+def test_folder_with_files_is_left_alone(tmp_path: Path) -> None:
+    (file := tmp_path / "exchange.toml").write_text(EXAMPLE)
+    done = CliRunner().invoke(app, ["rehearse", str(file), "--folder", str(tmp_path)])
+    assert "is not empty" in done.output
+    assert list(tmp_path.iterdir()) == [file]
+
+
+@pytest.mark.soak
+@pytest.mark.timeout(2_400)
+def test_launch_pause_and_restore(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    text = EXAMPLE.replace("192.0.2.", "127.0.99.") + "least_cap = 77\n[limits]\naccounts = 500"
+    (file := tmp_path / "exchange.toml").write_text(text)
+    with socket.create_server(("127.0.0.1", 0)) as real:
+        place = f"127.0.0.1:{real.getsockname()[1]}"
+        for name in ("QUORUMBOOK_RPC", "AWS_ENDPOINT_URL", "HTTPS_PROXY"):
+            monkeypatch.setenv(name, f"http://{place}")
+        monkeypatch.setenv("QUORUMBOOK_HISTORY", f"postgresql://{place}/real")
+        with rehearsal_of(file, tmp_path / "my rehearsal", print) as rehearsal:
+            rehearsal.launch()
+            rehearsal.pause()
+            rehearsal.restore()
+            assert rehearsal.chain.settled_money(rehearsal.vault) == 200_000_000
+            written = tmp_path / "written.toml"
+            Terminal(rehearsal.first.data)("describe", str(written), "--rpc", rehearsal.chain.url)
+        assert not select.select([real], [], [], 0)[0]
+    terms = structs.replace(rehearsal.file.vault, address=rehearsal.vault)
+    assert read_exchange(written) == structs.replace(rehearsal.file, vault=terms)
