@@ -34,7 +34,7 @@ from quorumbook.cluster.local.placement import (
     nodes_elsewhere,
 )
 from quorumbook.cluster.local.process_table import lock_holder
-from quorumbook.cluster.local.secret_files import create, sync_folder
+from quorumbook.cluster.local.secret_files import create, make_folder, sync_folder
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import ConfigError, Member, NodeConfig, load_node, load_profile
 from quorumbook.config.locked_files import lock_key, locked_public_key
@@ -445,6 +445,7 @@ def write_key(file: Path, key: SigningKey, passphrase: str = "") -> None:
 def ensure_key(file: Path) -> SigningKey:
     """Return the key in `file`; create it if there is none. Two processes get the same key."""
     if not file.exists():
+        make_folder(file.parent)
         with suppress(FileExistsError):
             write_key(file, SigningKey.generate())
     return read_key(file)

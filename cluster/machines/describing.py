@@ -20,6 +20,7 @@ from quorumbook.cluster.machines.exchange_file import (
 )
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue import clients
+from quorumbook.cluster.venue.keys_by_node import keys_at_each_node
 from quorumbook.config.loading import read
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.contracts.deploy import address
@@ -78,17 +79,12 @@ def _hosts_in(machines: Path) -> Hosts:
 
 def as_it_runs(file: ExchangeFile, data: Path, providers: str, block: int = 0) -> ExchangeFile:
     """Return a file with today's nodes, operators, limits and vault."""
+    operators = _operators(file, data)
 
     async def ask(client: Client) -> ExchangeFile:
         vault = await client.vault.state(linearizable=True)
         if vault is None:
             raise DeploymentError("only an exchange with a vault has a public file")
-        names = {key: name for name, key in file.operators.items()}
-        operators = {
-            names.get(one.public_key.hex(), f"key-{one.number}"): one.public_key.hex()
-            for one in await client.queries.keys()
-            if one.role == Role.OPERATOR and not one.revoked
-        }
         now, usual = (await client.queries.status()).limits, genesis_limits(file.profile)
         limits = {
             one.name.lower(): now[one]
@@ -106,6 +102,22 @@ def as_it_runs(file: ExchangeFile, data: Path, providers: str, block: int = 0) -
     found, cluster = clients.read(data, ask), open_deployment(data)
     hosts = structs.replace(file.hosts, nodes=tuple(cluster.member(n).host for n in cluster.voters))
     return structs.replace(found, hosts=hosts, vault=_on_chain(found.vault, providers, block))
+
+
+def _operators(file: ExchangeFile, data: Path) -> dict[str, str]:
+    """Return the operators, if all nodes that answer name the same. They will choose the code."""
+    names = {key: name for name, key in file.operators.items()}
+    first, *others = (
+        {
+            names.get(one.public_key.hex(), f"key-{one.number}"): one.public_key.hex()
+            for one in keys
+            if one.role == Role.OPERATOR and not one.revoked
+        }
+        for keys in keys_at_each_node(data)
+    )
+    if any(one != first for one in others):
+        raise DeploymentError("the nodes name different operators: one is behind, or lies")
+    return first
 
 
 def _on_chain(terms: VaultTerms, providers: str, block: int) -> VaultTerms:

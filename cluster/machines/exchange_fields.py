@@ -85,6 +85,8 @@ def host(value: object) -> str:
         name = checked_host(text(value).lower())
     except DeploymentError as error:
         raise ValueError(str(error)) from None
+    if "%" in name:  # Python accepts nearly any text there, and it would get into settings.
+        raise ValueError("an address with a zone (%) means something else on each machine")
     if not is_address(name) and (".." in name or re.fullmatch(r"[\d.]+", name)):
         raise ValueError(f"{name!r} is neither a name nor an IP address")
     if is_address(name) and ip_address(name).is_unspecified:
@@ -99,6 +101,8 @@ def hosts(value: object) -> tuple[str, ...]:
 
 def url(value: object) -> str:
     """Return the address that traders open."""
+    if "%" in text(value):
+        raise ValueError("it must be like https://trade.example, without %")
     try:
         return checked_url(text(value))
     except DeploymentError as error:

@@ -18,7 +18,6 @@ from quorumbook.cluster.launch.messages import Agreement, public_of
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.waiting import Waits, until_done
 
-from quorumbook.client import Client
 from quorumbook.cluster.deploy.programs import WEB
 from quorumbook.cluster.local.deployment import ensure_key
 from quorumbook.cluster.local.secret_files import create
@@ -40,6 +39,7 @@ from quorumbook.config import Endpoint
 
 _TRADER: Final = 2
 """The first account after that of the fees."""
+_WITHDRAWAL: Final = 10
 _MICRO: Final = 10**6
 _PAUSE_SECONDS: Final = 1.0
 _STUCK_SECONDS: Final = 900
@@ -78,7 +78,7 @@ class Rehearsal:
         self._servers, self._machines = folder / "servers", list[LocalMachine]()
         self._names = {local: host for host, local in local_hosts(real).items()}
         self._database = self._servers / "history.db"
-        self.vault, self.deposited = "", 0
+        self.vault, self.deposited, self._withdrawn = "", 0, 0
         self.chain: Final = LocalChain(folder)
         ending.callback(self.chain.process.kill)
         self._await("the development chain", self.chain.is_up)
@@ -90,6 +90,7 @@ class Rehearsal:
         self.first: Final = next(iter(self.operators.values()))
         self._guardian = Participant(folder / "guardian", variables)
         create(self.first.data / GAS_KEY, self.chain.keys["gas"].hex().encode())
+        create(self.first.home / "trader.key", self.chain.keys["trader"].hex().encode())
         create(self._guardian.home / "guardian.key", self.chain.keys["guardian"].hex().encode())
         keys = {
             n: public_of(ensure_key(one.data / "operator.key")) for n, one in self.operators.items()
@@ -185,17 +186,25 @@ class Rehearsal:
         amount = max(100, self.file.vault.least_amount) * _MICRO
         self.chain.deposit(self.vault, amount)
         self.deposited += amount
-        self._await("a deposit to settle", lambda: clients.read(self.first.data, self._is_settled))
-        self._tell(f"Exchange and vault agree: the trader has {self.deposited // _MICRO} USDC.")
+        self._await("a deposit", self._has_right_cash)
+        # A deposit alone makes no batch.
+        self.first.run("keys register trader --wallet trader.key --rights withdraw")
+        self.first.run(f"account withdraw trader {_WITHDRAWAL}")
+        self._withdrawn += _WITHDRAWAL * _MICRO
+        self._await(
+            "a withdrawal to settle", lambda: self.chain.settled_money(self.vault) == self.deposited
+        )
+        self._tell(
+            f"The vault has all {self.deposited // _MICRO} USDC of the trader, who has asked for "
+            f"{self._withdrawn // _MICRO} back."
+        )
         web = Endpoint(self.file.hosts.web[0], WEB.port_of(self.file.base_port))
         self._await(f"the trading page, http://{web}", lambda: not why_unready(web))
         self._tell(f"The trading page is at http://{web}")
 
-    async def _is_settled(self, client: Client) -> bool:
-        if self.chain.settled_money(self.vault) != self.deposited:
-            return False
-        account = await client.queries.account(_TRADER)
-        return account is not None and account.cash_free == self.deposited
+    def _has_right_cash(self) -> bool:
+        account = clients.read(self.first.data, lambda client: client.queries.account(_TRADER))
+        return account is not None and account.cash_free == self.deposited - self._withdrawn
 
     def _ask(self, who: Participant, words: str) -> None:
         self._show(who, words)

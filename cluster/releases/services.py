@@ -62,13 +62,14 @@ class Services:
             raise DeploymentError(f"`{' '.join(command)}` has failed: {done.stderr.strip()}")
         return done.stdout
 
-    def active(self) -> dict[str, bool]:
+    def active(self, *, with_failed: bool = False) -> dict[str, bool]:
         """Return the units that systemd keeps running, and whether each has a process now."""
+        states = {"active", "activating", *["failed"] * with_failed}
         listed = self.systemctl("list-units", "--plain", "--no-legend", "quorumbook-*.service")
         found = {}
         for name, _, state, detail, *_ in map(str.split, listed.splitlines()):
             unit = name.removesuffix(".service")
-            if program_of(unit)[0] and state in {"active", "activating"}:
+            if program_of(unit)[0] and state in states:
                 found[unit] = detail == "running"
         return found
 

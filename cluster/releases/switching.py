@@ -1,5 +1,6 @@
 """Restarts a machine's programs with another release, and waits until they are ready."""
 
+import os
 import subprocess
 import time
 from collections.abc import Callable, Collection
@@ -17,6 +18,7 @@ from quorumbook.cluster.releases.services import Services, numbers_of, program_o
 from quorumbook.cluster.releases.turns import Turns
 
 _POLL_SECONDS: Final = 0.5
+_CHECK_SECONDS: Final = 300
 _STEADY_SECONDS: Final = 10
 """A program that fails soon after each start looks ready for a moment."""
 
@@ -42,8 +44,25 @@ class Switching:
         python, module = release / ".venv/bin/python", f"{__package__}.readable"
         if not python.exists():
             return f"{python} is gone"
-        words = [str(python), "-I", "-m", module, str(self.deployment.root)]
-        done = subprocess.run(words, capture_output=True, text=True, check=False)
+        words = [str(python), "-I", "-m", module, str(self.deployment.root.resolve())]
+        owner = self.deployment.root.stat()
+        if owner.st_uid != os.geteuid():  # Programs can write the settings that it reads.
+            user = [f"--reuid={owner.st_uid}", f"--regid={owner.st_gid}", "--clear-groups"]
+            words = ["setpriv", *user, *words]
+        try:
+            done = subprocess.run(
+                words,
+                input="",
+                capture_output=True,
+                text=True,
+                check=False,
+                cwd="/",
+                env={"PATH": os.defpath},
+                timeout=_CHECK_SECONDS,
+                start_new_session=True,
+            )
+        except subprocess.TimeoutExpired:
+            return f"its check has not ended in {_CHECK_SECONDS} s"
         last = done.stderr.strip().rpartition("\n")[2]
         return (last or f"its check ended with code {done.returncode}") if done.returncode else ""
 
@@ -62,7 +81,11 @@ class Switching:
                 turn, troubles = turns.open_turn(self.now()), turns.troubles()
                 if not troubles and turn is not None and turn == turns.open_turn(self.now()):
                     return
-                self._wait("; ".join(troubles) or "the others are well, and have their turns")
+                self._wait(
+                    f"{'; '.join(troubles)}. If they cannot recover without this step, add --now"
+                    if troubles
+                    else "the others are well, and have their turns"
+                )
 
     def restart(self, release: Path, units: Collection[str]) -> None:
         """Run the units with a release. No program runs while its files are replaced."""
@@ -77,26 +100,28 @@ class Switching:
         if units:
             self.services.systemctl("start", *units)
 
-    def await_ready(self, units: Collection[str]) -> None:
-        """Wait until the units stay ready, and a node has the leader's state.
+    def await_ready(self, units: Collection[str], checked: Collection[str]) -> None:
+        """Wait until the `checked` units stay ready, and a node has the leader's state.
 
-        Raises DeploymentError if one ends for good, or the time is over.
+        Raises DeploymentError if any unit ends for good, or the time is over.
         """
         since = self.now()
         deadline, passed = since + self.wait_seconds, set[str]()
         while units:
-            active, unready = self.services.active(), self.services.unready(units)
+            active, unready = self.services.active(), self.services.unready(checked)
+            if ended := [one for one in units if one not in active]:
+                raise DeploymentError(f"{', '.join(ended)} has ended")
             # A busy program may miss a later check. Only its end counts then.
             passed = {one for one in passed if active.get(one)} | (set(units) - unready.keys())
             text = "; ".join(f"{one} {unready[one]}" for one in unready if one not in passed)
-            if text and (self.now() > deadline or set(units) - active.keys()):
+            if text and self.now() > deadline:
                 raise DeploymentError(text)
             if text:
                 since = self.now()
             elif self.now() >= since + _STEADY_SECONDS:
                 break
             self._wait(text or "all are ready, and must keep running")
-        if nodes := numbers_of(NODE, units):
+        if nodes := numbers_of(NODE, checked):
             await_same_state(self.deployment, nodes, self.wait_seconds)
 
     def _wait(self, reason: str) -> None:

@@ -3,8 +3,10 @@
 import os
 import re
 import shutil
+from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
+from tempfile import NamedTemporaryFile
 from typing import Final, Literal
 
 import msgspec
@@ -20,6 +22,7 @@ from quorumbook.cluster.releases.services import Services, numbers_of, program_o
 from quorumbook.cluster.releases.signing import QUORUM, SignedRelease, Statement
 from quorumbook.cluster.releases.switching import Switching
 from quorumbook.cluster.venue import clients
+from quorumbook.cluster.venue.keys_by_node import keys_at_each_node
 from quorumbook.config.text_files import read_text
 
 _Step = Literal["forward", "back", "done"]
@@ -55,6 +58,18 @@ def find_places(root: Path, data: Path) -> tuple[Path, Path]:
     return file, data
 
 
+def _rewrite(file: Path, text: str) -> None:
+    """Replace a public file, and keep its owner, who may be able to plant links beside it."""
+    facts = file.lstat()
+    with NamedTemporaryFile(dir=file.parent, prefix=f".{file.name}.", delete=False) as draft:
+        draft.write(text.encode())
+        draft.flush()
+        os.fchmod(draft.fileno(), 0o644)
+        os.fchown(draft.fileno(), facts.st_uid, facts.st_gid)
+        os.fsync(draft.fileno())
+    Path(draft.name).replace(file)
+
+
 class MachineUpgrade:
     """Methods raise DeploymentError and OSError. After a kill, call the same one again."""
 
@@ -84,6 +99,8 @@ class MachineUpgrade:
                 self._tell(f"the new release fails: {failure}")
                 raise DeploymentError(f"the upgrade has failed: {failure}. {self._go_back(record)}")
             self._remove_others(record)
+        if not self._is_server:
+            self._tell("now run `quorumbook safe write`, not as root: a restore needs this release")
 
     def back(self, release: SignedRelease) -> None:
         """Return to what ran before that release."""
@@ -124,11 +141,13 @@ class MachineUpgrade:
         if not (name := next(names, "" if self._is_server else clients.OPERATOR)):
             return set()
         try:
-            keys = clients.read(self._data, lambda client: client.queries.keys(), name)
+            answers = keys_at_each_node(self._data, name)
         except DeploymentError as error:  # The release may be the repair of an outage.
             self._tell(f"warning: the exchange does not say which keys are revoked: {error}")
             return set()
-        revoked = {one.public_key.hex() for one in keys if one.revoked}
+        # Two nodes must say it, so that one can neither hide a revocation nor block a repair.
+        said = Counter(key for keys in answers for key in {k.public_key for k in keys if k.revoked})
+        revoked = {key.hex() for key, count in said.items() if count > 1}
         for operator in (one for one, key in file.operators.items() if key in revoked):
             self._tell(f"warning: the key of {operator} is revoked: replace it in {self._path}")
         return revoked
@@ -147,7 +166,7 @@ class MachineUpgrade:
         if not self._is_server:
             return [], []
         services = self.steps.services
-        units = list(services.active())
+        units = list(services.active(with_failed=True))
         services.require_link(units)
         for unit in (one for one in services.planned() if one not in units):
             self._tell(f"warning: {unit} is stopped, and stays so")
@@ -168,7 +187,7 @@ class MachineUpgrade:
         try:
             if self._is_server:
                 steps.restart(folder, record.units)
-                steps.await_ready(record.ready)
+                steps.await_ready(record.units, record.ready)
             else:
                 self._releases.switch(folder)
         except (DeploymentError, OSError) as error:
@@ -217,10 +236,10 @@ class MachineUpgrade:
         """Keep the public file true, because a restore needs the release that it names."""
         release, named = receipt_in(self._releases.link)[0], read_exchange(self._path).release
         if release and release != named:
-            facts = self._path.stat()
-            replace(self._path, re.sub(f"(?i){named}", release, read_text(self._path)).encode())
-            self._path.chmod(0o644)
-            os.chown(self._path, facts.st_uid, facts.st_gid, follow_symlinks=False)
+            commit = (self._releases.link / "quorumbook/commit.txt").read_text()
+            line = f'release = "{release}"  # commit {commit}'
+            text = re.sub(f"(?im)^[^#\n]*{named}.*", line, read_text(self._path))
+            _rewrite(self._path, text)
 
     def _remove_others(self, record: Record) -> None:
         for folder in self._releases.folder.glob("[0-9a-f]" * 16):

@@ -56,6 +56,8 @@ def test_every_editor_saves_the_same_exchange(tmp_path: Path, encoding: str, end
         ('"192.0.2.12",', "", "line 9, hosts.nodes: .* not 2"),
         ("192.0.2.4", "192.0.2.4:80", "line 12, hosts.web: .*without a port"),
         ("192.0.2.4", "192.0.2.4\u200b", "line 12, hosts.web: .*invisible"),
+        ("192.0.2.4", "::1%a' {b}", "line 12, hosts.web: .*zone"),
+        ("trade.example", "[::1%a' {b}]", "line 1, url: .*without %"),
         ("192.0.2.4", "web.example", "line 8, hosts.proxy: .*IP address"),
         ("guardian", "gaurdian", "line 13, vault.guardian: it is missing.*14.*is it guardian"),
         (f'"{GUARDIAN}"', GUARDIAN, "line 14, vault.guardian: write one value, in quotes"),

@@ -23,6 +23,7 @@ class Server(Services):
         self.releases, self.deployment, self.archives = Releases(root), deployment, archives
         self.file = root / "etc/quorumbook/exchange.toml"
         self.running, self.broken = {SIGNER: "1"}, set[str]()
+        self.failed: set[str] = set()
         self.said: list[str] = []
         self.on_call: Callable[[str], None] = lambda _: None
         for folder in (self._settings, self._units):
@@ -46,7 +47,10 @@ class Server(Services):
                 self.running.pop(unit, None)
             elif verb == "start" and self.version not in self.broken:
                 self.running.setdefault(unit, self.version)
-        return "".join(f"{one}.service loaded active running A title\n" for one in self.running)
+        states = dict.fromkeys(self.failed, "failed failed") | dict.fromkeys(
+            self.running, "active running"
+        )
+        return "".join(f"{one}.service loaded {state} A title\n" for one, state in states.items())
 
     def signed(self, version: str, *operators: int, cluster_id: str = "") -> SignedRelease:
         self.time += 1

@@ -104,6 +104,16 @@ def test_release_that_ends_after_some_seconds_goes_back(server: Server) -> None:
     assert_runs(server, "1")
 
 
+def test_failed_unit_is_started_again_and_a_stopped_one_is_not(server: Server) -> None:
+    server.command().forward(release := server.signed("2"))
+    server.running, server.failed = {}, {SIGNER}
+    server.command().back(release)
+    assert_runs(server, "1")
+    server.running, server.failed = {}, set()
+    server.command().forward(release)
+    assert (server.version, server.running) == ("2", {})
+
+
 def test_new_release_stays_if_the_old_one_cannot_read_the_data(server: Server) -> None:
     python = server.releases.link / ".venv/bin/python"
     python.unlink()

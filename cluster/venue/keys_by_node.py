@@ -1,0 +1,37 @@
+"""Asks each node for the keys with a role, where one node's answer must not decide."""
+
+import asyncio
+from pathlib import Path
+from typing import Final
+
+from quorumbook.client import Client, ClientError
+from quorumbook.client.record_types.key_records import KeyRecord
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.venue.clients import OPERATOR, find_access
+
+_SECONDS: Final = 30
+
+
+def keys_at_each_node(data: Path, key: str = OPERATOR) -> list[list[KeyRecord]]:
+    """Return the answers of a majority or more. Raises DeploymentError if fewer answer."""
+    nodes, signing, authorities = find_access(data, key, sends=False)
+    answers, failures = [], []
+
+    async def ask(node: Address) -> None:
+        client = Client([node], signing, tls=authorities)
+        try:
+            async with asyncio.timeout(_SECONDS):
+                answers.append(await client.queries.keys(linearizable=False))
+        except (ClientError, TimeoutError) as error:
+            failures.append(f"{node}: {reason_of(error)}")
+        finally:
+            await client.close()
+
+    async def ask_all() -> None:
+        await asyncio.gather(*map(ask, nodes))
+
+    asyncio.run(ask_all())
+    if len(answers) <= len(nodes) // 2:
+        raise DeploymentError(f"too few nodes answer ({'; '.join(failures)})")
+    return answers
