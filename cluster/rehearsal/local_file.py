@@ -24,9 +24,21 @@ def check_file(path: Path, file: ExchangeFile, folder: Path) -> None:
     """Raise DeploymentError for what a launch would refuse in the parts that are left out."""
     if file.kind != "real":
         raise DeploymentError(f"`quorumbook up --kind {file.kind}` runs this kind on one machine")
-    markets = markets_beside(path, file, is_in_use=bool(file.vault.address))
+    if file.vault.address:  # Its markets run already, and some may have closed.
+        return
+    markets = markets_beside(path, file, None)
+    proposal = Proposal(
+        id="",
+        first_operator="",
+        text=read_text(path),
+        markets=markets,
+        genesis=b"",
+        authorities=b"",
+        store="",
+        backup_key="",
+    )
     with scratch_in(folder) as scratch:
-        markets_of(Proposal("", "", read_text(path), markets, b"", b"", "", ""), scratch)
+        markets_of(proposal, scratch)
 
 
 def local_hosts(file: ExchangeFile) -> dict[str, str]:

@@ -57,7 +57,7 @@ def rehearsal_of(
     with without_real_variables(), ExitStack() as ending:
         check_file(path, real, folder)
         if real.markets:
-            tell("The markets file is checked, but not run: its sources are real.")
+            tell("The markets do not run here, because their sources are real.")
         yield Rehearsal(real, folder, tell, ending, by_hand=by_hand)
 
 
