@@ -53,8 +53,8 @@ _WAIT_SECONDS = 600
 @click.option(
     "--now",
     is_flag=True,
-    help="With RELEASE, in an outage: wait neither for other machines, nor for programs that "
-    "were not ready before. Trading may stop.",
+    help="With RELEASE, in an outage: wait for no other machine, and skip the checks that need "
+    "the nodes or the database. Trading may stop.",
 )
 @data_option
 @prints_result

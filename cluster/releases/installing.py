@@ -116,7 +116,7 @@ class Releases:
     def _build(self, archive: bytes, folder: Path) -> None:
         (folder / "quorumbook").mkdir(parents=True)
         self._run(folder, "tar", "-xf-", "--no-same-owner", "--no-same-permissions", given=archive)
-        (folder / "quorumbook/commit.txt").write_text(commit_of(archive)[:12])
+        (folder / "quorumbook/commit.txt").write_text(commit_of(archive))
         self._run(folder, "make", "server")
         if os.environ.get("QUORUMBOOK_PURE") != "1" and not any(folder.glob("*__mypyc*.so")):
             raise InstallError("the engine was not compiled: apt install gcc python3-dev")

@@ -1,11 +1,12 @@
 """Says whether this release can run with a machine's data. It changes nothing.
 
 Older and newer releases run it, so this call must stay: `python -m MODULE DATA` ends with 0, or
-prints the reason as its last line.
+prints the reason as its last line. It ends with 75 if the database does not answer.
 """
 
+import os
 import sys
-from contextlib import closing, suppress
+from contextlib import closing
 from importlib import import_module
 from pathlib import Path
 from typing import Final
@@ -44,8 +45,7 @@ def require_readable(data: Path) -> None:
     if rules and (current := rules[len(rules) // 2]) > NEWEST_RULES:
         raise DeploymentError(f"rules {current} apply, and it knows only rules {NEWEST_RULES}")
     if (data / location.FOLDER).exists():
-        with suppress(DatabaseError):  # Each program checks again when the database answers.
-            _require_known_tables(location.history_address(data))
+        _require_known_tables(location.history_address(data))
 
 
 def _require_known_tables(address: str) -> None:
@@ -72,3 +72,7 @@ if __name__ == "__main__":
         require_readable(Path(sys.argv[1]))
     except (DeploymentError, ConfigError) as _error:
         sys.exit(str(_error))
+    except DatabaseError as _error:
+        reason = " ".join(str(_error).split())
+        print(f"the tables were not checked, which only --now allows: {reason}", file=sys.stderr)
+        sys.exit(os.EX_TEMPFAIL)

@@ -39,7 +39,7 @@ class Switching:
     sleep: Callable[[float], None] = time.sleep
     _said: str = ""
 
-    def why_unreadable(self, release: Path) -> str:
+    def why_unreadable(self, release: Path, *, must_know: bool = False) -> str:
         """Ask a release whether it can run with the data here; return its reason, or ""."""
         python, module = release / ".venv/bin/python", f"{__package__}.readable"
         if not python.exists():
@@ -63,6 +63,8 @@ class Switching:
             )
         except subprocess.TimeoutExpired:
             return f"its check has not ended in {_CHECK_SECONDS} s"
+        if done.returncode == os.EX_TEMPFAIL and not must_know:
+            return ""
         last = done.stderr.strip().rpartition("\n")[2]
         return (last or f"its check ended with code {done.returncode}") if done.returncode else ""
 

@@ -11,7 +11,7 @@ from typing import Final, Literal
 
 import msgspec
 
-from quorumbook.cluster.deploy.programs import NODE, SETTLER, WEB
+from quorumbook.cluster.deploy.programs import NODE, RECORDER, SETTLER, WEB
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.exchange_file import FILE, ExchangeFile, read_exchange
@@ -99,6 +99,7 @@ class MachineUpgrade:
                 self._tell(f"the new release fails: {failure}")
                 raise DeploymentError(f"the upgrade has failed: {failure}. {self._go_back(record)}")
             self._remove_others(record)
+            self._await_rest(record)
         if not self._is_server:
             self._tell("now run `quorumbook safe write`, not as root: a restore needs this release")
 
@@ -114,6 +115,15 @@ class MachineUpgrade:
             outcome = self._go_back(record, is_begun=is_open)
             if record.step != "done" or self._current() != record.old:
                 raise DeploymentError(outcome)
+            self._await_rest(record)
+
+    def _await_rest(self, record: Record) -> None:
+        """Wait for programs that were not ready before. They are no reason to go back."""
+        rest = [one for one in record.units if one not in record.ready]
+        try:
+            self.steps.await_ready(rest, rest)
+        except DeploymentError as error:
+            raise DeploymentError(f"this machine runs {self._current()} now, but {error}") from None
 
     def _verify(self, release: SignedRelease, last: Record | None) -> None:
         statement, file = release.statement, self.steps.file
@@ -138,13 +148,19 @@ class MachineUpgrade:
     def _revoked(self, file: ExchangeFile) -> set[str]:
         """Return operators' keys that the log has revoked, if this machine has a key to ask."""
         names = (one for one in ("stopper", "history") if (self._data / f"keys/{one}.key").exists())
-        if not (name := next(names, "" if self._is_server else clients.OPERATOR)):
-            return set()
-        try:
-            answers = keys_at_each_node(self._data, name)
-        except DeploymentError as error:  # The release may be the repair of an outage.
-            self._tell(f"warning: the exchange does not say which keys are revoked: {error}")
-            return set()
+        answers, reason = [], "this machine has no key to ask the nodes"
+        if name := next(names, "" if self._is_server else clients.OPERATOR):
+            try:
+                answers = keys_at_each_node(self._data, name)
+            except DeploymentError as error:
+                reason = str(error)
+        if not answers:
+            text = f"revoked keys of operators were not checked: {reason}"
+            units = self.steps.services.planned() if self._is_server else []
+            has_key = any(program_of(one)[0] in {NODE, RECORDER} for one in units)
+            if has_key and self.steps.waits_for_others:
+                raise DeploymentError(f"{text}. In an outage, ask the operators, and add --now")
+            self._tell(f"warning: {text}")
         # Two nodes must say it, so that one can neither hide a revocation nor block a repair.
         said = Counter(key for keys in answers for key in {k.public_key for k in keys if k.revoked})
         revoked = {key.hex() for key, count in said.items() if count > 1}
@@ -203,7 +219,7 @@ class MachineUpgrade:
     def _go_back(self, record: Record, *, is_begun: bool = True) -> str:
         """Run the old release if it can read the data; return what has happened."""
         old = Path(record.old)
-        if not (reason := self.steps.why_unreadable(old)):
+        if not (reason := self.steps.why_unreadable(old, must_know=self.steps.waits_for_others)):
             if not (failure := self._run(record, "back", is_begun=is_begun)):
                 return f"This machine runs {old} again"
             # A node ends for good, and changes nothing, if its files have a newer format.

@@ -23,7 +23,8 @@ class Server(Services):
         self.releases, self.deployment, self.archives = Releases(root), deployment, archives
         self.file = root / "etc/quorumbook/exchange.toml"
         self.running, self.broken = {SIGNER: "1"}, set[str]()
-        self.failed: set[str] = set()
+        self.ended: dict[str, str] = {}
+        """The states that systemd shows for units without a process."""
         self.said: list[str] = []
         self.on_call: Callable[[str], None] = lambda _: None
         for folder in (self._settings, self._units):
@@ -47,9 +48,7 @@ class Server(Services):
                 self.running.pop(unit, None)
             elif verb == "start" and self.version not in self.broken:
                 self.running.setdefault(unit, self.version)
-        states = dict.fromkeys(self.failed, "failed failed") | dict.fromkeys(
-            self.running, "active running"
-        )
+        states = self.ended | dict.fromkeys(self.running, "active running")
         return "".join(f"{one}.service loaded {state} A title\n" for one, state in states.items())
 
     def signed(self, version: str, *operators: int, cluster_id: str = "") -> SignedRelease:

@@ -63,6 +63,7 @@ def test_release_refuses_tables_of_a_newer_one(server: Server, tmp_path: Path) -
     commit_release(tmp_path / "source", "1")
     release, steps = server.releases.install(pack(tmp_path / "source")), server.command().steps
     (folder := server.deployment.root / "history").mkdir()
+    assert "were not checked" in steps.why_unreadable(release, must_know=True)
     with closing(open_database(folder / "history.db")) as database:
         database.migrate(schema.SCHEMA, schema.MIGRATIONS)
         assert steps.why_unreadable(release) == ""

@@ -106,18 +106,35 @@ def test_release_that_ends_after_some_seconds_goes_back(server: Server) -> None:
 
 def test_failed_unit_is_started_again_and_a_stopped_one_is_not(server: Server) -> None:
     server.command().forward(release := server.signed("2"))
-    server.running, server.failed = {}, {SIGNER}
+    server.running, server.ended = {}, {SIGNER: "failed failed"}
     server.command().back(release)
     assert_runs(server, "1")
-    server.running, server.failed = {}, set()
+    server.running, server.ended = {}, {}
     server.command().forward(release)
     assert (server.version, server.running) == ("2", {})
 
 
-def test_new_release_stays_if_the_old_one_cannot_read_the_data(server: Server) -> None:
+def test_repair_that_does_not_end_a_crash_loop_is_a_failure(server: Server) -> None:
+    server.running, server.ended, server.broken = {}, {SIGNER: "activating auto-restart"}, {"2"}
+    with pytest.raises(DeploymentError, match="now, but quorumbook-signer has ended"):
+        server.command().forward(server.signed("2"))
+    assert server.version == "2"
+
+
+def test_node_that_cannot_ask_for_revoked_keys_needs_now(server: Server) -> None:
+    server.file.with_name("units").write_text("quorumbook-node@1")
+    assert_refused(server, release := server.signed("2"), "were not checked.*--now")
+    command = server.command()
+    command.steps.waits_for_others = False
+    command.forward(release)
+    assert_runs(server, "2")
+
+
+@pytest.mark.parametrize("code", [1, 75])
+def test_new_release_stays_unless_the_old_one_can_read_the_data(server: Server, code: int) -> None:
     python = server.releases.link / ".venv/bin/python"
     python.unlink()
-    python.write_text("#!/bin/sh\necho newer tables >&2; exit 1")
+    python.write_text(f"#!/bin/sh\necho newer tables >&2; exit {code}")
     python.chmod(0o755)
     server.broken = {"2"}
     with pytest.raises(DeploymentError, match=r"\(newer tables\), so the new one stays"):
