@@ -37,6 +37,9 @@ _COMMANDS = {
         "join": "set up this server, by an invitation",
         "approve": "check and sign another operator's launch or restore",
         "safe": "renew or open the file for your safe",
+        "rehearse": "practise a launch and a restore on this machine",
+        "release": "sign the version that machines upgrade to",
+        "describe": "write the public file of an exchange that runs",
     },
     "Markets": {
         "market": "create, import, open, halt, close, resolve and show markets",

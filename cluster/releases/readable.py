@@ -16,6 +16,7 @@ from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.driver import read_versions
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import ConfigError
 from quorumbook.config.settler import load_settler
@@ -73,6 +74,5 @@ if __name__ == "__main__":
     except (DeploymentError, ConfigError) as _error:
         sys.exit(str(_error))
     except DatabaseError as _error:
-        reason = " ".join(str(_error).split())
-        print(f"the tables were not checked, which only --now allows: {reason}", file=sys.stderr)
+        print_lines(f"the tables were not checked, which only --now allows: {_error}", err=True)
         sys.exit(os.EX_TEMPFAIL)

@@ -42,8 +42,8 @@ def why_unready(address: Endpoint, path: str = "/readyz") -> str:
         answer = fetch_internal(address.host, address.port, path, TIMEOUT_SECONDS)
     except OSError:
         return f"does not answer at {address}"
-    said = " ".join(answer.content[:200].decode(errors="replace").split())
-    return "" if answer.status == 200 else f"is not ready ({said})"
+    output = " ".join(answer.content[:200].decode(errors="replace").split())
+    return "" if answer.status == 200 else f"is not ready ({output})"
 
 
 class Services:

@@ -37,7 +37,7 @@ class Switching:
     waits_for_others: bool = True
     now: Callable[[], float] = time.time
     sleep: Callable[[float], None] = time.sleep
-    _said: str = ""
+    _shown: str = ""
 
     def why_unreadable(self, release: Path, *, must_know: bool = False) -> str:
         """Ask a release whether it can run with the data here; return its reason, or ""."""
@@ -128,7 +128,7 @@ class Switching:
 
     def _wait(self, reason: str) -> None:
         words = "".join(one for one in reason if not one.isdigit()) if "(" in reason else reason
-        if words != self._said:  # Not again for each new number in a health check's answer.
-            self._said = words
+        if words != self._shown:  # Not again for each new number in a health check's answer.
+            self._shown = words
             self.tell(f"waiting: {reason}")
         self.sleep(_POLL_SECONDS)

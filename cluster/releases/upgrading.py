@@ -162,8 +162,10 @@ class MachineUpgrade:
                 raise DeploymentError(f"{text}. In an outage, ask the operators, and add --now")
             self._tell(f"warning: {text}")
         # Two nodes must say it, so that one can neither hide a revocation nor block a repair.
-        said = Counter(key for keys in answers for key in {k.public_key for k in keys if k.revoked})
-        revoked = {key.hex() for key, count in said.items() if count > 1}
+        counts = Counter(
+            key for keys in answers for key in {k.public_key for k in keys if k.revoked}
+        )
+        revoked = {key.hex() for key, count in counts.items() if count > 1}
         for operator in (one for one, key in file.operators.items() if key in revoked):
             self._tell(f"warning: the key of {operator} is revoked: replace it in {self._path}")
         return revoked

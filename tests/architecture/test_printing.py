@@ -9,9 +9,10 @@ from tests.support.paths import ROOT
 CLUSTER = ROOT / "cluster"
 PRINTERS = {
     "app.py": "help and version, which are this project's own text",
-    "console.py": "escapes what it prints",
-    "failure.py": "escapes what it prints",
-    "progress.py": "escapes what it prints",
+    "output/console.py": "escapes what it prints",
+    "output/failure.py": "escapes what it prints",
+    "output/progress.py": "escapes what it prints",
+    "releases/installing.py": "runs before anything is installed, and prints only hashes",
 }
 """The modules that may write to the terminal, and why that is safe."""
 WRITING = {"echo", "secho", "print", "echo_via_pager"}
@@ -29,7 +30,7 @@ def writes(path: Path) -> Iterator[str]:
 
 def test_only_modules_that_escape_text_write_to_the_terminal() -> None:
     """Use `print_lines`, `print_table` or `print_json`: they escape control characters."""
-    others = [path for path in sorted(CLUSTER.rglob("*.py")) if path.name not in PRINTERS]
+    others = sorted(set(CLUSTER.rglob("*.py")) - {CLUSTER / name for name in PRINTERS})
 
     assert [found for path in others for found in writes(path)] == []
 

@@ -75,7 +75,7 @@ def test_new_passphrase_must_be_long(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.integration
-def test_terminal_is_asked_once_and_a_script_is_told_the_variable(tmp_path: Path) -> None:
+def test_terminal_is_asked_once_and_a_script_gets_an_error(tmp_path: Path) -> None:
     write_key(file := tmp_path / "key", SigningKey.generate(), WORDS)
     code = f"from quorumbook.client.keys import load_key as k; k({str(file)!r}); k({str(file)!r})"
     words = [sys.executable, "-X", "utf8", "-c", code]

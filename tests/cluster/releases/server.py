@@ -25,7 +25,7 @@ class Server(Services):
         self.running, self.broken = {SIGNER: "1"}, set[str]()
         self.ended: dict[str, str] = {}
         """The states that systemd shows for units without a process."""
-        self.said: list[str] = []
+        self.output: list[str] = []
         self.on_call: Callable[[str], None] = lambda _: None
         for folder in (self._settings, self._units):
             folder.mkdir(parents=True)
@@ -61,7 +61,7 @@ class Server(Services):
 
     def command(self) -> MachineUpgrade:
         """Return a new run of the command, which remembers nothing."""
-        upgrade = MachineUpgrade(self.releases, self.releases.root, self.said.append, 600)
+        upgrade = MachineUpgrade(self.releases, self.releases.root, self.output.append, 600)
         steps = upgrade.steps
         steps.services, steps.now, steps.sleep = self, lambda: self.time, self._sleep
         return upgrade

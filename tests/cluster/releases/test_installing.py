@@ -25,10 +25,10 @@ def test_clone_installs_the_same_release_without_any_package(tmp_path: Path) -> 
     settings = ["-c", "tar.umask=077"]
     subprocess.run(["git", "clone", "-q", *settings, tmp_path / "source", clone], check=True)
     script = [sys.executable, "-IS", str(clone / "cluster/releases/installing.py")]
-    said = subprocess.check_output([*script, "--root", tmp_path], text=True, umask=0o77)
-    assert said == f'release = "{release}"\n'
+    output = subprocess.check_output([*script, "--root", tmp_path], text=True, umask=0o77)
+    assert output == f'release = "{release}"\n'
     command = [str(tmp_path / "usr/local/bin/quorumbook"), "release", "show"]
-    assert subprocess.check_output(command, text=True) == said
+    assert subprocess.check_output(command, text=True) == output
     assert (tmp_path / "opt/quorumbook/VERSION").stat().st_mode & 0o777 == 0o644
     (clone / "VERSION").write_text("edited")
     with pytest.raises(InstallError, match="not committed"):

@@ -76,7 +76,7 @@ def test_node_waits_for_the_others_and_keeps_a_release_that_runs(machine: Server
 
     machine.on_call = act
     machine.command().forward(release := machine.signed("2"))
-    assert any(line.startswith("waiting: node 2 does not answer") for line in machine.said)
+    assert any(line.startswith("waiting: node 2 does not answer") for line in machine.output)
     machine.broken = {"1"}
     with pytest.raises(DeploymentError, match="the new one stays"):
         machine.command().back(release)

@@ -189,15 +189,15 @@ def test_edited_unit_is_kept_unless_it_runs_another_installation(server: Server)
     unit_of(server).write_text("Nice=1\n")
     server.command().forward(server.signed("2"))
     assert unit_of(server).read_text() == "Nice=1\n"
-    assert any("was edited" in line for line in server.said)
+    assert any("was edited" in line for line in server.output)
 
 
 def test_only_an_operator_believes_the_file_in_the_data_folder(server: Server) -> None:
     release, data = server.signed("2"), server.deployment.root
     own = server.file.rename(data / server.file.name)
     with pytest.raises(DeploymentError, match=r"there is no .*etc/quorumbook/exchange"):
-        MachineUpgrade(server.releases, data, server.said.append, 1)
+        MachineUpgrade(server.releases, data, server.output.append, 1)
     server.file.with_name("units").unlink()
     (data / "operator.key").unlink()
-    MachineUpgrade(server.releases, data, server.said.append, 1).forward(release)
+    MachineUpgrade(server.releases, data, server.output.append, 1).forward(release)
     assert (server.version, read_exchange(own).release) == ("2", release.statement.release)
