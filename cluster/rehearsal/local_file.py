@@ -8,7 +8,6 @@ from typing import Final
 from quorumbook.cluster.launch.messages import Proposal
 from quorumbook.cluster.launch.proposing import markets_beside
 from quorumbook.cluster.launch.settings import markets_of, scratch_in
-
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.machines.exchange_file import ExchangeFile, Hosts, VaultTerms
 from quorumbook.cluster.output.failure import DeploymentError

@@ -7,7 +7,6 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.cluster.launch.people import Person
-
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.output.failure import VOTE_COUNTED, DeploymentError
 from quorumbook.cluster.rehearsal.processes import QUORUMBOOK, harmless_variables

@@ -9,6 +9,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
 
+from quorumbook.cluster.deploy.programs import WEB
 from quorumbook.cluster.launch import invitations
 from quorumbook.cluster.launch.approving import approve
 from quorumbook.cluster.launch.joining import join
@@ -17,8 +18,6 @@ from quorumbook.cluster.launch.letters import saved_progress
 from quorumbook.cluster.launch.messages import Agreement, public_of
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.waiting import Waits, until_done
-
-from quorumbook.cluster.deploy.programs import WEB
 from quorumbook.cluster.local.deployment import ensure_key
 from quorumbook.cluster.local.secret_files import create
 from quorumbook.cluster.machines.exchange_file import (

@@ -144,8 +144,8 @@ class Releases:
             )
         if done.returncode:
             lines = log.read_text(errors="replace").splitlines()[-_LAST_LINES:]
-            output = " ".join(" ".join(lines).split())
-            raise InstallError(f"`{' '.join(words)}` has failed (see {log}): {output}")
+            last = " ".join(" ".join(lines).split())
+            raise InstallError(f"`{' '.join(words)}` has failed (see {log}): {last}")
 
     def switch(self, folder: Path) -> None:
         """Point the link at a release. After a power loss, it is the old or the new one."""
