@@ -29,9 +29,10 @@ def command(invitation: str, *, safe: Path | None, fingerprint: str | None, data
     you. It checks the vault through your own providers, in QUORUMBOOK_RPC. You may stop it at any
     time, and repeat it.
 
-    Other users of this machine can see arguments. With - as INVITATION, it is asked for.
+    Paste the invitation when it is asked for. A shell would run commands that are hidden in it, so
+    the argument is only for scripts.
 
-    Example: quorumbook approve qb1-eNqr...
+    Example: quorumbook approve
     """
     from quorumbook.cluster.launch.approving import approve
 

@@ -40,9 +40,10 @@ def command(
     your safe. A server that uses the chain needs QUORUMBOOK_RPC. You may stop the command at any
     time, and repeat it with the same options.
 
-    Other users of this machine can see arguments. With - as INVITATION, it is asked for.
+    Paste the invitation when it is asked for. A shell would run commands that are hidden in it, so
+    the argument is only for scripts.
 
-    Example: quorumbook join qb1-eNqr...
+    Example: quorumbook join
     """
     from quorumbook.cluster.commands.options.placement_options import read_certificate
     from quorumbook.cluster.launch.invitations import parse_invitation

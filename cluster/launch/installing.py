@@ -5,17 +5,18 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from quorumbook.cluster.backups.backup_key import parse_key
 from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.machine_keys import key_text, require_no_other_signer
+from quorumbook.cluster.launch.machine_keys import HOST, key_text, require_no_other_signer
 from quorumbook.cluster.launch.messages import SIGNER, Agreement, Secrets, encode
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, write_files
 from quorumbook.cluster.launch.settings import Local, bucket_variables, scratch_in, write_folders
+from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import CLUSTER_KEY
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, make_own_keys, read_own_keys
 from quorumbook.node.confirmation import replica_keys
-from quorumbook.node.storage.data_directory import DataDirectory
 from quorumbook.node.tls.files import CLIENTS, FOLDER, PEERS
 
 if TYPE_CHECKING:
@@ -56,7 +57,7 @@ class Installation:
             write_files(file.parent, {file.name: key_text(keys[SIGNER])})
             machine.own(file.parent, "quorumbook-signer")
         public = {PUBLIC_FILE: proposal.text.encode(), AGREEMENT: encode(self.agreement)}
-        write_files(machine.settings, public)
+        write_files(machine.settings, {**public, HOST: self.host.encode()})
         (machine.settings / PUBLIC_FILE).chmod(0o644)
 
     def _complete_node(self, node: Path) -> None:
@@ -66,7 +67,7 @@ class Installation:
         replace(node / FOLDER / CLIENTS, secrets.client_certificate)
         if proposal.replaced:
             # The lost node may have voted. This one votes only when it has caught up.
-            DataDirectory(node).fresh.rename(DataDirectory(node).recovering)
+            (node / "fresh").rename(node / "recovering")
             replace(node / replica_keys.FILE, replicas_of(self.agreement))
         elif proposal.restore:
             from quorumbook.cluster.launch.restored_data import restore_node
@@ -88,7 +89,12 @@ class Installation:
     def _backups(self) -> "Store":
         from quorumbook.cluster.launch.restored_data import open_backups
 
-        address = (self.agreement.proposal.restore or self.agreement.proposal).store
+        proposal = self.agreement.proposal
+        # Replicas confirm only the log. The database's tables have only this key's signature.
+        approved = proposal.restore.point.backup_key if proposal.restore else proposal.backup_key
+        if parse_key(self.secrets.old_backup_key, "the letter").public.hex() != approved:
+            raise RefusedError("the first operator has sent another backup key than was approved")
+        address = (proposal.restore or proposal).store
         variables = bucket_variables(address, self.secrets)
         if self.secrets.bucket_authorities:
             file = self.machine.progress / "bucket-authorities.pem"

@@ -34,7 +34,7 @@ _SECONDS: Final = 60.0
 class Invitation(msgspec.Struct, frozen=True, array_like=True):
     """For one host, or one operator."""
 
-    name: str
+    name: Annotated[str, msgspec.Meta(pattern=r"\A[A-Za-z0-9_.:-]{1,253}\Z")]
     proposal_hash: bytes
     secret: Annotated[bytes, msgspec.Meta(min_length=32, max_length=32)]
     letter_link: str
@@ -74,7 +74,10 @@ class Invitation(msgspec.Struct, frozen=True, array_like=True):
     def read_letter(self) -> bytes:
         """Download the letter. Raises DeploymentError, OSError."""
         if self.letter_link.startswith("/"):
-            return Path(self.letter_link).read_bytes()
+            try:
+                return Path(self.letter_link).read_bytes()
+            except OSError as error:  # Without the path, which the first operator has chosen.
+                raise DeploymentError(error.strerror) from None
         return _send(Request(self.letter_link, seconds=_SECONDS))
 
     def write_answer(self, content: bytes) -> None:

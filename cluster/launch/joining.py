@@ -1,5 +1,7 @@
 """`quorumbook join`: a server makes its keys, and installs itself when two operators agree."""
 
+import re
+from contextlib import closing
 from typing import Final, NamedTuple
 
 from msgspec import Struct, structs
@@ -21,8 +23,10 @@ from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.own_keys import new_secret, public_part
 from quorumbook.cluster.markets.resolvers.sources import check_readable
 from quorumbook.cluster.markets.secret_addresses import VARIABLE
+from quorumbook.cluster.output.failure import DeploymentError, reason_of
 
 _FILE: Final = "progress.json"
+_LIKE_FINGERPRINT: Final = re.compile(r"[0-9a-f](?:[\W_]*[0-9a-f]){29,}", re.IGNORECASE)
 
 
 class Options(NamedTuple):
@@ -52,10 +56,29 @@ def join(
     invitation: str, machine: Machine, person: Person, options: Options | None = None
 ) -> Waits[Agreement]:
     """Take a machine from wherever it is to running programs. Raises DeploymentError, OSError."""
+    try:
+        with closing(_join(invitation, machine, person, options or Options())) as steps:
+            while True:
+                yield _without_fingerprints(next(steps))
+    except StopIteration as end:
+        agreement: Agreement = end.value
+        return agreement
+    except (DeploymentError, OSError, ValueError) as error:
+        if _LIKE_FINGERPRINT.search(reason_of(error)):
+            raise RefusedError(_without_fingerprints(reason_of(error))) from None
+        raise
+
+
+def _without_fingerprints(text: str) -> str:
+    """Shorten long numbers. Errors quote the first operator, who may want a false one read out."""
+    return " ".join(_LIKE_FINGERPRINT.sub(lambda found: f"{found[0][:8]}...", text).split())
+
+
+def _join(invitation: str, machine: Machine, person: Person, options: Options) -> Waits[Agreement]:
     guest = Guest(invitation)
     letter = yield from guest.letter()
     with locked(machine.progress):
-        return (yield from _Joining(guest, letter, machine, person, options or Options()).run())
+        return (yield from _Joining(guest, letter, machine, person, options).run())
 
 
 class _Joining:

@@ -103,7 +103,7 @@ class _Leading:
     def run(self) -> Waits[Agreement]:
         progress, tell = self._progress, self._person.tell
         self._letters.write()
-        file = self._letters.invite(self._others)
+        file = self._letters.invite()
         if progress.is_done:
             again = " To replace the machine once more, add --anew." * bool(self._proposal.replaced)
             tell(f"This was done before. Only the links in {file} were renewed.{again}")

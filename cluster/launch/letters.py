@@ -1,6 +1,5 @@
 """The first operator's side of the bucket: it writes a letter to each guest, and reads answers."""
 
-from collections.abc import Mapping
 from datetime import timedelta
 from pathlib import Path
 from typing import Final
@@ -69,12 +68,9 @@ class Letters:
         self._written: dict[str, bytes] = {}
         self._warnings: set[str] = set()
 
-    def invite(self, operators: Mapping[str, str]) -> Path:
-        """Write the file of invitations."""
-        lines = [
-            f"{name}: quorumbook {'approve' if name in operators else 'join'} {one.text}\n"
-            for name, one in self._invitations.items()
-        ]
+    def invite(self) -> Path:
+        """Write the invitations, without commands: nobody should paste one into a shell."""
+        lines = [f"{name}: {one.text}\n" for name, one in self._invitations.items()]
         file = self._operator.data / invitations.FILE
         replace(file, "\n".join(lines).encode())
         return file

@@ -7,13 +7,13 @@ from typing import Final
 
 from quorumbook.cluster.launch.key_lists import kinds_of
 from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import SIGNER, Agreement
+from quorumbook.cluster.launch.messages import SIGNER, Agreement, decode
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, write_safe
-from quorumbook.cluster.launch.settings import Needs
+from quorumbook.cluster.launch.settings import Needs, needs_of
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, new_secret, read_own_keys
+from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, new_secret, public_part
 
 HOST: Final = "host"
 _RENEWED: Final = re.compile(r"(settler|stopper)-\d+")
@@ -59,15 +59,21 @@ def _file_of(name: str) -> str:
 
 def write_machine_safe(machine: Machine, person: Person) -> Path:
     """Write a file for the safe with the keys that are installed now."""
-    wanted = read_own_keys(machine.data)
-    places = {one.name: machine.data / one.file for one in wanted.keys}
-    if machine.signer_key.exists():
-        places[SIGNER] = machine.signer_key
     files = {name: (machine.settings / name).read_bytes() for name in (PUBLIC_FILE, AGREEMENT)}
-    for name, place in places.items():
+    agreement = decode(files[AGREEMENT], Agreement, machine.settings / AGREEMENT)
+    # Programs can change the data folder, so only root's files say which keys there are.
+    files[HOST] = (machine.settings / HOST).read_bytes()
+    host = files[HOST].decode()
+    needs = needs_of(agreement.proposal, machine.progress)[host]
+    places = {one.name: machine.data / one.file for one in needs.keys}
+    approved = agreement.keys | agreement.machines[host].keys
+    for name, kind in kinds_of(needs, with_copies=True).items():
         if not _RENEWED.fullmatch(name):
-            files[_file_of(name)] = key_text(bytes(read_key(place)))
-    return write_safe(wanted.host, {**files, HOST: wanted.host.encode()}, person)
+            secret = bytes(read_key(machine.signer_key if name == SIGNER else places[name]))
+            files[_file_of(name)] = key_text(secret)
+            if public_part(kind, secret) != approved[name]:
+                person.warn(f"the key {name} has changed since `join`. Keep the older file too")
+    return write_safe(host, files, person)
 
 
 def require_no_other_signer(machine: Machine, keys: Mapping[str, bytes]) -> None:

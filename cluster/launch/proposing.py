@@ -14,7 +14,7 @@ from quorumbook.cluster.deploy import database_roles
 from quorumbook.cluster.launch import restored_data
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Secrets, decode, encode
 from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.review import store_of
+from quorumbook.cluster.launch.review import old_store, store_of
 from quorumbook.cluster.launch.safes import Safe, write_files
 from quorumbook.cluster.launch.settings import (
     Needs,
@@ -111,8 +111,7 @@ def _make_secrets(data: Path, file: ExchangeFile) -> None:
 
 def _find_point(operator: Operator, old: Safe, file: ExchangeFile) -> Restore:
     person, replicas = operator.person, old.read(replica_keys.FILE)
-    # By the file, so that a copy of the backups in another bucket can be restored.
-    address = store_of(file.backups, old.agreement.proposal.store.rpartition("/")[2])
+    address = old_store(file.backups, old)
     key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin).for_reading()
     backup_key.write_key(operator.data / _OLD_BACKUP_KEY, key)
     store = restored_data.open_backups(address, key.line, person.environment)

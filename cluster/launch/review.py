@@ -57,6 +57,11 @@ def store_of(backups: str, proposal_id: str) -> str:
     return f"{backups.rstrip('/')}/{proposal_id}"
 
 
+def old_store(backups: str, old: Safe) -> str:
+    """Return what a restore reads. The file may name a copy in another bucket."""
+    return store_of(backups, old.agreement.proposal.store.rpartition("/")[2])
+
+
 def _check_launch(proposal: Proposal, old: Safe | None) -> None:
     if old is not None:
         raise RefusedError("this invitation is for a new exchange: leave --safe out")
@@ -76,6 +81,8 @@ def _check_restore(proposal: Proposal, restore: Restore, old: Safe) -> None:
             f"the backups would be verified by other keys than {old.origin} has. Both of you need "
             "your newest file. If you have them, the proposed state may be FORGED"
         )
+    if restore.store != old_store(proposal.file.backups, old):
+        raise RefusedError("the restore would read another place than the file names")
     point = restore.point
     is_cut_early = point.cut_ns and point.cut_ns < point.stamp_ns  # That would revoke API keys.
     if is_cut_early or not point.is_halted or proposal.restore_number != point.restored_ns:

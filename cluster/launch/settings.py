@@ -125,7 +125,8 @@ def write_folders(scratch: Path, agreement: Agreement, secrets: Secrets, local: 
         for copy in list(root.rglob(name)):
             replace(copy, content)
     key = parse_key(secrets.backup_key, "the letter") if secrets.backup_key else None
-    if key and hash_of_key(key) != proposal.backup_key_hash:
+    approved = (proposal.backup_key, proposal.backup_key_hash)
+    if key and (key.public.hex(), hash_of_key(key)) != approved:
         raise RefusedError("the first operator has sent another backup key than was approved")
     if secrets.bucket and bucket_url(proposal.store, secrets.bucket) != proposal.bucket_url:
         raise RefusedError("the first operator has sent another server of S3 than was approved")
@@ -173,7 +174,12 @@ def hash_of_key(key: BackupKey) -> bytes:
 
 
 def bucket_url(store: str, variables: Mapping[str, str]) -> str:
-    """Return the server that has a store; "" for a folder."""
+    """Return the server that has a store; "" for a folder. Raises DeploymentError."""
+    for name in filter(variables.get, ("AWS_SSE_CUSTOMER_KEY_BASE64", "AWS_SSE_KMS_KEY_ID")):
+        raise RefusedError(
+            f"with {name}, other operators might not be able to restore. Unset it, and use "
+            "`encrypt_backups` or the bucket's default encryption"
+        )
     return S3Settings(store, variables).url if is_address(store) else ""
 
 

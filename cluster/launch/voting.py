@@ -130,15 +130,19 @@ class Voting:
         if host := self._proposal.replaced:  # Nobody has compared the other machines' keys.
             own = self._agreement.machines[host].keys.values()
             commands = {key: grant for key, grant in commands.items() if key in own}
-        # A machine never has two resolvers' keys, and the exchange never too few replicas.
         old = (self._data / OLD_KEYS).read_text().split()
-        ended = [one for key, one in known.items() if not one.revoked and key not in self._roles]
-        others = [one for one in ended if one.role not in {Role.REPLICA, Role.OPERATOR}]
-        first = _revocations(client, [one for one in others if one.public_key.hex() in old])
-        last = _revocations(client, [one for one in ended if one.role == Role.REPLICA])
-        if commands := first or commands or last:
+        extra = [one for key, one in known.items() if not one.revoked and key not in self._roles]
+        ended = [one for one in extra if one.role == Role.REPLICA or one.public_key.hex() in old]
+        # A machine must never have two resolvers' keys, so the old one ends first.
+        resolvers = [one for one in extra if one.role == Role.RESOLVER]
+        if resolvers and any(self._roles[bytes.fromhex(key)] is Role.RESOLVER for key in commands):
+            await self._send(_revocations(client, [one for one in resolvers if one in ended]))
+            return f"two votes for `quorumbook keys revoke {resolvers[0].public_key.hex()}`"
+        # The others end last, so that there are always enough replicas.
+        ended = [one for one in ended if one.role != Role.OPERATOR]
+        if commands := commands or _revocations(client, ended):
             await self._send(commands)
-            return "the other operators' votes for the new keys"
+            return "another operator's votes on keys, which `quorumbook votes list` shows"
         for name, grant in read_grants(self._data).items():
             if (key := known.get(bytes.fromhex(grant.public_key))) and key.revoked:
                 self._person.warn(f"the key {name} is revoked: was its safe out of date?")

@@ -180,13 +180,20 @@ def trade(world: World) -> None:
         assert json.loads(world.team.type(BEN, start + order))["status"] == "accepted"
 
 
+def shares_of(world: World) -> list[int]:
+    """Return Alice's YES and Bob's NO."""
+    alice, bob = (one["positions"][0] for one in world.accounts())
+    return [alice["yes_free"], bob["no_free"]]
+
+
 def upgrade(world: World) -> None:
     """Upgrade all machines at once, while the traders go on."""
     team, (sign, command) = world.team, blocks_of("upgrades.md")[:2]
-    release = commit_release(team.outside / "source", "2")
+    commit_release(team.outside / "source", "2")
     for number in (ANA, BEN):
         team.type(number, "rm -rf source; cp -r /media/source .; cp /media/safe/*.release . || :")
         team.type(number, f"{sign}cp next.release /media/safe")
+    before = shares_of(world)
     loop = "".join(f"{order}echo\n" for order in ORDERS.values())
     team.type(
         CLEO,
@@ -198,10 +205,17 @@ def upgrade(world: World) -> None:
         team.begin(number, command)
     team.finish()
     orders = team.type(CLEO, "touch enough; while [ -e enough ]; do sleep 1; done; cat orders")
-    assert orders.count('"accepted"') >= 2
+    # Both had one order before. The same number of shares shows that none was lost or repeated.
+    answers = [json.loads(line)["status"] for line in orders.splitlines() if line]
+    assert set(answers) == {"accepted"}
+    assert shares_of(world) == [one * (1 + len(answers) // 2) for one in before]
     for number in SERVERS:
         assert team.type(number, "cat /opt/quorumbook/VERSION") == "2"
-    world.file = re.sub('(?<=release = ")[^"]+', release, world.file)
+    as_root = f"cd ~operator; . ./.profile; {command.strip()} --data /var/lib/operator/exchange"
+    team.machines[BEN].run(as_root)
+    for number in (BEN, 11):
+        team.begin(number, "quorumbook safe write")
+    team.finish()
 
 
 def await_settled(world: World) -> None:
@@ -228,6 +242,8 @@ def lose_all_machines(world: World) -> None:
 def restore(world: World) -> None:
     """Restore the exchange. Another operator leads than at the launch."""
     team = world.team
+    team.type(BEN, team.with_safe(BEN, "quorumbook safe open SAFE opened"))
+    world.file = team.type(BEN, "cat opened/exchange.toml")
     world.lead(BEN, RESTORE)
     for number in (*SERVERS, CLEO):
         team.accept(BEN, number, APPROVE_RESTORE if number == CLEO else JOIN_AGAIN)

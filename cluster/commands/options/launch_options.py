@@ -32,11 +32,15 @@ fingerprint_option: Final = click.option(
 )
 
 
-def _typed_invitation(_context: click.Context, _parameter: click.Parameter, text: str) -> str:
-    return str(click.prompt("Invitation", err=True)) if text == "-" else text
+def _typed_invitation(
+    _context: click.Context, _parameter: click.Parameter, text: str | None
+) -> str:
+    return text or str(click.prompt("Invitation", err=True))
 
 
-invitation_argument: Final = click.argument("invitation", callback=_typed_invitation)
+invitation_argument: Final = click.argument(
+    "invitation", required=False, callback=_typed_invitation
+)
 
 
 def person_here(safe: Path | None) -> Person:

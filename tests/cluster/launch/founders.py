@@ -22,9 +22,9 @@ from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.messages import Agreement, Letter
 from quorumbook.cluster.launch.people import Operator, Person
 from quorumbook.cluster.launch.waiting import Waits
+from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import write_key
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.support.free_ports import free_base_port
 from tests.support.settlement.development_chain import Development
 
 NODES: Final = ("127.0.0.11", "127.0.0.12", "127.0.0.13")

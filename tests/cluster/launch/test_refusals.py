@@ -111,6 +111,16 @@ def test_machine_shows_no_text_of_the_first_operator(founders: Founders) -> None
     assert not [word for word in ("read-this-out", "ana", NODES[1]) if word in shown]
 
 
+def test_errors_on_a_machine_show_no_false_fingerprint(founders: Founders) -> None:
+    founders.step("ana")
+    true, false = parse_invitation(founders.invitation(NODE)), "-".join(["beef"] * 10)
+    here = founders.machines[NODE], founders.person(NODE)
+    missing = replace(true, letter_link=str(founders.folder / false))
+    assert "beef" not in next(join(missing.text, *here))
+    with pytest.raises(RefusedError, match=r"beef\S*\.\.\. was"):
+        next(join(replace(true, name=false).text, *here))
+
+
 def test_first_operator_cannot_name_another_vault(founders: Founders) -> None:
     founders.run_until("to run `quorumbook approve`", HOSTS)
     true, web3, payer = founders.letter("ben"), founders.chain.web3, founders.chain.accounts[0]

@@ -86,9 +86,9 @@ class Team:
         self.read(leader, "invitations.txt")
         invitations = invitations_in(self.home(leader) / "exchange")
         command = self.with_safe(number, command).strip()
-        command = command.replace("INVITATION", invitations[NAMES.get(number, f"10.0.0.{number}")])
         # Without it, the proxy would ask Let's Encrypt.
         self.begin(number, command + " --certificate trade.pem" * (number == PROXY))
+        self.type(number, f"echo {invitations[NAMES.get(number, f'10.0.0.{number}')]} >keyboard")
 
     def with_safe(self, number: int, command: str) -> str:
         """Fetch the file that a command calls SAFE."""
