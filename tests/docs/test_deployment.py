@@ -96,7 +96,9 @@ class Site:
         self.nodes = tuple(range(11, 11 + nodes))
         self.servers = (*self.nodes, WEB, SECOND_WEB, PROXY, DATABASE)
         self.machines = {
-            number: start_machine(network, number, outside, has_systemd=has_systemd)
+            number: start_machine(
+                network, number, outside, has_systemd=has_systemd and number in self.servers
+            )
             for number in (*self.servers, *OPERATORS)
         }
 

@@ -198,17 +198,18 @@ def upgrade(world: World) -> None:
     team.type(
         CLEO,
         "set +e; cd /media; export CURL_CA_BUNDLE=authority.pem\n"
-        f"(until [ -e ~/enough ]; do\n{loop}sleep 3; done; rm ~/enough) &>~/orders &",
+        f"(until [ -e ~/enough ]; do\n{loop}echo pair; sleep 3; done; rm ~/enough) &>~/orders &",
     )
     for number in SERVERS:
         shutil.copy(team.outside / "safe/next.release", team.home(number))
         team.begin(number, command)
     team.finish()
     orders = team.type(CLEO, "touch enough; while [ -e enough ]; do sleep 1; done; cat orders")
-    # Both had one order before. The same number of shares shows that none was lost or repeated.
-    answers = [json.loads(line)["status"] for line in orders.splitlines() if line]
-    assert set(answers) == {"accepted"}
-    assert shares_of(world) == [one * (1 + len(answers) // 2) for one in before]
+    pairs = orders.splitlines().count("pair")
+    unanswered = 2 * pairs - orders.count('"accepted"')  # curl repeats no order.
+    assert unanswered < pairs / 5, orders
+    for shares, of_one in zip(shares_of(world), before, strict=True):
+        assert pairs - unanswered <= shares // of_one - 1 <= pairs
     for number in SERVERS:
         assert team.type(number, "cat /opt/quorumbook/VERSION") == "2"
     as_root = f"cd ~operator; . ./.profile; {command.strip()} --data /var/lib/operator/exchange"

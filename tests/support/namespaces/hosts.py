@@ -28,7 +28,8 @@ def start_machine(network: Network, number: int, outside: Path, *, has_systemd: 
     """Start one with its Debian packages. Operators have `outside` at /media."""
     address = f"10.0.0.{number}"
     if number in OPERATORS:
-        return network.start(address, {"operator": 7_409}, [(str(outside), "/media", True)])
+        media = [(str(outside), "/media", True)]
+        return network.start(address, {"operator": 7_409}, media, has_systemd=has_systemd)
     users = {"quorumbook": 7_400 + number}
     users |= {"caddy": 7_430} if number == PROXY else {}
     users |= {"postgres": 7_431, "prometheus": 7_432} if number == DATABASE else {}
