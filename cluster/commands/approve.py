@@ -6,9 +6,9 @@ import click
 
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.launch_options import (
+    ask_invitation,
     fingerprint_option,
     follow,
-    invitation_argument,
     operator_here,
     operators_result,
     safe_option,
@@ -17,12 +17,14 @@ from quorumbook.cluster.commands.reporting.result import Result, prints_result
 
 
 @click.command("approve", short_help="check and sign another operator's launch or restore")
-@invitation_argument
+@click.argument("invitation", required=False)
 @safe_option
 @fingerprint_option
 @data_option
 @prints_result
-def command(invitation: str, *, safe: Path | None, fingerprint: str | None, data: Path) -> Result:
+def command(
+    invitation: str | None, *, safe: Path | None, fingerprint: str | None, data: Path
+) -> Result:
     """Check a launch, a restore or a new machine, sign it, and vote for its keys.
 
     It shows the public file, and asks for the fingerprint that the servers' administrators tell
@@ -36,4 +38,5 @@ def command(invitation: str, *, safe: Path | None, fingerprint: str | None, data
     """
     from quorumbook.cluster.launch.approving import approve
 
+    invitation = invitation or ask_invitation()
     return operators_result(follow(approve(invitation, operator_here(data, safe, fingerprint))))

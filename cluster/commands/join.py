@@ -6,8 +6,8 @@ from pathlib import Path
 import click
 
 from quorumbook.cluster.commands.options.launch_options import (
+    ask_invitation,
     follow,
-    invitation_argument,
     person_here,
     safe_option,
 )
@@ -16,7 +16,7 @@ from quorumbook.cluster.commands.reporting.result import Result, prints_result
 
 
 @click.command("join", short_help="set up this server, by an invitation")
-@invitation_argument
+@click.argument("invitation", required=False)
 @safe_option
 @click.option("--new-keys", is_flag=True, help="After a loss: make the keys that no safe has.")
 @click.option(
@@ -27,7 +27,7 @@ from quorumbook.cluster.commands.reporting.result import Result, prints_result
 @click.option("--no-history", is_flag=True, help="Restore only the web tables of the database.")
 @prints_result
 def command(
-    invitation: str,
+    invitation: str | None,
     *,
     safe: Path | None,
     new_keys: bool,
@@ -50,6 +50,7 @@ def command(
     from quorumbook.cluster.launch.joining import Options, join
     from quorumbook.cluster.launch.machine import Machine
 
+    invitation = invitation or ask_invitation()
     with failures_explained():
         host = parse_invitation(invitation).name
         options = Options(read_certificate(certificate), new_keys, not no_history)

@@ -32,15 +32,9 @@ fingerprint_option: Final = click.option(
 )
 
 
-def _typed_invitation(
-    _context: click.Context, _parameter: click.Parameter, text: str | None
-) -> str:
-    return text or str(click.prompt("Invitation", err=True))
-
-
-invitation_argument: Final = click.argument(
-    "invitation", required=False, callback=_typed_invitation
-)
+def ask_invitation() -> str:
+    """Return the invitation that the person pastes."""
+    return str(click.prompt("Invitation", err=True))
 
 
 def person_here(safe: Path | None) -> Person:
