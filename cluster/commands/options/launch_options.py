@@ -34,7 +34,15 @@ fingerprint_option: Final = click.option(
 
 def ask_invitation() -> str:
     """Return the invitation that the person pastes."""
-    return str(click.prompt("Invitation", err=True))
+    return _ask("Paste your invitation, as one line:", "give it as an argument")
+
+
+def _ask(question: str, other_way: str) -> str:
+    print_lines(question, err=True)
+    while line := sys.stdin.readline():
+        if line.strip():
+            return line
+    raise click.ClickException(f"nobody can be asked here: {other_way}")
 
 
 def person_here(safe: Path | None) -> Person:
@@ -56,11 +64,7 @@ def operator_here(data: Path, safe: Path | None, fingerprint: str | None) -> Ope
     """Return the operator at this terminal."""
 
     def ask(_: str) -> str:
-        print_lines("To sign all of the above, type their fingerprint:", err=True)
-        while line := sys.stdin.readline():
-            if line.strip():
-                return line
-        raise DeploymentError("nobody can be asked here: repeat the command with --fingerprint")
+        return _ask("To sign all of the above, type their fingerprint:", "add --fingerprint")
 
     return Operator(data, person_here(safe), ask if fingerprint is None else lambda _: fingerprint)
 
