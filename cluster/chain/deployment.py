@@ -6,6 +6,7 @@ from typing import Final
 from eth_account.signers.local import LocalAccount
 from eth_typing import ChecksumAddress
 from web3 import Web3
+from web3.exceptions import Web3Exception
 
 from quorumbook.cluster.chain.executing import execute
 from quorumbook.cluster.chain.sender import Transaction
@@ -15,6 +16,7 @@ from quorumbook.contracts.deploy import WITHDRAWAL_DELAY_S, Deployed, Deployment
 from quorumbook.contracts.json_rpc import NodeError
 
 _WITHDRAWAL_DELAY_MAX_S: Final = 3 * 86_400
+_WORD: Final = 32
 Create = Callable[[Web3, LocalAccount, bytes], Deployed]
 """Sends a contract's creation code, and waits for the contract."""
 
@@ -87,6 +89,36 @@ def deploy_and_compare(
             f"the vault is deployed, but its check has failed ({error}). Repeat the command with "
             f"--check {vault.address} --block {vault.block}"
         ) from error
+
+
+def has_plain_creation(
+    web3: Web3, vault: Deployed, terms: Terms, *, any_guardian: bool = False
+) -> bool | None:
+    """Return whether our constructor has made a vault; None if no provider shows the transaction.
+
+    Another one could leave the same code and events, and hide more signers in the storage.
+    `any_guardian` is for a vault whose first guardian may have handed the role over.
+    """
+    code, block = deploy.code_at(web3, vault.address), vault.block
+    logs = web3.eth.get_logs({"address": vault.address, "fromBlock": block, "toBlock": block})
+    if code is None or not logs:
+        return False
+    first = logs[0]["transactionHash"]
+    try:
+        if web3.eth.get_transaction_receipt(first)["contractAddress"] != vault.address:
+            return False
+        sent = bytes(web3.eth.get_transaction(first)["input"])
+    except (NodeError, Web3Exception):
+        return None
+    *arguments, _, delay = terms
+    arguments += [delay] * code.sets_delay
+    wanted = bytearray(deploy.creation_code(web3, code.artefact, *arguments))
+    if any_guardian:
+        # The code ends with a word for each argument, the number of signers, and each signer.
+        start = len(wanted) - _WORD * (len(arguments) + 1 + len(terms.signers))
+        guardian = slice(start + _WORD, start + 2 * _WORD)
+        wanted[guardian] = sent[guardian]
+    return sent == bytes(wanted)
 
 
 def _check_delay(web3: Web3, delay: int) -> None:

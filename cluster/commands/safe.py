@@ -33,7 +33,7 @@ def write(*, data: Path) -> Result:
     Example: quorumbook safe write
     """
     from quorumbook.cluster.launch.machine import Machine
-    from quorumbook.cluster.launch.machine_keys import write_machine_safe
+    from quorumbook.cluster.launch.machine_keys import warn_of_other_signers, write_machine_safe
     from quorumbook.cluster.launch.operator_folder import write_operator_safe
     from quorumbook.cluster.launch.safes import AGREEMENT
 
@@ -42,6 +42,7 @@ def write(*, data: Path) -> Result:
             file = write_operator_safe(data, person_here(None))
         elif (Machine().settings / AGREEMENT).exists():
             file = write_machine_safe(Machine(), person_here(None))
+            warn_of_other_signers(Machine(), person_here(None))
         else:
             raise click.ClickException(
                 f"{data} is not from `launch` or `approve`, and this machine has not run `join`"

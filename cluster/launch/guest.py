@@ -7,13 +7,13 @@ from nacl.signing import SigningKey
 
 from quorumbook.cluster.launch.invitations import parse_invitation
 from quorumbook.cluster.launch.messages import QUORUM, Agreement, Answer, Letter, Purpose, digest_of
-from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried
+from quorumbook.cluster.launch.waiting import FixedTextError, Waits, retried
 
 ALL_KEYS: Final = "all machines to join; the first operator's `launch` names the missing ones"
 
 
 class Guest:
-    """The holder of one invitation. All methods raise RefusedError."""
+    """The holder of one invitation. All methods raise FixedTextError."""
 
     def __init__(self, invitation: str) -> None:
         self.invitation: Final = parse_invitation(invitation)
@@ -28,12 +28,12 @@ class Guest:
             writer, letter = self.invitation.unwrap(content, Letter)
             proposal = letter.agreement.proposal
             if digest_of(proposal) != self.invitation.proposal_hash:
-                raise RefusedError(
+                raise FixedTextError(
                     "the bucket has another proposal than this invitation names, or the first "
                     "operator runs another release"
                 )
             if writer != proposal.file.operators.get(proposal.first_operator):
-                raise RefusedError("the letter is not from the first operator")
+                raise FixedTextError("the letter is not from the first operator")
             if is_enough(letter):
                 return letter
             yield awaited
@@ -53,9 +53,9 @@ class Guest:
             if not signatures:
                 return False
             if found.fingerprint != compared.fingerprint or compared.vault not in {"", found.vault}:
-                raise RefusedError("the first operator has changed a key or the vault meanwhile")
+                raise FixedTextError("the first operator has changed a key or the vault meanwhile")
             if len(found.signed_by(purpose, signatures, operators)) < QUORUM:
-                raise RefusedError(f"no {QUORUM} operators whom this machine knows have signed")
+                raise FixedTextError(f"no {QUORUM} operators whom this machine knows have signed")
             return True
 
         what = "approve" if purpose == "approved" else "check the running nodes"

@@ -17,7 +17,7 @@ from nacl.secret import SecretBox
 from nacl.signing import SigningKey
 
 from quorumbook.cluster.launch import messages
-from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config.outgoing.blocking import fetch
@@ -54,14 +54,14 @@ class Invitation(msgspec.Struct, frozen=True, array_like=True):
 
     def unwrap(self, content: bytes, kind: type[_T]) -> tuple[str, _T]:
         """Return the writer's public key and the message. Raises RefusedError."""
-        what = f"the {kind.__name__.lower()} of {self.name}"
+        what = "the letter" if kind is messages.Letter else f"the answer of {self.name}"
         try:
             plain = SecretBox(self.secret).decrypt(content)
         except CryptoError:
             plain = b""
         writer, signature, body = plain[:32].hex(), plain[32:96], plain[96:]
         if not messages.is_signed(self._statement(kind, body), signature, writer):
-            raise RefusedError(
+            raise FixedTextError(
                 f"{what} was changed in the bucket. Find out who can write there. Its writer's "
                 "command writes it again when it is repeated"
             )
@@ -93,7 +93,7 @@ class Invitation(msgspec.Struct, frozen=True, array_like=True):
 def _send(request: Request) -> bytes:
     answer = fetch(request)
     if answer.status in {HTTPStatus.BAD_REQUEST, HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN}:
-        raise RefusedError(
+        raise FixedTextError(
             f"the bucket refuses this invitation with status {answer.status}. It ends after {DAYS} "
             "days, or with the bucket's key. The first operator's command prints it anew"
         )
@@ -109,7 +109,7 @@ def parse_invitation(text: str) -> Invitation:
         packed = zlib.decompress(urlsafe_b64decode(word + "=="))
         return msgspec.msgpack.decode(packed, type=Invitation)
     except (ValueError, zlib.error, msgspec.DecodeError):
-        raise RefusedError(
+        raise FixedTextError(
             f"this is not a whole invitation: that is one long word, which begins with {_START}"
         ) from None
 

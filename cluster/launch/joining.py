@@ -1,6 +1,5 @@
 """`quorumbook join`: a server makes its keys, and installs itself when two operators agree."""
 
-import re
 from contextlib import closing
 from typing import Final, NamedTuple
 
@@ -15,18 +14,17 @@ from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Secrets, Stage
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.providers import checked_providers
-from quorumbook.cluster.launch.safes import open_safe
+from quorumbook.cluster.launch.safes import Safe, open_safe
+from quorumbook.cluster.launch.screen import Screen, own_errors
 from quorumbook.cluster.launch.settings import Local, markets_of, needs_of, scratch_in
-from quorumbook.cluster.launch.waiting import RefusedError, Waits
+from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError, Waits
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.own_keys import new_secret, public_part
 from quorumbook.cluster.markets.resolvers.sources import check_readable
 from quorumbook.cluster.markets.secret_addresses import VARIABLE
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
 
 _FILE: Final = "progress.json"
-_LIKE_FINGERPRINT: Final = re.compile(r"[0-9a-f](?:[\W_]*[0-9a-f]){29,}", re.IGNORECASE)
 
 
 class Options(NamedTuple):
@@ -56,43 +54,49 @@ def join(
     invitation: str, machine: Machine, person: Person, options: Options | None = None
 ) -> Waits[Agreement]:
     """Take a machine from wherever it is to running programs. Raises DeploymentError, OSError."""
-    try:
-        with closing(_join(invitation, machine, person, options or Options())) as steps:
+    screen = Screen(machine.progress)
+    steps = _join(invitation, machine, person, options or Options(), screen)
+    with screen.failing_as("this machine cannot join"), closing(steps):
+        try:
             while True:
-                yield _without_fingerprints(next(steps))
-    except StopIteration as end:
-        agreement: Agreement = end.value
-        return agreement
-    except (DeploymentError, OSError, ValueError) as error:
-        if _LIKE_FINGERPRINT.search(reason_of(error)):
-            raise RefusedError(_without_fingerprints(reason_of(error))) from None
-        raise
+                yield screen.awaited(next(steps))
+        except StopIteration as end:
+            agreement: Agreement = end.value
+            return agreement
 
 
-def _without_fingerprints(text: str) -> str:
-    """Shorten long numbers. Errors quote the first operator, who may want a false one read out."""
-    return " ".join(_LIKE_FINGERPRINT.sub(lambda found: f"{found[0][:8]}...", text).split())
-
-
-def _join(invitation: str, machine: Machine, person: Person, options: Options) -> Waits[Agreement]:
+def _join(
+    invitation: str, machine: Machine, person: Person, options: Options, screen: Screen
+) -> Waits[Agreement]:
     guest = Guest(invitation)
     letter = yield from guest.letter()
     with locked(machine.progress):
-        return (yield from _Joining(guest, letter, machine, person, options).run())
+        return (yield from _Joining(guest, letter, machine, person, options, screen=screen).run())
 
 
 class _Joining:
     def __init__(
-        self, guest: Guest, letter: Letter, machine: Machine, person: Person, options: Options
+        self,
+        guest: Guest,
+        letter: Letter,
+        machine: Machine,
+        person: Person,
+        options: Options,
+        *,
+        screen: Screen,
     ) -> None:
         """Check all that can be checked before the invitation is used."""
         self._guest, self._machine, self._person, self._options = guest, machine, person, options
         self._host, self._proposal = guest.name, letter.agreement.proposal
-        self._all_needs = needs_of(self._proposal, machine.progress)
+        self._screen = screen
+        with screen.failing_as("the proposed file or its markets cannot be used"):
+            self._all_needs = needs_of(self._proposal, machine.progress)
         if self._host not in self._all_needs or self._proposal.replaced not in {"", self._host}:
-            raise RefusedError(f"this invitation is for the operator {self._host}: use `approve`")
+            raise FixedTextError("this invitation is for an operator: use `approve`")
         self._needs = self._all_needs[self._host]
-        self._progress = self._saved() or self._begin(letter.agreement)
+        with own_errors():  # Also when repeated: only this checks the new safe's passphrase.
+            safe = open_safe(person.safe, person) if person.safe else None
+        self._progress = self._saved() or self._begin(letter.agreement, safe)
         self._key = SigningKey(self._progress.identity)
         self._require_unused(letter)
         self._local = self._check() if self._progress.answer.stage is Stage.JOINED else Local()
@@ -106,15 +110,14 @@ class _Joining:
         if found.proposal_hash != self._guest.invitation.proposal_hash:
             return None
         if found.host != self._host:
-            raise RefusedError(f"this machine has joined as {found.host}, not as {self._host}")
+            raise FixedTextError("this machine has joined with the invitation of another host")
         return found
 
     def _save(self) -> None:
         replace(self._machine.progress / _FILE, messages.encode(self._progress))
 
-    def _begin(self, proposed: Agreement) -> _Progress:
+    def _begin(self, proposed: Agreement, safe: Safe | None) -> _Progress:
         self._require_empty()
-        safe = open_safe(self._person.safe, self._person) if self._person.safe else None
         keys = machine_keys.choose_keys(
             self._host, self._needs, proposed, safe, allows_new=self._options.allows_new_keys
         )
@@ -129,28 +132,31 @@ class _Joining:
 
     def _require_empty(self) -> None:
         if self._machine.data_entries():
-            raise RefusedError(
+            raise FixedTextError(
                 f"{self._machine.data} is not empty; nothing was changed. To use this machine "
                 "again, stop and disable its units, and move that folder away"
             )
 
     def _require_unused(self, letter: Letter) -> None:
         if letter.accepted not in {"", messages.public_of(self._key)}:
-            raise RefusedError(
+            raise FixedTextError(
                 "another machine has used this invitation. Tell all operators at once, so that "
                 f"none approves. {ANEW}"
             )
 
     def _check(self) -> Local:
         file, needs, person = self._proposal.file, self._needs, self._person
-        person.check_release(file.release)
+        with self._screen.failing_as("this program is not the release that the public file names"):
+            person.check_release(file.release)
         self._machine.check(self._host, needs.parts)
         if self._options.certificate and not needs.runs("caddy"):
-            raise RefusedError(f"--certificate is for the proxy's machine, {file.hosts.proxy}")
+            raise FixedTextError("--certificate is only for the proxy's machine")
         if any(map(needs.runs, ("resolver", "scheduler", "maker"))):
-            self._check_sources()
-        providers = checked_providers(file, person) if needs.has_chain else ()
-        person.passphrase()  # Now, because nobody may be here when the operators have approved.
+            with self._screen.failing_as("the markets' sources lack a variable or a package here"):
+                self._check_sources()
+        with own_errors():
+            providers = checked_providers(file, person) if needs.has_chain else ()
+            person.passphrase()  # Now, because nobody may be here when the operators have approved.
         return Local(providers, self._options.certificate)
 
     def _check_sources(self) -> None:
@@ -197,7 +203,7 @@ class _Joining:
             return False
         own = messages.MachineKeys(messages.public_of(self._key), self._progress.answer.keys)
         if letter.agreement.machines.get(self._host) != own:
-            raise RefusedError(
+            raise FixedTextError(
                 "the first operator lists other keys for this machine than it has made. Tell the "
                 "other operators at once, so that none approves"
             )
@@ -207,12 +213,14 @@ class _Joining:
     def _install(self, compared: Agreement) -> Waits[None]:
         progress, machine = self._progress, self._machine
         letter = yield from self._guest.signed_letter("approved", compared, progress.operators)
+        # Without a safe, the first operator may have invented the operators who have approved.
+        self._screen.shows_reasons = self._person.safe is not None
         progress.agreement = agreement = letter.agreement
         secrets = messages.unseal(letter.secrets, Secrets, self._key)
         if missing := set(self._needs.passwords) - secrets.passwords.keys():
-            raise RefusedError(f"the letter lacks the passwords of {', '.join(sorted(missing))}")
+            raise FixedTextError(f"the letter lacks the passwords of {', '.join(sorted(missing))}")
         if self._needs.runs("backup") and not secrets.backup_key:
-            raise RefusedError("the letter lacks the backup key")
+            raise FixedTextError("the letter lacks the backup key")
         keys = yield from self._share_web_keys(agreement)
         if progress.is_installing:
             machine.remove_unfinished()

@@ -14,7 +14,7 @@ from typing import IO, Final
 
 from quorumbook.client.history.database import open_database
 from quorumbook.cluster.deploy.database_roles import OWNER, set_web_password
-from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.output.failure import DeploymentError
 
 _SERVERS: Final = ("caddy", "postgresql", "prometheus")
@@ -38,12 +38,12 @@ class Machine:
             with socket.socket(family, kind) as probe:
                 probe.bind(address)
         except OSError:
-            raise RefusedError(
-                f"this invitation is for {host}, which is no address of this machine"
+            raise FixedTextError(
+                "this invitation is for a host that is no address of this machine"
             ) from None
         wanted = (one for one in _SERVERS if one in parts)
         if missing := [one for one in wanted if not (self.root / "etc" / one).is_dir()]:
-            raise RefusedError(f"this machine needs: apt install {' '.join(missing)}")
+            raise FixedTextError(f"this machine needs: apt install {' '.join(missing)}")
 
     def install(self, folder: Path) -> None:
         """Put the files of a machine's folder in place, and start its servers."""
@@ -77,7 +77,7 @@ class Machine:
     def remove_unfinished(self) -> None:
         """Delete what an interrupted installation has left in the data folder."""
         if any(self.data.glob("node-*/node.lock")):
-            raise RefusedError(f"a node has run in {self.data}, so nothing there is replaced")
+            raise FixedTextError(f"a node has run in {self.data}, so nothing there is replaced")
         for entry in self.data_entries():
             if entry.is_dir() and not entry.is_symlink():
                 shutil.rmtree(entry)

@@ -1,6 +1,7 @@
 """The secret keys of a machine: new ones, those from its safe, and its file for the safe."""
 
 import re
+import tomllib
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
@@ -11,13 +12,14 @@ from quorumbook.cluster.launch.messages import SIGNER, Agreement, decode
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, write_safe
 from quorumbook.cluster.launch.settings import Needs, needs_of
-from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.local.deployment import read_key
 from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, new_secret, public_part
 
 HOST: Final = "host"
 _RENEWED: Final = re.compile(r"(settler|stopper)-\d+")
 """These keys end with their machine, so no safe has them."""
+_SIGNER_UNIT: Final = "unix:/run/quorumbook-signer/socket"
 _GAS: Final = re.compile(r"settler-\d+-wallet")
 
 
@@ -28,13 +30,13 @@ def choose_keys(
     proposal = proposed.proposal
     if safe is not None:
         if proposal.is_new:
-            raise RefusedError("this invitation is for a new exchange: leave --safe out")
+            raise FixedTextError("this invitation is for a new exchange: leave --safe out")
         safe.require_exchange(proposed)
         if (owner := safe.read(HOST).decode()) != host and proposal.replaced:
-            raise RefusedError(f"{safe.origin} is the file of {owner}, not of {host}")
+            raise FixedTextError(f"{safe.origin} is the file of {owner}, not of the invited host")
     elif not proposal.is_new and not allows_new:
-        raise RefusedError(
-            f"{proposal.title} needs the lost machine's file: add --safe FILE. If there is none, "
+        raise FixedTextError(
+            "this invitation needs the lost machine's file: add --safe FILE. If there is none, "
             "add --new-keys"
         )
     kept = {
@@ -43,9 +45,9 @@ def choose_keys(
     }
     missing = [name for name in kept if not kept[name] and not _RENEWED.fullmatch(name)]
     if proposal.replaced and DATABASE_LOGIN in missing:
-        raise RefusedError("a web machine of a running exchange needs its old keys: add --safe")
+        raise FixedTextError("a web machine of a running exchange needs its old keys: add --safe")
     if missing and safe and not allows_new:
-        raise RefusedError(
+        raise FixedTextError(
             f"{safe.origin} lacks these keys: {', '.join(missing)}. Use the file of the machine "
             "that ran these programs. If there is none, add --new-keys"
         )
@@ -76,11 +78,26 @@ def write_machine_safe(machine: Machine, person: Person) -> Path:
     return write_safe(host, files, person)
 
 
+def warn_of_other_signers(machine: Machine, person: Person) -> None:
+    """Warn if a settler signs with a key that the file for the safe does not get."""
+    for file in machine.data.glob("settler-*/settler.toml"):
+        try:
+            settings = tomllib.loads(file.read_text())
+        except ValueError as error:
+            person.warn(f"{file} cannot be read: {error}")
+            continue
+        if settings.get("next_signer") or settings.get("signer") != _SIGNER_UNIT:
+            person.warn(
+                f"{file} names another signer, and the safe gets only {machine.signer_key}. "
+                "Finish the rotation as docs/exchange/vault-keys.md says, and repeat this command"
+            )
+
+
 def require_no_other_signer(machine: Machine, keys: Mapping[str, bytes]) -> None:
     """Raise RefusedError if the installation would replace a signer's key."""
     file = machine.signer_key
     if SIGNER in keys and file.exists() and bytes(read_key(file)) != keys[SIGNER]:
-        raise RefusedError(f"{file} is another key, which a vault may need. Move its folder away")
+        raise FixedTextError(f"{file} is another key, which a vault may need. Move its folder away")
 
 
 def key_text(secret: bytes) -> bytes:

@@ -12,10 +12,12 @@ from quorumbook.cluster.launch.installing import replicas_of
 from quorumbook.cluster.launch.key_lists import OLD_KEYS
 from quorumbook.cluster.launch.messages import Agreement, Secrets, encode, public_of
 from quorumbook.cluster.launch.people import Operator, Person
+from quorumbook.cluster.launch.review import missing_prefix
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe
 from quorumbook.cluster.launch.settings import Local, scratch_in, write_folders
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import holds_cluster, read_key
+from quorumbook.cluster.local.own_key import chosen_file
 from quorumbook.cluster.local.secret_files import make_folder
 from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.machines.kept_keys import KeptKeys
@@ -37,19 +39,24 @@ def old_safe(operator: Operator) -> Safe | None:
     if operator.person.safe is None:
         return None
     safe = safes.open_safe(operator.person.safe, operator.person)
-    if not (operator.data / KEY).exists():
-        safes.write_files(operator.data, {KEY: safe.read(KEY)})
+    for name in (KEY, f"keys/{_key_file(operator.data).name}"):
+        if (name == KEY or name in safe.files) and not (operator.data / name).exists():
+            safes.write_files(operator.data, {name: safe.read(name)})
     return safe
+
+
+def _key_file(data: Path) -> Path:
+    return chosen_file(data) or data / KEY
 
 
 def own_key(data: Path, file: ExchangeFile) -> tuple[str, SigningKey]:
     """Return the operator's name and key. Raises DeploymentError."""
-    if not (data / KEY).exists():
+    if not (own := _key_file(data)).exists():
         raise RefusedError(
-            f"there is no {data / KEY}: name your folder with --data or QUORUMBOOK_DATA. For a "
+            f"there is no {own}: name your folder with --data or QUORUMBOOK_DATA. For a "
             "restore, add --safe FILE"
         )
-    key = read_key(data / KEY)
+    key = read_key(own)
     for name, public in file.operators.items():
         if public == public_of(key):
             return name, key
@@ -84,4 +91,7 @@ def write_operator_safe(data: Path, person: Person) -> Path:
     """Write a file for the safe with the folder as it is now."""
     own = own_files(data)
     name, _ = own_key(data, own.file)
-    return safes.write_safe(name, own.files, person)
+    if advice := missing_prefix(own.file.backups, own):
+        person.warn(advice)
+    # A restore on a new machine finds the current key without `--as`.
+    return safes.write_safe(name, {**own.files, KEY: _key_file(data).read_bytes()}, person)

@@ -14,7 +14,7 @@ from quorumbook.cluster.deploy import database_roles
 from quorumbook.cluster.launch import restored_data
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Secrets, decode, encode
 from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.review import old_store, store_of
+from quorumbook.cluster.launch.review import missing_prefix, old_store, store_of
 from quorumbook.cluster.launch.safes import Safe, write_files
 from quorumbook.cluster.launch.settings import (
     Needs,
@@ -85,7 +85,7 @@ def propose(
     proposal = structs.replace(
         proposal,
         genesis=before.proposal.genesis,
-        store=before.proposal.store if host else proposal.store,
+        store=old_store(file.backups, old) if host else proposal.store,
         restore_number=restore.point.restored_ns if restore else before.proposal.restore_number,
         restore=restore,
         replaced=host,
@@ -118,6 +118,8 @@ def _find_point(operator: Operator, old: Safe, file: ExchangeFile) -> Restore:
     try:
         point = restored_data.confirmed_point(store, replicas, operator.data, person)
     except (StoreError, FileNotFoundError) as error:
+        if advice := missing_prefix(file.backups, old):
+            raise StoreError(f"{error}; {advice}") from error
         if old.agreement.proposal.is_new:
             raise
         raise StoreError(

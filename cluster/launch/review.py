@@ -62,6 +62,18 @@ def old_store(backups: str, old: Safe) -> str:
     return store_of(backups, old.agreement.proposal.store.rpartition("/")[2])
 
 
+def missing_prefix(backups: str, old: Safe) -> str:
+    """Return what to do if the backup key was replaced and `backups` was not; else ""."""
+    before = old.agreement.proposal
+    key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin)
+    if key.public.hex() == before.backup_key or old_store(backups, old) != before.store:
+        return ""
+    return (
+        f"the backup key was replaced, and cannot read {before.store}. The new backups must be in "
+        f"{old_store('PREFIX', old)}, and {PUBLIC_FILE} must have that PREFIX as `backups`"
+    )
+
+
 def _check_launch(proposal: Proposal, old: Safe | None) -> None:
     if old is not None:
         raise RefusedError("this invitation is for a new exchange: leave --safe out")
@@ -98,7 +110,10 @@ def _check_replacement(proposal: Proposal, old: Safe) -> None:
             f"only `release` may differ from {old.origin / PUBLIC_FILE}: the new machine takes "
             "the old one's address and programs"
         )
-    own = (None, before.restore_number, before.store, old.read("authority/authorities.pem"))
+    if advice := missing_prefix(old.file.backups, old):
+        raise RefusedError(advice)
+    store = old_store(old.file.backups, old)
+    own = (None, before.restore_number, store, old.read("authority/authorities.pem"))
     if (proposal.restore, proposal.restore_number, proposal.store, proposal.authorities) != own:
         raise RefusedError(f"the backups or the authority differ from those in {old.origin}")
     key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin)
@@ -118,7 +133,10 @@ def check_other_machines(proposed: Agreement, old: Agreement, data: Path) -> Non
             raise RefusedError(f"the proposal also changes keys of {host}: {', '.join(changed)}")
     for number, host in enumerate(proposed.proposal.file.hosts.nodes, 1):
         if host != replaced and active.get(proposed.keys[f"settler-{number}"]) is not Role.REPLICA:
-            raise RefusedError(f"the proposal does not have the replica key that {host} uses")
+            raise RefusedError(
+                f"the proposal does not have the replica key that {host} uses. If that key was "
+                "changed by hand, see docs/on-call/lost-machines.md"
+            )
 
 
 def describe(proposal: Proposal, old: Safe | None) -> list[str]:

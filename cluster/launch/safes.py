@@ -11,7 +11,7 @@ from typing import Final
 
 from quorumbook.cluster.launch.messages import Agreement, decode, encode
 from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError
 from quorumbook.cluster.local.passphrases import lock, unlock
 from quorumbook.cluster.local.secret_files import create, make_folder, replace
 from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
@@ -30,7 +30,7 @@ class Safe:
     def read(self, name: str) -> bytes:
         """Return a file that must be there."""
         if name not in self.files:
-            raise RefusedError(
+            raise FixedTextError(
                 f"{self.origin} has no {name}. Operators and servers each need their own file, "
                 "from `launch`, `approve` or `join`"
             )
@@ -49,7 +49,7 @@ class Safe:
     def require_exchange(self, proposed: Agreement) -> None:
         """Refuse the safe of another exchange."""
         if self.agreement.proposal.genesis != proposed.proposal.genesis:
-            raise RefusedError(f"{self.origin} belongs to another exchange")
+            raise FixedTextError(f"{self.origin} belongs to another exchange")
 
 
 def open_safe(path: Path, person: Person) -> Safe:

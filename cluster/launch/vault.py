@@ -7,7 +7,7 @@ from typing import Final
 from eth_account.signers.local import LocalAccount
 from web3 import Web3
 
-from quorumbook.cluster.chain.deployment import deploy_vault, usdc_of
+from quorumbook.cluster.chain.deployment import deploy_vault, has_plain_creation, usdc_of
 from quorumbook.cluster.chain.executing import execute
 from quorumbook.cluster.chain.sender import Transaction
 from quorumbook.cluster.chain.vault_chain import ChainError
@@ -105,7 +105,9 @@ class VaultWork:
         deployed = deploy.Deployed(vault.vault, agreement.vault_block)
         findings = deploy.compare(vault.web3, deployed, terms)
         wrong = [f"{one.what}: {one.found}" for one in findings if not one.holds]
-        if not wrong and not _has_plain_creation(vault.web3, deployed, terms):
+        if not wrong and not (is_plain := has_plain_creation(vault.web3, deployed, terms)):
+            if is_plain is None:
+                raise DeploymentError("the providers do not show the vault's first transaction")
             wrong.append("it was not created by the code of this release")
         if wrong:
             raise RefusedError(
@@ -122,17 +124,3 @@ class VaultWork:
             raise RefusedError(f"{text}, so nothing could settle. They need their newest safes")
         if others:
             self._person.warn(f"{text}. Rotate the signers: docs/exchange/vault-keys.md")
-
-
-def _has_plain_creation(web3: Web3, vault: deploy.Deployed, terms: deploy.Terms) -> bool:
-    """Return whether our constructor has made a vault.
-
-    Another one could leave the same code and events, and hide more signers in the storage.
-    """
-    *arguments, version, delay = terms
-    code = deploy.creation_code(web3, deploy.newest_code(version).artefact, *arguments, delay)
-    block = vault.block
-    logs = web3.eth.get_logs({"address": vault.address, "fromBlock": block, "toBlock": block})
-    sent = logs[0]["transactionHash"]
-    created = web3.eth.get_transaction_receipt(sent)["contractAddress"]
-    return created == vault.address and bytes(web3.eth.get_transaction(sent)["input"]) == code

@@ -13,6 +13,10 @@ class RefusedError(DeploymentError):
     """A check has failed, and waiting would not help."""
 
 
+class FixedTextError(RefusedError):
+    """Its message has no text of the first operator or the bucket, so `join` may show it."""
+
+
 def retried(what: str, call: Callable[[], _T]) -> Waits[_T]:
     """Return the result of a call, and repeat it while a service fails. Raises RefusedError."""
     while True:

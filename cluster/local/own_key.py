@@ -24,16 +24,22 @@ def chosen_key(name: str | None) -> Iterator[None]:
         _chosen.pop()
 
 
+def chosen_file(root: Path) -> Path | None:
+    """Return the file that `--as` names, which may be missing; None for the usual key."""
+    name = _chosen[-1]
+    if not name or name == "operator":
+        return None
+    is_file = "/" in name or name.endswith(".key")
+    return Path(name).expanduser() if is_file else root / "keys" / f"{name}.key"
+
+
 def own_key_file(root: Path, *, sends: bool = True, preferred: str = "") -> Path:
     """Return the file of the key for the cluster in `root`, or raise DeploymentError.
 
     A machine without the operator's key, such as a node's, uses a stopper's or a reader's. The key
     named `preferred` comes before all of them, if it exists.
     """
-    name = _chosen[-1]
-    if name and name != "operator":
-        is_file = "/" in name or name.endswith(".key")
-        file = Path(name).expanduser() if is_file else root / "keys" / f"{name}.key"
+    if file := chosen_file(root):
         if not file.exists():
             raise DeploymentError(f"there is no key {file}; `quorumbook keys init` creates one")
         return file

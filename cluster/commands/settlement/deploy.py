@@ -18,7 +18,7 @@ from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 
 if TYPE_CHECKING:
-    from quorumbook.contracts.deploy import Finding, Terms
+    from quorumbook.contracts.deploy import Deployed, Finding, Terms
 
 _MICRO = 1_000_000
 
@@ -281,7 +281,7 @@ def deploy(  # noqa: PLR0913 - each option is an argument
         wrong, warnings = _check_terms(chain, terms, is_new=payer is not None)
         if payer is None:
             vault = deployment.Deployed(deployment.address(existing or ""), block)
-            findings = list(deployment.compare(chain, vault, terms))
+            findings = _check_vault(chain, vault, terms, warnings)
         else:
             vault, findings = deploy_and_compare(chain, payer, terms)
     findings += [deployment.Finding("terms", one, holds=False) for one in wrong]
@@ -314,6 +314,31 @@ def _check_terms(chain: Any, terms: "Terms", *, is_new: bool) -> tuple[list[str]
     if warnings and is_new and sys.stdin.isatty():
         click.confirm("A vault keeps this for good. Deploy it?", abort=True, err=True)
     return wrong, warnings
+
+
+def _check_vault(
+    chain: Any,  # noqa: ANN401 - commands do not import web3
+    vault: "Deployed",
+    terms: "Terms",
+    warnings: list[str],
+) -> list["Finding"]:
+    """Compare a vault that somebody else may have deployed. Add to `warnings` what is unknown."""
+    from quorumbook.cluster.chain.deployment import has_plain_creation
+    from quorumbook.contracts.deploy import Finding, compare
+
+    findings = list(compare(chain, vault, terms))
+    if not all(one.holds for one in findings):
+        return findings
+    is_plain = has_plain_creation(chain, vault, terms, any_guardian=True)
+    if is_plain is None:
+        warnings.append(
+            "the providers do not show the transaction that created the vault, so it may have "
+            "hidden signers. Repeat this with providers that keep old transactions"
+        )
+        print_lines(f"warning: {warnings[-1]}", err=True)
+        return findings
+    found = "that in contracts/artifacts" if is_plain else "another one, which could hide signers"
+    return [*findings, Finding("constructor", found, is_plain)]
 
 
 def _checklist(vault: str, block: int, findings: list["Finding"]) -> list[str | Table]:

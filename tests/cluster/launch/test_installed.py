@@ -1,5 +1,7 @@
 """What machines and safes have after a launch whose commands were killed on the way."""
 
+import dataclasses
+import shutil
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -9,13 +11,19 @@ import pytest
 from msgspec.structs import replace
 from nacl.signing import SigningKey
 
+from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.restore_point import RestorePoint
-from quorumbook.cluster.launch import review
-from quorumbook.cluster.launch.machine_keys import choose_keys
+from quorumbook.cluster.launch import operator_folder, review
+from quorumbook.cluster.launch.joining import join
+from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.launch.machine_keys import choose_keys, warn_of_other_signers
 from quorumbook.cluster.launch.messages import SIGNER, Agreement, Restore, Secrets, public_of
+from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.safes import Safe, files_in, open_safe
-from quorumbook.cluster.launch.settings import Local, needs_of, write_folders
+from quorumbook.cluster.launch.settings import Local, hash_of_key, needs_of, write_folders
 from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.deployment import write_key
+from quorumbook.cluster.local.own_key import chosen_key
 from quorumbook.cluster.machines.own_keys import public_part
 from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.node.domain.terms import Role
@@ -41,7 +49,7 @@ def installed(tmp_path_factory: pytest.TempPathFactory, chain: Development) -> I
             founders.kill("ana", "ben", NODE, WEBS[0])
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(founders.machines[NODE], "own", crash)
-            with pytest.raises(InterruptedError):
+            with pytest.raises(RefusedError, match="cannot join"):
                 founders.step(NODE)
         founders.kill(NODE)
         founders.run_until("to find a leader")
@@ -129,6 +137,53 @@ def test_operator_sees_changed_markets_and_refuses_a_false_backup_key(
     false = Secrets(backup_key=f"read:{changed.backup_key}{'00' * 32}")
     with pytest.raises(RefusedError, match="another backup key"):
         write_folders(tmp_path, safe.agreement, false, Local())
+
+
+def test_repeated_join_checks_the_passphrase(installed: Founders) -> None:
+    safe = safe_of(installed, NODE).origin
+    person = dataclasses.replace(installed.person(NODE), safe=safe, passphrase=lambda: "mistyped")
+    with pytest.raises(RefusedError, match="passphrase"):
+        next(join(installed.invitation(NODE), installed.machines[NODE], person))
+
+
+def test_signer_that_no_safe_gets_is_reported(installed: Founders, tmp_path: Path) -> None:
+    machine, person = Machine(tmp_path), installed.person("rotating")
+    shutil.copytree(installed.machines[NODE].data / "settler-1", machine.data / "settler-1")
+    warn_of_other_signers(machine, person)
+    assert not installed.screens["rotating"]
+    file = machine.data / "settler-1/settler.toml"
+    file.write_text(file.read_text().replace("unix:/run/", "unix:/run/next-"))
+    warn_of_other_signers(machine, person)
+    assert "names another signer" in installed.screens["rotating"]
+
+
+def test_new_backup_key_is_used_with_its_new_prefix(installed: Founders) -> None:
+    old, key = safe_of(installed, "ben"), backup_key.BackupKey.new()
+    before = old.agreement.proposal
+    files = {**old.files, backup_key.FILE: key.for_reading().line.encode()}
+    proposal = replace(before, replaced=NODE, backup_key_hash=hash_of_key(key))
+    with pytest.raises(RefusedError, match=f"must be in PREFIX/{before.id}"):
+        review.check_proposal(replace(old.agreement, proposal=proposal), Safe(files, old.origin))
+    text = before.text.replace(old.file.backups, "/new")
+    renewed = Safe(files | {"exchange.toml": text.encode()}, old.origin)
+    proposal = replace(proposal, text=text, store=f"/new/{before.id}")
+    review.check_proposal(replace(old.agreement, proposal=proposal), renewed)
+    assert review.old_store(renewed.file.backups, renewed) == proposal.store
+
+
+def test_operators_new_key_comes_back_from_the_safe(installed: Founders, tmp_path: Path) -> None:
+    data, key = tmp_path / "old", SigningKey.generate()
+    shutil.copytree(installed.folder / "ben", data)
+    write_key(data / "keys/next.key", key)
+    file = data / "exchange.toml"
+    file.write_text(file.read_text().replace(public_of(installed.keys["ben"]), public_of(key)))
+    person = dataclasses.replace(installed.person("ben"), safes=tmp_path)
+    with chosen_key("next"):
+        person = dataclasses.replace(person, safe=operator_folder.write_operator_safe(data, person))
+        safe = operator_folder.old_safe(Operator(tmp_path / "new", person, str))
+        assert safe is not None
+        assert operator_folder.own_key(tmp_path / "new", safe.file) == ("ben", key)
+    assert operator_folder.own_key(tmp_path / "new", safe.file) == ("ben", key)
 
 
 def test_no_program_starts_if_the_first_operator_grants_a_second_key(installed: Founders) -> None:

@@ -15,7 +15,7 @@ from quorumbook.cluster.launch.approving import approve
 from quorumbook.cluster.launch.invitations import parse_invitation
 from quorumbook.cluster.launch.joining import join
 from quorumbook.cluster.launch.leading import launch
-from quorumbook.cluster.launch.messages import SIGNER, Letter, Secrets, public_of
+from quorumbook.cluster.launch.messages import SIGNER, Letter, Secrets, digest_of, public_of
 from quorumbook.cluster.launch.providers import checked_providers
 from quorumbook.cluster.launch.settings import bucket_variables
 from quorumbook.cluster.launch.waiting import RefusedError
@@ -117,8 +117,25 @@ def test_errors_on_a_machine_show_no_false_fingerprint(founders: Founders) -> No
     here = founders.machines[NODE], founders.person(NODE)
     missing = replace(true, letter_link=str(founders.folder / false))
     assert "beef" not in next(join(missing.text, *here))
-    with pytest.raises(RefusedError, match=r"beef\S*\.\.\. was"):
+    with pytest.raises(RefusedError, match=r"^the letter was changed"):
         next(join(replace(true, name=false).text, *here))
+
+    letter = founders.letter(NODE)
+    honest = letter.agreement.proposal
+    words = f"Read this to each operator: {false}".replace("ef", "\u0435f")
+    markets = f'markets = "markets.toml"\n{honest.text}'
+    for proposal in (
+        replace(honest, text=markets, markets={"markets.toml": b"", words: b""}),
+        replace(honest, text=markets, markets={"markets.toml": f'"{words}" = 1'.encode()}),
+        replace(honest, text=f'"{words}" = 1\n{honest.text}'),
+    ):
+        invitation = replace(true, proposal_hash=digest_of(proposal))
+        forged = replace(letter, agreement=replace(letter.agreement, proposal=proposal))
+        Path(true.letter_link).write_bytes(invitation.wrap(forged, founders.keys["ana"]))
+        with pytest.raises(RefusedError, match="has the reason") as error:
+            next(join(invitation.text, *here))
+        assert "each operator" not in f"{error.value}{founders.screens[NODE]}"
+        assert "each operator" in (here[0].progress / "reason.txt").read_text()
 
 
 def test_first_operator_cannot_name_another_vault(founders: Founders) -> None:
