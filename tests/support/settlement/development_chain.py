@@ -3,6 +3,7 @@
 import asyncio
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -35,11 +36,11 @@ CHAINS: Final = [DEVCHAIN, *(["anvil"] if os.environ.get("QUORUMBOOK_ANVIL") els
 
 def need_anvil() -> None:
     """Install anvil if it is missing, or skip the test if it cannot be installed."""
-    if anvil.find() is None:
-        lack = toolchain.missing()
-        if lack is not None:
-            pytest.skip(f"no anvil: {lack}")
-        toolchain.install()
+    lack = toolchain.missing()
+    if lack is None and shutil.which("anvil") is None:
+        toolchain.install()  # Also if the file is there: another worker may still be writing it.
+    elif anvil.find() is None:
+        pytest.skip(f"no anvil: {lack}")
 
 
 def command(kind: str, port: int) -> list[str]:
