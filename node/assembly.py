@@ -217,6 +217,7 @@ class Assembly:
             ground.replica_key,
             self._timing.statement,
         )
+        confirmations.on_disk_failed = lambda error: ground.stop("replica_failed", error)
         self.machine.confirm = confirmations.applied
         self.machine.on_replaced = confirmations.state_replaced
         return confirmations

@@ -1,6 +1,7 @@
 """Connects the rules of `History` to a node's log, clocks, folder and peers."""
 
 import asyncio
+import errno
 import struct
 from collections.abc import Callable
 from pathlib import Path
@@ -72,6 +73,8 @@ class Confirmations:
         self._guard: RaftGuard | None = None
         self.on_required: Callable[[], None] = lambda: None
         """Called once, when the node runs and knows that the exchange requires signatures."""
+        self.on_disk_failed: Callable[[OSError], None] = lambda _error: None
+        """Must stop the node: after a failed sync, the next one can succeed and save nothing."""
         self._timer: asyncio.TimerHandle | None = None
         self._writing: asyncio.Future[None] | None = None
         self._has_failed = self._has_new_keys = False
@@ -339,6 +342,9 @@ class Confirmations:
         error = write.exception()
         if error is None:
             self._saved, self._statement = written, statement
+        elif isinstance(error, OSError) and error.errno == errno.EIO:
+            self.on_disk_failed(error)
+            return
         elif not self._has_failed:  # The node trades on, and states nothing new.
             log.error("confirmations_not_saved", reason=str(error))
         self._has_failed = error is not None
