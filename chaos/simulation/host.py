@@ -148,6 +148,7 @@ class Host:
         """The last index of a snapshot that was lost since."""
         self.excused = 0
         """The errno with which a node of this machine may end, or refuse to start; 0 for none."""
+        self.has_lost_disk = False
         self.recover_next = False
         self.newest_rules = NEWEST_RULES
         """The newest trading rules that the installed program supports; a node keeps its own."""
@@ -356,7 +357,7 @@ class Host:
         self.disk.wipe()
         self.durable_log.forget()
         self.store.lose()
-        self.recover_next = True
+        self.recover_next = self.has_lost_disk = True
 
     # The data on the disk.
 

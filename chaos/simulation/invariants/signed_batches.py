@@ -36,7 +36,7 @@ class SignedTimesAreTrue(Invariant):
 
     They are so many that the others cannot confirm another history. Otherwise a thief could wait
     for a market's result, and then choose whether its trade counts. All exceptions together are
-    worth no more than the operators have voted for.
+    worth no more than the operators have voted for, beside what administrators have accepted.
     """
 
     name = "signed times are true"
@@ -48,7 +48,7 @@ class SignedTimesAreTrue(Invariant):
             errors = sorted((link.stamp_ns - at_ns) / 1e9 for at_ns in link.honest_ns.values())
             in_time = sum(abs(error) <= MOST_ERROR_SECONDS for error in errors)
             is_early = any(error > MOST_ERROR_SECONDS for error in errors)
-            room -= link.stake if in_time < witnesses else 0
+            room -= link.stake if in_time < witnesses and not link.is_accepted else 0
             if is_early or room < 0:
                 what = f"the honest nodes that applied entry {link.applied.index} saw its time off"
                 self.require(holds=False, what=f"{batch}, and {what} by {_seconds(errors)}")

@@ -6,6 +6,7 @@ from typing import Final
 from quorumbook.chaos.simulation.cluster import REST_SECONDS
 from quorumbook.chaos.simulation.setting import replica_key
 from quorumbook.chaos.simulation.signed.signed_cluster import SignedCluster
+from quorumbook.node.confirmation.statement import Point, witnesses_of
 from quorumbook.node.domain import commands, terms
 
 FAULTS: Final = {
@@ -13,12 +14,15 @@ FAULTS: Final = {
 }
 """What happens at the end of every second run, beside what is planned."""
 _TRADING_SECONDS: Final = 0.3
+_PATIENCE_SECONDS: Final = 5.0
+_ACCEPTS_MAX: Final = 2
+"""One for a snapshot, and one for the late entries after it."""
 _SELF_SUFFICIENT: Final = 5
 """So many nodes settle without an operator when one is lost."""
 
 
 class CrashingCluster(SignedCluster):
-    """Nobody runs `node accept`, and operators vote only when one of three nodes is lost."""
+    """People act only after the loss of a disk or a machine, and only as the manual says."""
 
     def prepare(self) -> None:
         """Run until everybody trades, and let the chain begin to fail."""
@@ -30,11 +34,31 @@ class CrashingCluster(SignedCluster):
 
     def finish(self) -> None:
         """End all faults, perhaps lose a machine for good, and require that everything settles."""
+        if any(host.has_lost_disk for host in self.hosts.values()):
+            self.heal()
+            self._accept_without_witnesses()
         if self.setting.genesis.cluster_id[8] % 2 == 0:
             self.heal()
             self.run_until(self._all_have_stated, REST_SECONDS)
             self._lose_machine(Random(self.random.random()).choice(list(self.hosts)))
         super().finish()
+
+    def _accept_without_witnesses(self) -> None:
+        """Run `node accept` if a lost disk has left too few nodes that know the history."""
+        for _ in range(_ACCEPTS_MAX):
+            self.run_until(self._all_have_stated, _PATIENCE_SECONDS)
+            hosts = self.hosts.values()
+            found = [(host, host.node.confirmations) for host in hosts if host.node is not None]
+            waiting = [(host, one) for host, one in found if one.reading().waits_for]
+            has_witnesses = len(hosts) - len(waiting) >= witnesses_of(len(hosts))
+            if has_witnesses or not any(host.has_lost_disk for host, _one in waiting):
+                return
+            for host, one in waiting:
+                wait = one.reading()
+                self.note(host.lane, "accept", f"its administrator ends the wait: {wait.waits_for}")
+                point = Point(wait.waiting_index, bytes.fromhex(wait.waiting_digest))
+                self.histories.note_accepted(point.digest)
+                one.accept(point)
 
     def _all_have_stated(self) -> bool:
         nodes = [host.node for host in self.hosts.values()]

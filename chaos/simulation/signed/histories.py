@@ -53,6 +53,8 @@ class Link:
     """How many groups come before it."""
     honest_ns: dict[int, int] = field(default_factory=dict)
     """The true time at which each honest node first applied it."""
+    is_accepted: bool = False
+    """Whether an administrator has accepted it, or a later group of its history."""
 
     def agrees_with(self, other: "Link") -> bool:
         """Return whether the history of one of the two includes the other."""
@@ -171,6 +173,12 @@ class Histories:
             send(peer, message)
 
         outbound.send_now = sent
+
+    def note_accepted(self, digest: bytes) -> None:
+        """Note that an administrator has accepted the history with this digest, if one has it."""
+        end = self._by_digest.get(digest)
+        for link in end.history() if end is not None else ():
+            link.is_accepted = True
 
     def signed_batch(self, header: Header, node: int) -> SignedBatch:
         """Return what is known about a batch that the settler beside `node` signs."""
