@@ -59,5 +59,5 @@ def command(
     agreement = follow(join(invitation, Machine(), person_here(safe), options))
     return Result(
         {"host": host, "fingerprint": agreement.fingerprint, "vault": agreement.vault},
-        f"{host} has joined, and its units are started",
+        "this machine has joined, and its units are started",
     )

@@ -9,11 +9,12 @@ from quorumbook.cluster.launch.guest import ALL_KEYS, Guest
 from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
 from quorumbook.cluster.launch.messages import Agreement, Answer, Purpose, Secrets
 from quorumbook.cluster.launch.people import Operator
+from quorumbook.cluster.launch.quoting import short_errors, shortened
 from quorumbook.cluster.launch.safes import Safe
 from quorumbook.cluster.launch.settings import markets_of, needs_of
 from quorumbook.cluster.launch.vault import VaultWork
 from quorumbook.cluster.launch.voting import Voting
-from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, until_done
+from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, reworded, until_done
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.secret_files import replace
 
@@ -30,6 +31,11 @@ class _Progress(Struct):
 
 def approve(invitation: str, operator: Operator) -> Waits[Agreement]:
     """Take part until the exchange runs. Raises DeploymentError, OSError."""
+    with short_errors():
+        return (yield from reworded(_approve(invitation, operator), shortened))
+
+
+def _approve(invitation: str, operator: Operator) -> Waits[Agreement]:
     guest = Guest(invitation)
     proposed = (yield from guest.letter()).agreement
     if guest.name not in proposed.proposal.file.operators:
@@ -98,7 +104,7 @@ def _check(
     listed = (yield from guest.letter(ALL_KEYS, lambda one: one.agreement.machines)).agreement
     check_keys(listed, needs)
     note_old_keys(listed, old, operator)
-    compare_fingerprint(listed, operator)
+    compare_fingerprint(listed, operator, review.main_terms(proposal))
     if proposal.is_new:
         awaited = f"{proposal.first_operator} to deploy the vault"
         proposed = (yield from guest.letter(awaited, lambda one: one.agreement.vault)).agreement

@@ -80,8 +80,14 @@ class Installation:
         machine, proposal = self.machine, self.agreement.proposal
         machine.admit_web(self.agreement.keys[DATABASE_LOGIN])
         if not proposal.is_new:
-            from quorumbook.cluster.launch.restored_data import restore_database
+            from quorumbook.cluster.launch.restored_data import (
+                require_history_after,
+                restore_database,
+            )
 
+            if proposal.replaced and proposal.restore_number and has_history:
+                # Before any table is made, so that a dump can still be loaded.
+                require_history_after(proposal.restore_number, machine.database())
             point = proposal.restore.point if proposal.restore else None
             places = machine.database(), machine.progress
             restore_database(self._backups(), point, *places, self.person, has_history=has_history)

@@ -1,6 +1,5 @@
 """`quorumbook join`: a server makes its keys, and installs itself when two operators agree."""
 
-from contextlib import closing
 from typing import Final, NamedTuple
 
 from msgspec import Struct, structs
@@ -17,7 +16,7 @@ from quorumbook.cluster.launch.providers import checked_providers
 from quorumbook.cluster.launch.safes import Safe, open_safe
 from quorumbook.cluster.launch.screen import Screen, own_errors
 from quorumbook.cluster.launch.settings import Local, markets_of, needs_of, scratch_in
-from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError, Waits
+from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError, Waits, reworded
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.own_keys import new_secret, public_part
@@ -45,6 +44,8 @@ class _Progress(Struct):
     """Empty once they are installed."""
     operators: list[str]
     answer: Answer
+    safe_hash: bytes = b""
+    """Of the safe from which keys and operators were taken; empty without one."""
     agreement: Agreement | None = None
     """The one whose fingerprint was shown."""
     is_installing: bool = False
@@ -56,13 +57,8 @@ def join(
     """Take a machine from wherever it is to running programs. Raises DeploymentError, OSError."""
     screen = Screen(machine.progress)
     steps = _join(invitation, machine, person, options or Options(), screen)
-    with screen.failing_as("this machine cannot join"), closing(steps):
-        try:
-            while True:
-                yield screen.awaited(next(steps))
-        except StopIteration as end:
-            agreement: Agreement = end.value
-            return agreement
+    with screen.failing_as("this machine cannot join"):
+        return (yield from reworded(steps, screen.awaited))
 
 
 def _join(
@@ -72,6 +68,10 @@ def _join(
     letter = yield from guest.letter()
     with locked(machine.progress):
         return (yield from _Joining(guest, letter, machine, person, options, screen=screen).run())
+
+
+def _hash_of(safe: Safe | None) -> bytes:
+    return messages.digest_of(safe.files) if safe else b""
 
 
 class _Joining:
@@ -97,6 +97,7 @@ class _Joining:
         with own_errors():  # Also when repeated: only this checks the new safe's passphrase.
             safe = open_safe(person.safe, person) if person.safe else None
         self._progress = self._saved() or self._begin(letter.agreement, safe)
+        self._require_same(safe)
         self._key = SigningKey(self._progress.identity)
         self._require_unused(letter)
         self._local = self._check() if self._progress.answer.stage is Stage.JOINED else Local()
@@ -128,7 +129,17 @@ class _Joining:
         kinds = kinds_of(self._needs, with_copies=False)
         answer = Answer({name: public_part(kind, keys[name]) for name, kind in kinds.items()})
         digest = self._guest.invitation.proposal_hash
-        return _Progress(digest, self._host, new_secret(), keys, sorted(operators), answer)
+        return _Progress(
+            digest, self._host, new_secret(), keys, sorted(operators), answer, _hash_of(safe)
+        )
+
+    def _require_same(self, safe: Safe | None) -> None:
+        if (first := self._progress.safe_hash) != _hash_of(safe):
+            given = "with another file as --safe" if safe else "with --safe"
+            raise FixedTextError(
+                f"this machine has begun {given if first else 'without --safe'}, and has chosen "
+                f"its keys. Repeat that command. Other keys need a new invitation. {ANEW}"
+            )
 
     def _require_empty(self) -> None:
         if self._machine.data_entries():
@@ -214,7 +225,7 @@ class _Joining:
         progress, machine = self._progress, self._machine
         letter = yield from self._guest.signed_letter("approved", compared, progress.operators)
         # Without a safe, the first operator may have invented the operators who have approved.
-        self._screen.shows_reasons = self._person.safe is not None
+        self._screen.shows_reasons = bool(progress.safe_hash)
         progress.agreement = agreement = letter.agreement
         secrets = messages.unseal(letter.secrets, Secrets, self._key)
         if missing := set(self._needs.passwords) - secrets.passwords.keys():
@@ -227,10 +238,12 @@ class _Joining:
         self._require_empty()
         progress.is_installing = True
         self._save()
-        installation = Installation(self._host, machine, self._person, agreement, secrets)
-        installation.install(keys, self._local)
-        if self._needs.runs("postgresql"):
-            installation.fill_database(has_history=self._options.has_history)
+        self._person.tell("This machine installs itself now.")
+        with self._screen.hiding_output(self._person) as person:
+            installation = Installation(self._host, machine, person, agreement, secrets)
+            installation.install(keys, self._local)
+            if self._needs.runs("postgresql"):
+                installation.fill_database(has_history=self._options.has_history)
         machine_keys.write_machine_safe(machine, self._person)
         progress.keys = {}
         yield from self._answer(stage=Stage.INSTALLED)

@@ -1,11 +1,12 @@
 """Checks the public keys that machines report, and the fingerprint that people compare."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 from quorumbook.cluster.launch.messages import SIGNER, Agreement
 from quorumbook.cluster.launch.people import Operator
+from quorumbook.cluster.launch.quoting import quoted
 from quorumbook.cluster.launch.safes import Safe
 from quorumbook.cluster.launch.settings import Needs
 from quorumbook.cluster.launch.waiting import RefusedError
@@ -58,16 +59,19 @@ def note_old_keys(agreement: Agreement, old: Safe | None, operator: Operator) ->
     replace(operator.data / OLD_KEYS, "\n".join(sorted(known)).encode())
 
 
-def compare_fingerprint(agreement: Agreement, operator: Operator) -> None:
+def compare_fingerprint(agreement: Agreement, operator: Operator, terms: Sequence[str]) -> None:
     """Ask for the administrators' fingerprint. Raises RefusedError if it is another.
 
-    The right one is not shown, so that nobody can confirm it without hearing it.
+    The right one is not shown, so that nobody can confirm it without hearing it. The terms come
+    last, so that no text can push them off the screen.
     """
     hosts = agreement.proposal.replaced or ", ".join(agreement.machines)
     operator.person.tell(
-        f"Call the administrators of {hosts}. Each must tell you the fingerprint that `join` "
+        "Call the administrators of these machines. Each must tell you the fingerprint that `join` "
         "shows on each machine. Go on only if all are the same."
     )
+    for line in (*quoted([hosts]), *terms):
+        operator.person.tell(line)
     heard = re.sub(r"[\W_]", "", operator.heard(agreement.fingerprint).lower())
     if heard != agreement.fingerprint.replace("-", ""):
         raise RefusedError(

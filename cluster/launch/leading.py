@@ -98,7 +98,8 @@ class _Leading:
             self._vault.check_terms()
         agreement = proposing.propose(text, markets, self._name, self._operator, self._old, host)
         review.check_proposal(agreement, self._old)
-        return agreement
+        # Only decoding checks the patterns, and the others would refuse it without a reason.
+        return messages.decode(messages.encode(agreement), Agreement, "the proposal")
 
     def run(self) -> Waits[Agreement]:
         progress, tell = self._progress, self._person.tell
@@ -109,7 +110,7 @@ class _Leading:
             tell(f"This was done before. Only the links in {file} were renewed.{again}")
             return progress.agreement
         self._person.passphrase()
-        for line in review.describe(self._proposal, self._old):
+        for line in review.describe(self._proposal, self._old) + review.main_terms(self._proposal):
             tell(line)
         tell(f"Send each person their line of {file}, over an encrypted channel.")
         if self._proposal.is_new and not progress.agreement.vault and (lack := self._missing_gas()):
@@ -130,7 +131,9 @@ class _Leading:
         if not progress.is_compared:
             yield f"{self._name} to compare the fingerprint"
             note_old_keys(progress.agreement, self._old, self._operator)
-            compare_fingerprint(progress.agreement, self._operator)
+            compare_fingerprint(
+                progress.agreement, self._operator, review.main_terms(self._proposal)
+            )
             progress.is_compared = True
         if not progress.agreement.vault:
             yield from self._deploy()

@@ -1,6 +1,7 @@
 """The secret keys of a machine: new ones, those from its safe, and its file for the safe."""
 
 import re
+import socket
 import tomllib
 from collections.abc import Mapping
 from pathlib import Path
@@ -14,9 +15,12 @@ from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, write_
 from quorumbook.cluster.launch.settings import Needs, needs_of
 from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, new_secret, public_part
+from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, SERVER_KEY, new_secret, public_part
+from quorumbook.cluster.machines.placement import is_address
 
 HOST: Final = "host"
+WEB_KEYS: Final = frozenset({"web", SERVER_KEY, DATABASE_LOGIN})
+"""All web machines have the same."""
 _RENEWED: Final = re.compile(r"(settler|stopper)-\d+")
 """These keys end with their machine, so no safe has them."""
 _SIGNER_UNIT: Final = "unix:/run/quorumbook-signer/socket"
@@ -28,24 +32,31 @@ def choose_keys(
 ) -> dict[str, bytes]:
     """Return the keys that a machine brings along, by name. Raises RefusedError."""
     proposal = proposed.proposal
+    kept = dict.fromkeys(kinds_of(needs, with_copies=bool(proposal.replaced)), b"")
     if safe is not None:
         if proposal.is_new:
             raise FixedTextError("this invitation is for a new exchange: leave --safe out")
         safe.require_exchange(proposed)
+        names = set(kept)
         if (owner := safe.read(HOST).decode()) != host and proposal.replaced:
-            raise FixedTextError(f"{safe.origin} is the file of {owner}, not of the invited host")
-    elif not proposal.is_new and not allows_new:
+            names &= WEB_KEYS  # Its owner still runs, and uses its other keys.
+            if not names:
+                raise FixedTextError(
+                    f"{safe.origin} is the file of {owner}, not of the invited host"
+                )
+        kept |= {name: safe.files.get(_file_of(name), b"") for name in names}
+    missing = [name for name in kept if not kept[name] and not _RENEWED.fullmatch(name)]
+    if proposal.replaced and WEB_KEYS.intersection(missing):
+        raise FixedTextError(
+            "a web machine of a running exchange needs the old keys: give --safe the file of any "
+            "web machine. `quorumbook safe write` makes one on a machine that runs. If there is "
+            "none, restore the exchange: docs/on-call/lost-machines.md"
+        )
+    if safe is None and not proposal.is_new and not allows_new:
         raise FixedTextError(
             "this invitation needs the lost machine's file: add --safe FILE. If there is none, "
             "add --new-keys"
         )
-    kept = {
-        name: (safe.files if safe else {}).get(_file_of(name), b"")
-        for name in kinds_of(needs, with_copies=bool(proposal.replaced))
-    }
-    missing = [name for name in kept if not kept[name] and not _RENEWED.fullmatch(name)]
-    if proposal.replaced and DATABASE_LOGIN in missing:
-        raise FixedTextError("a web machine of a running exchange needs its old keys: add --safe")
     if missing and safe and not allows_new:
         raise FixedTextError(
             f"{safe.origin} lacks these keys: {', '.join(missing)}. Use the file of the machine "
@@ -75,7 +86,8 @@ def write_machine_safe(machine: Machine, person: Person) -> Path:
             files[_file_of(name)] = key_text(secret)
             if public_part(kind, secret) != approved[name]:
                 person.warn(f"the key {name} has changed since `join`. Keep the older file too")
-    return write_safe(host, files, person)
+    # The file's name is shown, and the first operator could spell a fingerprint in a host's name.
+    return write_safe(host if is_address(host) else socket.gethostname(), files, person)
 
 
 def warn_of_other_signers(machine: Machine, person: Person) -> None:

@@ -1,5 +1,6 @@
 """What operators and machines send each other, and what operators sign."""
 
+import re
 from collections.abc import Collection, Mapping
 from enum import IntEnum
 from typing import Annotated, Final, Literal, TypeVar
@@ -23,39 +24,51 @@ _FINGERPRINT_BYTES: Final = 20
 """The first operator may search for two lists with one fingerprint. That takes 2**80 tries."""
 Hex = Annotated[str, Meta(pattern=r"\A[0-9a-f]{32,128}\Z")]
 PublicKey = Annotated[str, Meta(pattern=r"\A[0-9a-f]{64}\Z")]
+_Name = Annotated[str, Meta(pattern=r"\A[A-Za-z0-9_.:-]{0,253}\Z")]
+_Path = Annotated[str, Meta(pattern=r"\A(?!.*\s\s)[^\x00-\x1f\x7f-\x9f]{1,300}\Z")]
+_Url = Annotated[str, Meta(pattern=r"\A(https?://[A-Za-z0-9_.:/\[\]-]{1,300})?\Z")]
 Purpose = Literal["approved", "checked"]
 
 
 class Restore(Struct, frozen=True):
     """The backups that a restore reads."""
 
-    store: str
+    store: _Path
     replicas: bytes
     """replicas.txt of the lost exchange. Its keys must confirm the point."""
     point: RestorePoint
 
+    def __post_init__(self) -> None:
+        """Limit the point's texts here: its own type also reads released files."""
+        for name, value in msgspec.structs.asdict(self.point).items():
+            if isinstance(value, str) and not re.fullmatch(r"[0-9a-f]{0,64}", value):
+                raise ValueError(f"the point's {name} is not hexadecimal")
+
 
 class Proposal(Struct, frozen=True):
-    """What the first operator proposes. Each invitation has its hash."""
+    """What the first operator proposes. Each invitation has its hash.
+
+    Each text needs a pattern and a length, because other people may get to see it.
+    """
 
     id: Annotated[str, Meta(pattern=r"\A[0-9a-f-]{8,40}\Z")]
-    first_operator: str
-    text: str
-    """The public file."""
-    markets: dict[str, bytes]
+    first_operator: _Name
+    text: Annotated[str, Meta(max_length=1 << 16)]
+    """The public file. `file` limits each of its values."""
+    markets: dict[_Path, bytes]
     """The markets file and the pictures of its series, by name."""
     genesis: bytes
     authorities: bytes
-    store: str
+    store: _Path
     """Where backups go."""
     backup_key: PublicKey
     backup_key_hash: bytes = b""
     """Of the part that reads, so that operators can decrypt what nodes write."""
-    bucket_url: str = ""
+    bucket_url: _Url = ""
     restore_number: int = 0
     """See `node.confirmation.restores`."""
     restore: Restore | None = None
-    replaced: str = ""
+    replaced: _Name = ""
     """The one host that joins, if the exchange runs."""
 
     @property

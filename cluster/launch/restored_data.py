@@ -6,6 +6,7 @@ from contextlib import closing
 from pathlib import Path
 
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
+from quorumbook.client.history.log_marks import read_mark
 from quorumbook.cluster.backups import database_restore, restoring
 from quorumbook.cluster.backups.backup_key import parse_key
 from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
@@ -15,7 +16,7 @@ from quorumbook.cluster.deploy.restored_history import align_history
 from quorumbook.cluster.launch.messages import Restore
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.settings import scratch_in
-from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.output.progress import Progress
 from quorumbook.node.confirmation import restores
@@ -58,6 +59,18 @@ def restore_node(store: Store, restore: Restore, node: Path, folder: Path, perso
         state.write_nodes([node], scratch)
     replace(node / restores.FILE, restores.restore_line(point.restored_ns))
     write_point(node, point)
+
+
+def require_history_after(restored_ns: int, address: str) -> None:
+    """Refuse a database whose recorder would need events from before the last restore."""
+    with closing(open_database(address)) as database:
+        newest = read_mark(database).newest
+    if newest is None or newest.stamp_ns < restored_ns:
+        raise FixedTextError(
+            "the nodes lack the history before the last restore. Load a `pg_dumpall` from after "
+            "it, and repeat this command. Without one, add --no-history: the exchange trades, but "
+            "its recorder cannot go on"
+        )
 
 
 def restore_database(

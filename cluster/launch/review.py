@@ -9,6 +9,7 @@ from msgspec import structs, to_builtins
 
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore
+from quorumbook.cluster.launch.quoting import quoted
 from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
 from quorumbook.cluster.launch.settings import MARKETS, genesis_of, hash_of_key
 from quorumbook.cluster.launch.voting import active_keys
@@ -19,6 +20,9 @@ from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.domain.terms import Role
 
 _CLOCKS_DIFFER_NS: Final = 300 * 10**9
+_MARKET_LINES_MAX: Final = 200
+_TERMS: Final = ("limits", "operators", "vault")
+"""These tables have only numbers, keys, addresses and operators' names."""
 _WINDOWS_STAND_NS: Final = 86_400 * 10**9
 
 
@@ -140,16 +144,40 @@ def check_other_machines(proposed: Agreement, old: Agreement, data: Path) -> Non
 
 
 def describe(proposal: Proposal, old: Safe | None) -> list[str]:
-    """Return what the operator is asked to sign. Values are shown as they were understood."""
-    lines = [f"{proposal.first_operator} proposes {proposal.title} of {proposal.file.url}."]
-    values = _values(to_builtins(proposal.file))
-    if old is not None:
-        changes = ndiff(_values(to_builtins(old.file)), values)
+    """Return what the operator is asked to sign, apart from `main_terms`.
+
+    Values are shown as they were understood.
+    """
+    lines = ["Lines that begin with | have text of the first operator."]
+    file = to_builtins(proposal.file)
+    if old is None:
+        values = _values({name: one for name, one in file.items() if name not in _TERMS})
+    else:
+        changes = ndiff(_values(to_builtins(old.file)), _values(file))
         values = [one for one in changes if one[0] in "+-"]
-        values += unified_diff(_markets(old.agreement.proposal), _markets(proposal), lineterm="")
-        values = values or ["The file and its markets are unchanged."]
-    lines += [f"  {one}" for one in values]
-    lines += [f"The bucket is at {proposal.bucket_url}."] * bool(proposal.bucket_url)
+        markets = _changed_markets(old.agreement.proposal, proposal)
+        lines += markets if markets or values else ["The file and its markets are unchanged."]
+    title = f"{proposal.first_operator} proposes {proposal.title} of {proposal.file.url}."
+    values += [f"The bucket is at {proposal.bucket_url}."] * bool(proposal.bucket_url)
+    return lines + quoted([title, *values])
+
+
+def _changed_markets(before: Proposal, proposal: Proposal) -> list[str]:
+    lines = quoted(unified_diff(_markets(before), _markets(proposal), lineterm=""))
+    if (more := len(lines) - _MARKET_LINES_MAX) > 0:
+        lines[-more:] = [f"{more:,} more lines of changes are NOT SHOWN. Read the markets file."]
+    return lines
+
+
+def main_terms(proposal: Proposal) -> list[str]:
+    """Return what decides who gets the money. It has no free text."""
+    lines = []
+    if proposal.is_new:  # Otherwise `check_proposal` compares operators and vault with the safe.
+        file = to_builtins(proposal.file)
+        lines += _values({name: file[name] for name in _TERMS})
+        lines.append(
+            f"Check all {len(file['operators'])} operators, the guardian and the fee owner."
+        )
     if proposal.restore:
         point = proposal.restore.point
         until = at_text(point.restored_ns + _WINDOWS_STAND_NS)

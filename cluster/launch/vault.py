@@ -105,6 +105,10 @@ class VaultWork:
         deployed = deploy.Deployed(vault.vault, agreement.vault_block)
         findings = deploy.compare(vault.web3, deployed, terms)
         wrong = [f"{one.what}: {one.found}" for one in findings if not one.holds]
+        if not wrong and deploy.code_at(vault.web3, vault.vault) != deploy.newest_code(
+            terms.version
+        ):
+            wrong.append("its code is an outdated revision")
         if not wrong and not (is_plain := has_plain_creation(vault.web3, deployed, terms)):
             if is_plain is None:
                 raise DeploymentError("the providers do not show the vault's first transaction")

@@ -1,6 +1,7 @@
 """Procedures are generators. They yield what they wait for, and their caller sleeps."""
 
 from collections.abc import Callable, Generator
+from contextlib import closing
 from typing import TypeVar
 
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
@@ -26,6 +27,17 @@ def retried(what: str, call: Callable[[], _T]) -> Waits[_T]:
             raise
         except (DeploymentError, OSError) as error:
             yield f"{what} ({reason_of(error)})"
+
+
+def reworded(steps: Waits[_T], reword: Callable[[str], str]) -> Waits[_T]:
+    """Run a procedure, and change each text that it waits with."""
+    with closing(steps):
+        try:
+            while True:
+                yield reword(next(steps))
+        except StopIteration as end:
+            result: _T = end.value
+            return result
 
 
 def until_done(what: str, step: Callable[[], str]) -> Waits[None]:

@@ -16,6 +16,7 @@ from quorumbook.contracts.addresses import checksummed, parse_address
 
 _DIGITS: Final = re.compile(r"(?:0x|sha256:)?([0-9a-f]{64})")
 _BUCKET: Final = re.compile(r"s3://[A-Za-z0-9][\w.-]*(/[^\s?#]*)?", re.ASCII)
+_TEXT_MAX: Final = 255
 _RESERVED_ADDRESSES: Final = 1 << 16
 """Nobody has the key of an address below this, such as 0x0 or 0xdEaD."""
 
@@ -26,6 +27,8 @@ def text(value: object) -> str:
         raise ValueError("write one value, in quotes")  # noqa: TRY004 - the user's mistake
     if not value.strip().isprintable():
         raise ValueError("it contains an invisible character; type it again")
+    if len(value.strip()) > _TEXT_MAX:
+        raise ValueError(f"it has more than {_TEXT_MAX} characters")
     return value.strip()
 
 

@@ -88,6 +88,7 @@ class Founders:
         self.machines = {host: FolderMachine(folder / host) for host in HOSTS}
         self.screens: dict[str, str] = defaultdict(str)
         self.commands: dict[str, Waits[Agreement]] = {}
+        self.caller = NODES[0]
         for name, key in self.keys.items():
             (folder / name).mkdir()
             write_key(folder / name / "operator.key", key)
@@ -116,10 +117,10 @@ class Founders:
         return Person(variables, tell, lambda: "a long passphrase", self.folder)
 
     def operator(self, name: str) -> Operator:
-        """Return an operator who hears the fingerprint of the first node."""
+        """Return an operator who hears the fingerprint of the machine `caller`."""
 
         def heard(_: str) -> str:
-            return str(re.findall(r"each operator: (\S+)", self.screens[NODES[0]])[-1]).upper()
+            return str(re.findall(r"each operator: (\S+)", self.screens[self.caller])[-1]).upper()
 
         return Operator(self.folder / name, self.person(name), heard)
 

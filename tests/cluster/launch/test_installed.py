@@ -133,7 +133,7 @@ def test_operator_sees_changed_markets_and_refuses_a_false_backup_key(
 ) -> None:
     safe = safe_of(installed, "ben")
     changed = replace(restore_of(safe).proposal, markets={"markets.toml": b"source = 1"})
-    assert "  +markets.toml: source = 1" in review.describe(changed, safe)
+    assert "| +markets.toml: source = 1" in review.describe(changed, safe)
     false = Secrets(backup_key=f"read:{changed.backup_key}{'00' * 32}")
     with pytest.raises(RefusedError, match="another backup key"):
         write_folders(tmp_path, safe.agreement, false, Local())

@@ -20,6 +20,7 @@ from quorumbook.cluster.launch.providers import checked_providers
 from quorumbook.cluster.launch.settings import bucket_variables
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.machines.exchange_file import read_exchange
+from quorumbook.contracts import deploy
 from tests.cluster.launch.founders import HOSTS, NODES, FolderMachine, Founders
 from tests.support.series_file import SERIES
 
@@ -138,12 +139,28 @@ def test_errors_on_a_machine_show_no_false_fingerprint(founders: Founders) -> No
         assert "each operator" in (here[0].progress / "reason.txt").read_text()
 
 
+def test_error_cannot_fill_an_operators_screen(founders: Founders) -> None:
+    founders.step("ana")
+    letter, true = founders.letter("ben"), parse_invitation(founders.invitation("ben"))
+    text = "".join(f'"{" " * 80}the launch is done {number}" = 1\n' for number in range(99))
+    proposal = replace(letter.agreement.proposal, text=text)
+    invitation = replace(true, proposal_hash=digest_of(proposal))
+    forged = replace(letter, agreement=replace(letter.agreement, proposal=proposal))
+    Path(true.letter_link).write_bytes(invitation.wrap(forged, founders.keys["ana"]))
+    with pytest.raises(RefusedError, match=r"^(?!.*  )the proposed exchange.{,600}$"):
+        next(approve(invitation.text, founders.operator("ben")))
+
+
 def test_first_operator_cannot_name_another_vault(founders: Founders) -> None:
     founders.run_until("to run `quorumbook approve`", HOSTS)
     true, web3, payer = founders.letter("ben"), founders.chain.web3, founders.chain.accounts[0]
     work = vault.VaultWork(read_exchange(founders.file), founders.person("ana"))
     terms = work._terms(web3, true.agreement.signers.values())
+    outdated = deploy.creation_code(
+        web3, deploy.Code(terms.version, 1).artefact, *terms[:-2], terms.withdrawal_delay
+    )
     vaults = {
+        "outdated revision": deployment._create(web3, payer, outdated),
         "signers: ": work.deploy(with_other_signer(true).agreement, payer),
         "not created by the code": deployment.deploy_vault(
             web3, payer, terms, lambda *given: deployment._create(web3, payer, given[2] + bytes(32))
@@ -153,6 +170,9 @@ def test_first_operator_cannot_name_another_vault(founders: Founders) -> None:
         false = replace(true, agreement=replace(true.agreement, vault=address, vault_block=block))
         founders.forge("ben", lambda _: false)  # noqa: B023 - it is called at once
         refused(founders, "ben", reason)
+    last = founders.screens["ben"].rpartition("\n| ")[2].splitlines()[-20:]
+    assert f"vault.guardian: {terms.guardian}" in last
+    assert f"operators.ana: {public_of(founders.keys['ana'])}" in last
 
 
 def test_first_operator_sets_no_other_variable_than_the_buckets() -> None:
