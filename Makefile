@@ -141,6 +141,7 @@ soak: build $(VENV)/.developer
 	QUORUMBOOK_PUBLIC_CLIENTS=1 $(PYTEST) -m endurance
 	QUORUMBOOK_LOSSES=$(LOSSES) $(BIN)/python -m pytest -m soak tests/cluster/backups/test_lost_machines.py
 	$(BIN)/python -m tests.released.rolling --rate 3000
+	$(BIN)/python -m tests.unattended --minutes $(MINUTES)
 	SCHEMATHESIS_SECONDS=$$((10 * $(MINUTES))) $(BIN)/python -m pytest tests/cluster/web/test_document.py
 	HYPOTHESIS_PROFILE=soak SOAK_EXAMPLES=$(EXAMPLES) $(PYTEST) --timeout 0 tests/node/engine/properties
 

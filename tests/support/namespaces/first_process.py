@@ -63,7 +63,7 @@ def enter_for_systemd(root: Path, mounts: list[tuple[str, str, bool]], cgroup: P
         raise OSError(ctypes.get_errno(), "no cgroup namespace")
     mount(str(root), root, _BIND)
     for name in ("dev", "dev/shm", "run"):
-        (root / name).mkdir()
+        (root / name).mkdir(exist_ok=True)
         mount("tmpfs", root / name, 0, "tmpfs")
     for name in ("dev", "run"):
         (root / name).chmod(0o755)
@@ -72,7 +72,7 @@ def enter_for_systemd(root: Path, mounts: list[tuple[str, str, bool]], cgroup: P
         (root / "dev" / name).chmod(0o666)
     (root / "dev" / "ptmx").symlink_to("pts/ptmx")  # systemd mounts terminals of its own.
     attach(root, mounts)
-    (root / "sys").mkdir()
+    (root / "sys").mkdir(exist_ok=True)
     mount("sysfs", root / "sys", _READ_ONLY, "sysfs")
     mount("cgroup2", root / "sys/fs/cgroup", 0, "cgroup2")
     for settings in filter(Path.exists, (root / "proc/sys", root / "proc/sysrq-trigger")):

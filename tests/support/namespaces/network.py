@@ -45,13 +45,55 @@ _libc: Final = ctypes.CDLL(None, use_errno=True)
 class Machine:
     """A running machine."""
 
-    def __init__(self, root: Path, socket: str, process: "subprocess.Popen[bytes]") -> None:
-        """Take the folder with its files, the socket for commands, and its first process."""
-        self.root = root
-        self._socket = socket
-        self._process = process
-        self.running = ExitStack()
+    def __init__(self, address: str, socket: str, settings: dict[str, Any]) -> None:
+        """Take the socket for commands, and the settings of its first process."""
+        self.root = Path(settings["root"])
+        self._address, self._socket, self._settings = address, socket, settings
+        self._process: subprocess.Popen[bytes] | None = None
+        self.cgroup: Path | None = None
+        self._running = ExitStack()
         """Ends a machine with systemd."""
+
+    def switch_on(self, cgroup: Path | None) -> None:
+        """Start it from its disk. With a new cgroup, it boots systemd."""
+        self.cgroup, address = cgroup, self._address
+        settings = json.dumps({**self._settings, "cgroup": str(cgroup or "")})
+        with (self.root / "var/log/console").open("ab") as console:
+            self._process = process = subprocess.Popen(
+                [*_ALONE.split(), sys.executable, "-IS", str(_HERE / "first_process.py"), settings],
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=console,
+                start_new_session=True,  # Ctrl-C must not end it before its logs are saved.
+            )
+        if cgroup:
+            self._running.callback((cgroup / "cgroup.kill").write_text, "1")
+        assert process.stdout is not None
+        assert process.stdout.readline() == b"ready\n"
+        # A new machine at an old address has the same hardware address, which others remember.
+        mac = "02:00:" + ":".join(f"{int(part):02x}" for part in address.split("."))
+        _ip(
+            f"link add name port{process.pid} type veth "
+            f"peer name eth0 address {mac} netns {process.pid}",
+            f"link set port{process.pid} master switch up",
+        )
+        self.run(f"ip address add {address}/24 dev eth0; ip link set eth0 up; ip link set lo up")
+        if cgroup:
+            self.run(systemd.AWAIT_BOOT)
+            self._running.callback(self.run, systemd.SAVE_JOURNAL)
+
+    def disconnect(self) -> None:
+        """Take it off the network, so that others do not learn that its connections end."""
+        assert self._process is not None
+        _ip(f"link delete port{self._process.pid}")
+
+    def switch_off(self) -> None:
+        """Kill all its processes at once, and keep its disk."""
+        self._running.close()
+        if self._process is not None:
+            self._process.communicate()
+            self._process = None
+            Path(self._socket).unlink(missing_ok=True)
 
     def run(self, script: str, user: str = "root") -> str:
         """Run a script of bash that must succeed, and return its standard output."""
@@ -70,14 +112,12 @@ class Machine:
 
     def lose_power(self) -> None:
         """Kill all its processes at once. Only mounted folders keep their files."""
-        self.running.close()
         self.destroy()
 
     def destroy(self) -> None:
         """Kill all its processes, and delete its files."""
-        if self._process.returncode is None:
-            self._process.communicate()
-            Path(self._socket).unlink(missing_ok=True)
+        self.switch_off()
+        if self.root.exists():
             for log in sorted(self.root.glob("var/log/*")):
                 if log.is_file():  # pytest shows this if the test fails.
                     lines = log.read_text().splitlines()[-12:]
@@ -132,35 +172,19 @@ class Network:
             "mounts": [*self._install(root, users), *mounts],
             "socket": f"{SOCKETS}/{address}",
             "path": _PATH,
-            "cgroup": "",
         }
         if has_systemd:
             settings["mounts"] = [*settings["mounts"], *systemd.install(root)]
             settings["path"] = _PATH.removeprefix("/run/bin:")
-            settings["cgroup"] = str(self._ending.enter_context(systemd.own_cgroup()))
-        first = [sys.executable, "-IS", str(_HERE / "first_process.py"), json.dumps(settings)]
-        process = subprocess.Popen(
-            [*_ALONE.split(), *first],
-            stdin=subprocess.PIPE,
-            stdout=subprocess.PIPE,
-        )
-        machine = Machine(root, f"/proc/self/fd/{self._sockets}/{address}", process)
-        self._ending.callback(machine.lose_power)
-        assert process.stdout is not None
-        assert process.stdout.readline() == b"ready\n"
-        # A new machine at an old address has the same hardware address, which others remember.
-        mac = "02:00:" + ":".join(f"{int(part):02x}" for part in address.split("."))
-        _ip(
-            f"link add name port{self._count} type veth "
-            f"peer name eth0 address {mac} netns {process.pid}",
-            f"link set port{self._count} master switch up",
-        )
-        machine.run(f"ip address add {address}/24 dev eth0; ip link set eth0 up; ip link set lo up")
-        if has_systemd:
-            machine.running.callback(Path(settings["cgroup"], "cgroup.kill").write_text, "1")
-            machine.run(systemd.AWAIT_BOOT)
-            machine.running.callback(machine.run, systemd.SAVE_JOURNAL)
+        machine = Machine(address, f"/proc/self/fd/{self._sockets}/{address}", settings)
+        self.boot(machine, has_systemd=has_systemd)
         return machine
+
+    def boot(self, machine: Machine, *, has_systemd: bool = True) -> None:
+        """Switch a machine on, until the network ends."""
+        cgroup = self._ending.enter_context(systemd.own_cgroup()) if has_systemd else None
+        self._ending.callback(machine.destroy)
+        machine.switch_on(cgroup)
 
     def _install(self, root: Path, users: Mapping[str, int]) -> list[Mount]:
         """Write the files of a new machine, and return what it mounts."""

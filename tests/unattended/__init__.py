@@ -1,0 +1,1 @@
+"""Runs a real exchange through ordinary failures, while nobody intervenes."""

@@ -1,0 +1,56 @@
+"""Decides whether a program's memory or open files keep growing."""
+
+from collections.abc import Sequence
+from itertools import groupby, pairwise
+from typing import Final, Literal, NamedTuple
+
+Resource = Literal["megabytes", "files"]
+_WARM_UP_SECONDS: Final = 120
+_LEAST_SECONDS: Final = 600
+_PARTS: Final = 4
+_STEPS: Final[dict[Resource, float]] = {"megabytes": 1, "files": 1}
+"""The least rise from each quarter of a run to the next that counts."""
+
+
+class Sample(NamedTuple):
+    """What all processes of a unit use. `pid` is the oldest, so it changes at a restart."""
+
+    at: float
+    pid: int
+    megabytes: float
+    files: int
+    processor_seconds: float = 0.0
+
+
+def lives(samples: Sequence[Sample]) -> list[list[Sample]]:
+    """Split the samples at each restart."""
+    return [list(life) for _, life in groupby(samples, lambda one: one.pid)]
+
+
+def levels(samples: Sequence[Sample], resource: Resource) -> list[float]:
+    """Return the least use in each quarter of the run; nothing if it was too short.
+
+    After a restart, use counts on from where it was, so a reboot hides no growth.
+    """
+    joined: list[float] = []
+    seconds = 0.0
+    for life in lives(samples):
+        if warm := [one for one in life if one.at >= life[0].at + _WARM_UP_SECONDS]:
+            values = [getattr(one, resource) for one in warm]
+            offset = min(joined[-3:]) - min(values[:3]) if joined else 0
+            joined += [one + offset for one in values]
+            seconds += warm[-1].at - warm[0].at
+    if seconds < _LEAST_SECONDS or len(joined) < _PARTS:
+        return []
+    ends = [len(joined) * part // _PARTS for part in range(_PARTS + 1)]
+    return [min(joined[start:end]) for start, end in pairwise(ends)]
+
+
+def growing(samples: Sequence[Sample]) -> list[Resource]:
+    """Return what has risen in every quarter. A peak or a cache that fills is no growth."""
+    return [
+        resource
+        for resource, step in _STEPS.items()
+        if (found := levels(samples, resource))
+        and all(later - earlier >= step for earlier, later in pairwise(found))
+    ]

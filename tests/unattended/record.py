@@ -1,0 +1,141 @@
+"""What a run has seen, and the verdict on it. Times are seconds since 1970."""
+
+import json
+import re
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, field
+from datetime import datetime
+from decimal import Decimal
+from typing import Final, NamedTuple
+
+from tests.unattended.growth import Sample, growing
+
+KINDS: Final = ("deposit", "series payout", "match payout", "withdrawal")
+OF_HARDWARE: Final = frozenset({"SlowDisk", "CommandsSlow", "LongPauses", "DiskFillsUp"})
+"""These need not clear, because all machines share one computer."""
+OF_AN_OUTAGE: Final = frozenset(
+    {"NoLeader", "NoSettler", "VaultNotAudited", "WebUnavailable", "WebWithoutDatabase"}
+)
+"""Critical alerts that only name what the run has switched off."""
+_LINE: Final = re.compile(r"(?:\S+ \S+ UTC quorumbook-(\S+)\.service\S+ )?(\{.*)")
+
+
+class Alert(NamedTuple):
+    """One of the shipped alerts, without `Quorumbook` in its name."""
+
+    name: str
+    subject: str
+    severity: str
+
+    @property
+    def asks_for_a_person(self) -> bool:
+        """Whether it calls somebody, or waits for `node accept`."""
+        calls = self.severity == "critical" and self.name not in OF_AN_OUTAGE
+        return calls or self.name == "NodeCannotConfirm"
+
+
+@dataclass
+class Firing:
+    """The time during which an alert fired."""
+
+    alert: Alert
+    began: float
+    cleared: float | None = None
+
+
+@dataclass
+class Payment:
+    """USDC that a trader should get. For a payout, `began` is the first fill."""
+
+    kind: str
+    name: str
+    began: float
+    due: Decimal
+    paid: Decimal | None = None
+    arrived: float | None = None
+
+
+class Event(NamedTuple):
+    """Something that the run did to the exchange."""
+
+    name: str
+    began: float
+    ended: float
+
+
+@dataclass
+class Record:
+    """Everything that the report shows."""
+
+    began: float
+    ended: float = 0.0
+    events: list[Event] = field(default_factory=list)
+    firings: list[Firing] = field(default_factory=list)
+    payments: list[Payment] = field(default_factory=list)
+    fills: list[float] = field(default_factory=list)
+    samples: dict[str, list[Sample]] = field(default_factory=dict)
+    refusals: Counter[str] = field(default_factory=Counter)
+    """What traders got in place of an answer."""
+    warnings: Counter[str] = field(default_factory=Counter)
+    other_asks: list[str] = field(default_factory=list)
+    other_failures: list[str] = field(default_factory=list)
+
+    def note_alerts(self, firing: Collection[Alert], now: float) -> list[Firing]:
+        """Take the alerts that fire now, and return those that began or cleared."""
+        known = {one.alert: one for one in self.firings if one.cleared is None}
+        cleared = [one for alert, one in known.items() if alert not in firing]
+        for one in cleared:
+            one.cleared = now
+        new = [Firing(alert, now) for alert in sorted(firing) if alert not in known]
+        self.firings += new
+        return cleared + new
+
+    def note_log(self, name: str, lines: Iterable[str]) -> None:
+        """Count the warnings in a journal or a node's log. An alarm may end between two scrapes."""
+        for found in filter(None, map(_LINE.search, lines)):
+            try:
+                entry = json.loads(found[2])
+                level, event = entry["level"], entry["event"]
+                at = datetime.fromisoformat(entry["timestamp"]).timestamp()
+            except (ValueError, KeyError):
+                continue
+            if at < self.began or level in {"debug", "info"}:
+                continue
+            program = found[1] or name
+            self.warnings[f"{program.rstrip('@-0123456789')}: {event}"] += 1
+            if level == "critical" or event == "settlement_alarm_raised":
+                self.other_asks.append(f"{program} logs {found[2]}")
+
+    def asks(self) -> list[str]:
+        """Return each time that the exchange asked for a person, even if it then went on."""
+        alerts = (one.alert for one in self.firings if one.alert.asks_for_a_person)
+        return [f"alert {one.name} {one.subject}" for one in alerts] + self.other_asks
+
+    def untried(self) -> list[str]:
+        """Return the kinds of payments of which none has begun since the last event."""
+        since = self.events[-1].ended if self.events else self.began
+        tried = {one.kind for one in self.payments if one.began >= since}
+        return [kind for kind in KINDS if kind not in tried]
+
+    def awaited(self) -> Iterator[str]:
+        """Yield what must still happen."""
+        for kind in self.untried():
+            yield f"no {kind} has begun since the last event"
+        for payment in self.payments:
+            if payment.paid is None:
+                yield f"{payment.kind} {payment.name} has not arrived"
+        for one in self.firings:
+            if one.cleared is None and one.alert.name not in OF_HARDWARE:
+                yield f"alert {one.alert.name} {one.alert.subject} has not cleared"
+
+    def failures(self) -> Iterator[str]:
+        """Yield each reason why the run has failed."""
+        yield from self.other_failures
+        yield from (f"a person was asked: {one}" for one in self.asks())
+        yield from self.awaited()
+        for one in self.payments:
+            if one.paid not in {None, one.due}:
+                yield f"{one.kind} {one.name} has paid {one.paid} USDC instead of {one.due}"
+        for program, samples in self.samples.items():
+            yield from (f"the {what} of {program} keep growing" for what in growing(samples))

@@ -1,0 +1,65 @@
+"""A run's record as text."""
+
+from collections.abc import Iterator, Sequence
+
+from tests.unattended.growth import Sample, levels, lives
+from tests.unattended.record import KINDS, Record
+
+
+def clock(seconds: float) -> str:
+    """Return minutes and seconds."""
+    return f"{int(seconds) // 60}:{int(seconds) % 60:02}"
+
+
+def report(record: Record) -> str:
+    """Return the report, with the verdict at its end."""
+    failures = list(record.failures())
+    sections = {
+        "Events": list(_events(record)),
+        "Asks for a person": record.asks(),
+        f"Payments, from {len(record.fills)} filled orders": list(_payments(record)),
+        "Alerts": list(_alerts(record)),
+        "Programs: starts, share of a core, and use by quarters as if none had restarted": [
+            f"{name:24}{_use(samples)}" for name, samples in sorted(record.samples.items())
+        ],
+        "Failed requests": [f"{n:5} {what}" for what, n in record.refusals.most_common()],
+        "Logged warnings": [f"{n:5} {what}" for what, n in sorted(record.warnings.items())],
+        "Failures": failures,
+    }
+    parts = ["\n  ".join([title, *(lines or ["none"])]) for title, lines in sections.items()]
+    length = clock(record.ended - record.began)
+    return "\n\n".join([*parts, f"{'FAILED' if failures else 'Passed'} after {length} minutes.\n"])
+
+
+def _events(record: Record) -> Iterator[str]:
+    for name, began, ended in record.events:
+        fill = min((one for one in record.fills if one >= ended), default=None)
+        then = "no fill afterwards" if fill is None else f"a fill {fill - ended:.0f} s later"
+        yield f"{clock(began - record.began)} to {clock(ended - record.began)} {name}; {then}"
+
+
+def _payments(record: Record) -> Iterator[str]:
+    for kind in KINDS:
+        payments = [one for one in record.payments if one.kind == kind]
+        waits = [one.arrived - one.began for one in payments if one.arrived is not None]
+        yield (
+            f"{kind}s: {len(waits)} of {len(payments)} arrived, "
+            f"{sum(one.paid or 0 for one in payments):.2f} USDC, "
+            f"the slowest after {clock(max(waits, default=0))}"
+        )
+
+
+def _alerts(record: Record) -> Iterator[str]:
+    for one in record.firings:
+        end = "the end" if one.cleared is None else clock(one.cleared - record.began)
+        yield f"{clock(one.began - record.began)} to {end} {' '.join(filter(None, one.alert))}"
+
+
+def _use(samples: Sequence[Sample]) -> str:
+    each, last = lives(samples), samples[-1]
+    busy = sum(life[-1].processor_seconds - life[0].processor_seconds for life in each)
+    start = f"{len(each):3}{busy / max(1, last.at - samples[0].at):7.1%}"
+    if not (memory := levels(samples, "megabytes")):
+        return f"{start}  {last.megabytes:.0f} MB, {last.files} files; too short to judge growth"
+    files = "".join(f"{one:4.0f}" for one in levels(samples, "files"))
+    return f"{start} {''.join(f'{one:7.1f}' for one in memory)} MB {files} files"

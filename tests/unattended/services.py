@@ -1,0 +1,148 @@
+"""What others run for an exchange: three chain providers, a source of prices, one of matches."""
+
+import asyncio
+import random
+import re
+import ssl
+import threading
+import time
+from collections.abc import Iterator
+from contextlib import AsyncExitStack, closing, contextmanager, suppress
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+import uvloop
+from aiohttp import web
+from cryptography.hazmat.primitives.serialization import Encoding
+
+from quorumbook.cluster.local.certificates import make_authority, make_client_port
+from tests.support import sports
+from tests.support.namespaces.hosts import S3
+
+SOURCES: Final = "sources.example"
+CHAIN_PORT: Final = 8_545
+_PORTS: Final = (8_546, 8_547, 8_548)
+PROVIDERS: Final = " ".join(f"http://{S3}:{port}" for port in _PORTS)
+PERIOD_SECONDS: Final = 120
+"""Of the series, and from one match to the next."""
+WINNER: Final = "Harbour"
+"""The first word of each home team, which always wins."""
+_MATCH_SECONDS: Final = 30
+_BAD_GATEWAY: Final = b"HTTP/1.1 502 Bad Gateway\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+
+
+def markets_file() -> str:
+    """Return the shipped files for Ether and football, with these sources and shorter times."""
+    series = (sports.EXAMPLES / "crypto.toml").read_text().replace('"5m"', f'"{PERIOD_SECONDS}s"')
+    series = re.sub(r"data-\w+\.binance\.vision", SOURCES, series)
+    times = {"ahead": f"{PERIOD_SECONDS}s", "poll": "6s", "challenge": "1m"}
+    matches = sports.settings("football", f"https://{SOURCES}", **times)
+    return re.sub(r"(?m)^picture = .*\n", "", series + matches)
+
+
+class Services:
+    """They answer in a thread of their own, at the run's address in its network."""
+
+    def __init__(self, folder: Path) -> None:
+        """Write the sources' certificate into `folder`."""
+        authority = make_authority()
+        self.authority: Final = authority.certificate.public_bytes(Encoding.PEM)
+        (folder / "sources.pem").write_bytes(make_client_port(authority, SOURCES))
+        self._tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        self._tls.load_cert_chain(folder / "sources.pem")
+        self.are_sources_down = False
+        self.first_provider = "works"
+        """Or it `hangs`, or `refuses`."""
+        self._football = sports.Provider(time.time(), per_minute=1_000)
+        self._first_second = int(time.time()) - 86_400
+        self._cents, self._random = [300_000], random.Random(0)
+        self._ends = threading.Event()
+
+    def cents_at(self, second: int) -> int:
+        """Return the price, a random walk."""
+        while len(self._cents) <= second - self._first_second:
+            self._cents.append(self._cents[-1] + round(self._random.gauss(0, 20)))
+        return self._cents[second - self._first_second]
+
+    @contextmanager
+    def running(self) -> Iterator["Services"]:
+        """Answer during the block."""
+        listens = threading.Event()
+        thread = threading.Thread(target=lambda: uvloop.run(self._serve(listens)), daemon=True)
+        thread.start()
+        assert listens.wait(60)
+        try:
+            yield self
+        finally:
+            self._ends.set()
+            thread.join(10)
+
+    async def _serve(self, listens: threading.Event) -> None:
+        app = web.Application()
+        app.router.add_get("/api/v3/klines", self._candle)
+        app.router.add_get("/ws/{name}", self._stream)
+        app.router.add_get("/v4/matches", self._matches)
+        runner = web.AppRunner(app, access_log=None, shutdown_timeout=1)
+        async with AsyncExitStack() as ending:
+            await runner.setup()
+            ending.push_async_callback(runner.cleanup)
+            await web.TCPSite(runner, S3, 443, ssl_context=self._tls).start()
+            for port in _PORTS:
+                server = await asyncio.start_server(partial(self._relay, port), S3, port)
+                ending.callback(server.close)
+            listens.set()
+            await asyncio.to_thread(self._ends.wait)
+
+    async def _candle(self, request: web.Request) -> web.Response:
+        if self.are_sources_down:
+            return web.Response(status=503)
+        second = -(-int(request.query["startTime"]) // 1_000)
+        if not self._first_second <= second <= time.time():
+            return web.json_response([])
+        return web.json_response([[second * 1_000, f"{self.cents_at(second) / 100:.2f}"]])
+
+    async def _stream(self, request: web.Request) -> web.StreamResponse:
+        if self.are_sources_down:
+            return web.Response(status=503)
+        stream = web.WebSocketResponse()
+        await stream.prepare(request)
+        with suppress(ConnectionError):
+            while not (stream.closed or self.are_sources_down):
+                second = int(time.time())
+                candle = {"T": second * 1_000 - 1, "c": f"{self.cents_at(second) / 100:.2f}"}
+                await stream.send_json({"k": candle})
+                with suppress(TimeoutError):  # Receiving answers pings.
+                    await stream.receive(1.01 - time.time() % 1)
+        return stream
+
+    async def _matches(self, request: web.Request) -> web.Response:
+        football, games = self._football, self._football.games
+        while (starts := (len(games) + 1) * PERIOD_SECONDS) < time.time() - football.begins + 900:
+            number = len(games) + 1
+            first = sports.State(starts, teams=(f"{WINNER} {number}", f"Mountain {number}"))
+            games.append(sports.Game(number, first).played(starts, starts + _MATCH_SECONDS, (2, 1)))
+        football.is_down = self.are_sources_down
+        return football.answer(request)
+
+    async def _relay(
+        self, port: int, client: asyncio.StreamReader, to_client: asyncio.StreamWriter
+    ) -> None:
+        """Pass bytes on without parsing them, which would take much of a core."""
+
+        async def answer() -> None:
+            with closing(to_client), suppress(OSError, RuntimeError):
+                while chunk := await chain.read(1 << 16):
+                    to_client.write(chunk)
+
+        with closing(to_client), suppress(OSError, RuntimeError, asyncio.CancelledError):
+            chain, to_chain = await asyncio.open_connection("127.0.0.1", CHAIN_PORT)
+            answering = asyncio.create_task(answer())
+            with closing(to_chain):
+                while chunk := await client.read(1 << 16):
+                    if port != _PORTS[0] or self.first_provider == "works":
+                        to_chain.write(chunk)
+                    elif self.first_provider == "refuses":
+                        to_client.write(_BAD_GATEWAY)
+                        break
+            await answering

@@ -1,0 +1,197 @@
+"""The exchange of the run: launched as the manual says, on machines with real systemd."""
+
+import re
+import shutil
+import subprocess
+from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager, redirect_stdout
+from dataclasses import dataclass
+from io import StringIO
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Final
+
+import pytest
+
+from quorumbook.cluster.machines.roles import read_roles
+from tests.support import sports
+from tests.support.history.postgresql_server import find_programs
+from tests.support.namespaces.hosts import (
+    DATABASE,
+    OPERATORS,
+    PROGRAMS,
+    PROXY,
+    S3,
+    URL,
+    WEB,
+    prepare_outside,
+)
+from tests.support.namespaces.network import Network, isolated_network
+from tests.support.namespaces.team import NAMES, Team
+from tests.support.releases import commit_release
+from tests.support.s3_server import S3Server, running_s3
+from tests.support.settlement.development_chain import need_anvil
+from tests.unattended.chain import Chain, running_chain
+from tests.unattended.services import PROVIDERS, SOURCES, Services, markets_file
+
+NODES: Final = (11, 12, 13, 14, 15)
+SERVERS: Final = (*NODES, WEB, PROXY, DATABASE)
+_FIRST, _SECOND, _ = OPERATORS
+_MAKERS_MONEY: Final = 100_000 * 10**6
+_FILE: Final = """\
+url = "{url}"
+release = "{release}"
+backups = "s3://backups/exchange"
+markets = "markets.toml"
+
+[hosts]
+nodes = ["10.0.0.11", "10.0.0.12", "10.0.0.13", "10.0.0.14", "10.0.0.15"]
+web = ["10.0.0.4"]
+proxy = "10.0.0.6"
+database = "10.0.0.7"
+resolvers = ["10.0.0.13", "10.0.0.14", "10.0.0.15"]
+claimer = "10.0.0.4"
+audit = "10.0.0.6"
+
+[vault]
+chain_id = 31337
+usdc = "{chain.usdc}"
+guardian = "{chain.guardian}"
+fee_owner = "{chain.fee_owner}"
+withdrawal_delay = 30
+
+[limits]
+challenge_seconds = 60
+
+[operators]
+"""
+"""Withdrawals and results wait less than by default, so that many arrive within a run."""
+_BOOT: Final = "journalctl --flush; systemctl start --no-block multi-user.target timers.target"
+_SHUT_DOWN: Final = "systemctl start shutdown.target"
+
+
+@dataclass
+class Site:
+    """The machines, and the services that they depend on."""
+
+    network: Network
+    team: Team
+    chain: Chain
+    services: Services
+    bucket: S3Server
+
+    def install(self) -> str:
+        """Start all machines, and return the exchange's public file."""
+        team = self.team
+        release = commit_release(team.outside / "source", "1")
+        for number in (*OPERATORS, *SERVERS):
+            machine = team.add(number)
+            (machine.root / "etc/ssl/certs/ca-certificates.crt").write_bytes(
+                self.services.authority
+            )
+            machine.run("mkdir /var/log/journal; journalctl --flush")
+            team.export(number, {sports.VARIABLES[0]: sports.TOKEN})
+        # Debian's packages do this when they are installed.
+        team.machines[PROXY].run("systemctl enable caddy")
+        team.machines[DATABASE].run("systemctl enable postgresql prometheus")
+        file = _FILE.format(url=URL, release=release, chain=self.chain)
+        for number, name in NAMES.items():
+            key = re.findall("[0-9a-f]{64}", team.type(number, "quorumbook keys init operator"))[0]
+            file += f'{name} = "{key}"\n'
+        return file
+
+    def launch(self, file: str, late_limit: int, tell: Callable[[str], None]) -> None:
+        """Launch the exchange, give the maker its money, and send the operators home."""
+        team = self.team
+        (team.home(_FIRST) / "exchange.toml").write_text(file)
+        (team.home(_FIRST) / "markets.toml").write_text(markets_file())
+        team.export(_FIRST, self.bucket.environment)
+        tell("the launch begins")
+        team.begin(_FIRST, "quorumbook launch exchange.toml")
+        self.chain.give_gas(team.read(_FIRST, r"ETH at (\w+)")[1])
+        for number in (*SERVERS, *OPERATORS[1:]):
+            team.accept(_FIRST, number, f"quorumbook {'join' if number in SERVERS else 'approve'}")
+        team.call(OPERATORS, SERVERS)
+        tell("all have joined, and the machines install themselves")
+        team.finish()
+        self.chain.use_vault(team.read(_SECOND, r"vault: (\w+)")[1])
+        maker = read_roles(team.home(_FIRST) / "exchange").public("maker-wallet")
+        self.chain.deposit(maker, _MAKERS_MONEY)
+        team.type(_FIRST, f"quorumbook config late-limit {late_limit} || [ $? = 3 ]")
+        team.type(_SECOND, f"quorumbook config late-limit {late_limit}")
+        for number in OPERATORS:
+            team.machines[number].switch_off()
+
+    @contextmanager
+    def switched_off(self, numbers: Sequence[int], *, is_orderly: bool) -> Iterator[None]:
+        """Keep machines off during the block. Then their systemd starts what is enabled."""
+
+        def stop(number: int) -> None:
+            machine = self.team.machines[number]
+            if is_orderly:
+                machine.run(_SHUT_DOWN)
+            machine.disconnect()
+            machine.switch_off()
+
+        with ThreadPoolExecutor(len(numbers)) as threads:
+            list(threads.map(stop, numbers))
+        yield
+        for number in numbers:
+            self.network.boot(self.team.machines[number])
+        for number in numbers:
+            self.team.machines[number].run(_BOOT)
+
+    def failed_units(self) -> list[str]:
+        """Return the units that systemd does not start again."""
+        command = "systemctl --failed --no-legend --plain"
+        return [
+            f"10.0.0.{number} {line.split()[0]}"
+            for number in SERVERS
+            for line in self.team.machines[number].run(command).splitlines()
+        ]
+
+    def difference_from_vault(self) -> str:
+        """Compare every account with the vault; return "" if all agree."""
+        settings = "/var/lib/quorumbook/settler-1/settler.toml"
+        command = f"quorumbook settlement reconcile --config {settings}"
+        return self.team.type(NODES[0], f'found=$({command} 2>&1) || echo "reconcile: $found"')
+
+    def save_logs(self, folder: Path) -> None:
+        """Write each machine's journal of all boots, and each node's own log."""
+        folder.mkdir(parents=True, exist_ok=True)
+        for number, machine in self.team.machines.items():
+            words = ["journalctl", "-qa", "--utc", "-o", "with-unit", "--no-hostname"]
+            with (folder / f"10.0.0.{number}.log").open("wb") as file:
+                journal = machine.root / "var/log/journal"
+                subprocess.run([*words, "-D", str(journal)], stdout=file, check=False)
+            for log in machine.root.glob("var/lib/quorumbook/node-*/log/node.jsonl"):
+                shutil.copyfile(log, folder / f"{log.parts[-3]}.log")
+            for screen in self.team.home(number).glob("screen"):
+                shutil.copyfile(screen, folder / f"10.0.0.{number}-launch.txt")
+
+
+@contextmanager
+def running_site(logs: Path) -> Iterator[Site]:
+    """Move this thread into a network without a way out. At the end, only `logs` is left."""
+    if find_programs() is None:
+        pytest.skip("PostgreSQL is not installed")
+    need_anvil()
+    with ExitStack() as quiet, ExitStack() as ending:
+        folder = Path(ending.enter_context(TemporaryDirectory(prefix="unattended-")))
+        programs = (*PROGRAMS, "git", "make", "journalctl")
+        network = ending.enter_context(isolated_network(folder / "machines", S3, programs))
+        network.names |= {"trade.example": f"10.0.0.{PROXY}", SOURCES: S3}
+        prepare_outside(folder / "outside")
+        site = Site(
+            network,
+            Team(network, folder / "outside", PROVIDERS),
+            ending.enter_context(running_chain()),
+            ending.enter_context(Services(folder).running()),
+            ending.enter_context(running_s3(folder / "s3", host=S3)),
+        )
+        try:
+            yield site
+        finally:
+            site.save_logs(logs)
+            quiet.enter_context(redirect_stdout(StringIO()))  # Machines print their last lines.

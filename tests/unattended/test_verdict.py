@@ -1,0 +1,94 @@
+"""The unattended run fails for each thing that it watches, and for nothing else."""
+
+import json
+import re
+from collections.abc import Callable
+from decimal import Decimal
+
+import pytest
+
+from tests.support.paths import ROOT
+from tests.unattended.growth import Sample, growing
+from tests.unattended.record import KINDS, OF_AN_OUTAGE, OF_HARDWARE, Alert, Event, Payment, Record
+from tests.unattended.report import report
+
+
+def samples(use: Callable[[int], float], life: int = 3_600) -> list[Sample]:
+    """Return an hour of a program that restarts after `life`. `use` takes its age."""
+    return [Sample(at, at // life, use(at % life), 9) for at in range(0, 3_600, 5)]
+
+
+@pytest.fixture
+def record() -> Record:
+    payments = [Payment(kind, "7", 200, Decimal(5), Decimal(5), 260) for kind in KINDS]
+    return Record(60, 3_660, [Event("reboot-all", 100, 130)], payments=payments, fills=[150])
+
+
+@pytest.mark.parametrize("life", [600, 1_800, 3_600])
+def test_reboots_hide_no_leak(record: Record, life: int) -> None:
+    leak = samples(lambda age: 80 + age / 100, life)
+    files = [one._replace(megabytes=80, files=int(one.megabytes)) for one in leak]
+    record.samples = {"web": leak, "maker": files}
+    assert list(record.failures()) == [
+        "the megabytes of web keep growing",
+        "the files of maker keep growing",
+    ]
+
+
+def test_warming_up_peaks_and_a_full_cache_are_no_growth() -> None:
+    assert not growing(samples(lambda age: min(age, 100), 600))
+    assert not growing(samples(lambda age: 80 + age * (age % 60 == 0)))
+    assert not growing(samples(lambda age: min(age, 1_500)))
+
+
+def test_short_run_says_that_it_has_not_judged_growth(record: Record) -> None:
+    record.samples["web"] = samples(float)[:60]
+    assert "too short to judge growth" in report(record)
+
+
+def test_alert_of_an_outage_must_clear_each_time(record: Record) -> None:
+    alert = Alert("NoLeader", "a", "critical")
+    for now, firing in ((110, [alert]), (120, [alert]), (140, [])):
+        record.note_alerts(firing, now)
+    assert "0:50 to 1:20 NoLeader" in report(record)
+    assert report(record).endswith("Passed after 60:00 minutes.\n")
+    record.note_alerts([alert], 300)
+    assert list(record.failures()) == ["alert NoLeader a has not cleared"]
+
+
+@pytest.mark.parametrize(
+    "alert", [Alert("SettlerAlarm", "a", "critical"), Alert("NodeCannotConfirm", "a", "warning")]
+)
+def test_ask_for_a_person_fails_the_run_even_if_it_clears(record: Record, alert: Alert) -> None:
+    record.note_alerts([alert], 110)
+    record.note_alerts([], 120)
+    assert list(record.failures()) == [f"a person was asked: alert {alert.name} a"]
+
+
+def test_logged_alarm_counts_once_the_launch_is_over(record: Record) -> None:
+    entry = {"event": "settlement_alarm_raised", "level": "error"}
+    lines = [
+        f"Thu 1970-01-01 {at} UTC quorumbook-settler@2.service[71]: "
+        + json.dumps({**entry, "timestamp": f"1970-01-01T{at}Z"})
+        for at in ("00:00:30", "00:02:00")
+    ]
+    record.note_log("10.0.0.12", ["-- Boot --", '{"cut off', *lines])
+    assert record.warnings == {"settler: settlement_alarm_raised": 1}
+    (ask,) = record.asks()
+    assert ask.startswith("settler@2 logs")
+
+
+def test_missing_double_and_untried_payments_fail_the_run(record: Record) -> None:
+    deposit, series, _, withdrawal = record.payments
+    deposit.paid, series.began, withdrawal.paid = None, 90, Decimal(10)
+    assert list(record.failures()) == [
+        "no series payout has begun since the last event",
+        "deposit 7 has not arrived",
+        "withdrawal 7 has paid 10 USDC instead of 5",
+    ]
+
+
+def test_alerts_that_the_verdict_names_are_shipped() -> None:
+    rules = (ROOT / "config/monitoring/alerts.yml").read_text()
+    shipped = set(re.findall(r"alert: Quorumbook(\w+)", rules))
+    assert {"NodeCannotConfirm", *OF_HARDWARE, *OF_AN_OUTAGE} <= shipped

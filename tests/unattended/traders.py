@@ -1,0 +1,170 @@
+"""Traders who use the web API through the proxy, and check every payment that they should get."""
+
+import random
+import secrets
+import socket
+import ssl
+import time
+from collections import defaultdict
+from contextlib import closing
+from decimal import Decimal
+from http.client import HTTPConnection, HTTPException
+from typing import Any, Final
+
+from tests.support.namespaces.hosts import PROXY, URL
+from tests.support.web.browser import Answer, Browser, Wallet, approve
+from tests.unattended.record import Payment, Record
+from tests.unattended.services import PERIOD_SECONDS, WINNER
+from tests.unattended.site import Site
+
+_MICRO: Final = 10**6
+_MONEY_SECONDS: Final = 60
+"""From one deposit or withdrawal to the next."""
+_CHECK_SECONDS: Final = 15
+
+
+class _RefusedError(Exception):
+    """A request has failed. The trader goes on with the next round."""
+
+
+class _ProxiedBrowser(Browser):
+    def __init__(self, site: Site) -> None:
+        super().__init__(URL)
+        self._tls = ssl.create_default_context(cafile=site.team.outside / "authority.pem")
+
+    def send(self, method: str, path: str, content: bytes, headers: dict[str, str]) -> Answer:
+        name = URL.removeprefix("https://")
+        try:
+            with closing(HTTPConnection(name)) as connection:
+                # Only the machines know the name.
+                plain = socket.create_connection((f"10.0.0.{PROXY}", 443), 20)
+                connection.sock = self._tls.wrap_socket(plain, server_hostname=name)
+                connection.request(method, path, content or None, {"Origin": URL, **headers})
+                response = connection.getresponse()
+                found = {key.lower(): value for key, value in response.getheaders()}
+                answer = Answer(response.status, found, response.read())
+        except (OSError, HTTPException) as error:
+            raise _RefusedError(type(error).__name__) from error
+        if answer.status >= 400:
+            code = answer.json["code"] if answer.content.startswith(b"{") else "from the proxy"
+            raise _RefusedError(f"{method} {path.partition('?')[0]}: {answer.status} {code}")
+        return answer
+
+
+class Trader:
+    """Buys one outcome from the market maker. It logs in once, so the login must last."""
+
+    def __init__(self, site: Site, record: Record, number: int) -> None:
+        """Make a wallet without money."""
+        self.is_active = True
+        """If not, it only waits for its payments."""
+        self._site, self._record, self._number = site, record, number
+        self._outcome = ("yes", "no")[number % 2]
+        self._wallet, self._browser = Wallet(secrets.token_bytes(32)), _ProxiedBrowser(site)
+        self._is_approved = False
+        self._rounds = 0
+        self._last: dict[str, float] = defaultdict(float)
+        self._payments: dict[tuple[str, object], Payment] = {}
+        self._markets: dict[int, Any] = {}
+        self._acknowledged: dict[int, Decimal] = defaultdict(Decimal)
+        """Shares by market. The history may have more, from orders without an answer."""
+
+    def step(self) -> None:
+        """Do one round."""
+        self._rounds += 1
+        try:
+            if self.is_active and self._is_due("deposit", _MONEY_SECONDS):
+                amount = self._new_amount(50)
+                self._payment("deposit", amount).due = amount
+                self._site.chain.deposit(self._wallet.address, int(amount * _MICRO))
+            if not self._is_approved:
+                self._browser.log_in(self._wallet)
+                approve(self._browser, self._wallet, budget="1000000")
+                self._is_approved = True
+            if self._is_due("check", _CHECK_SECONDS):
+                self._check()
+            if self.is_active:
+                self._buy()
+            if self.is_active and self._is_due("withdrawal", _MONEY_SECONDS):
+                amount = self._new_amount(10)
+                self._write("/v1/withdrawals", amount=str(amount))
+                self._payment("withdrawal", amount).due = amount
+        except _RefusedError as error:
+            self._record.refusals[str(error)] += 1
+
+    def _is_due(self, what: str, seconds: int) -> bool:
+        if is_due := time.time() >= self._last[what] + seconds:
+            self._last[what] = time.time()
+        return is_due
+
+    def _new_amount(self, about: int) -> Decimal:
+        """Return an amount that no other payment has."""
+        return about + Decimal(self._rounds) / _MICRO
+
+    def _payment(self, kind: str, key: object) -> Payment:
+        if (kind, key) not in self._payments:
+            new = Payment(kind, f"{key} of trader {self._number}", time.time(), Decimal(0))
+            self._payments[kind, key] = new
+            self._record.payments.append(new)
+        return self._payments[kind, key]
+
+    def _payout(self, market: int) -> tuple[str, int]:
+        return f"{'series' if self._markets[market]['series'] else 'match'} payout", market
+
+    def _write(self, path: str, **body: object) -> Any:
+        return self._browser("POST", path, body, Idempotency_Key=secrets.token_hex(8)).json
+
+    def _buy(self) -> None:
+        markets = self._browser("GET", "/v1/markets?state=open").json["data"]
+        offered = [one for one in markets if one["ask" if self._outcome == "yes" else "bid"]]
+        if not offered:
+            return
+        market = random.choice(offered)
+        self._markets[market["id"]] = market
+        terms = {"side": "buy", "price": "0.99", "shares": "2", "time_in_force": "ioc"}
+        placed = self._write("/v1/orders", market=market["id"], outcome=self._outcome, **terms)
+        if shares := Decimal(placed["filled"]):
+            self._acknowledged[market["id"]] += shares
+            self._payment(*self._payout(market["id"]))
+            self._record.fills.append(time.time())
+
+    def _worth(self, market: Any) -> Decimal:
+        """Return what a share must pay by the sources, whatever the exchange says."""
+        if market["series"]:
+            end, price = market["series"]["ends_at"] // 1_000, self._site.services.cents_at
+            yes = (Decimal(price(end)).compare(price(end - PERIOD_SECONDS)) + 1) / 2
+        else:
+            yes = Decimal(market["name"].startswith(WINNER))
+        return yes if self._outcome == "yes" else 1 - yes
+
+    def _activity(self) -> list[Any]:
+        path = "/v1/activity?limit=500"
+        pages = [self._browser("GET", path).json]
+        while cursor := pages[-1]["next_cursor"]:
+            pages.append(self._browser("GET", f"{path}&cursor={cursor}").json)
+        return [entry for page in pages for entry in page["data"]]
+
+    def _check(self) -> None:
+        """Add up what has arrived, so that a second or an unexpected payment shows too."""
+        paid: dict[tuple[str, object], Decimal] = defaultdict(Decimal)
+        shares: dict[int, Decimal] = defaultdict(Decimal)
+        for micro in self._site.chain.paid_to(self._wallet.address):
+            paid["withdrawal", Decimal(micro) / _MICRO] += Decimal(micro) / _MICRO
+        for entry in self._activity():
+            amount, market = Decimal(entry["amount"]), entry["market"]
+            match entry["kind"]:
+                case "deposit":
+                    paid["deposit", amount] += amount
+                case "withdrawal":  # Its request may have had no answer.
+                    self._payment("withdrawal", -amount).due = -amount
+                case "fill":
+                    shares[market] += Decimal(entry["shares"])
+                case "redeem":
+                    paid[self._payout(market)] += amount
+        for market, recorded in shares.items():
+            payment = self._payment(*self._payout(market))
+            held = max(recorded, self._acknowledged[market])
+            payment.due = held * self._worth(self._markets[market])
+        for key, amount in paid.items():
+            payment = self._payment(*key)
+            payment.paid, payment.arrived = amount, payment.arrived or time.time()
