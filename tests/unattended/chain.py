@@ -28,12 +28,13 @@ class Chain:
         self._payer, self.guardian, self.fee_owner = list(web3.eth.accounts)[:3]
         self._token: Any = deploy._contract(web3, "MockUsdc", self.usdc)
         self._vault: Any = None
+        self._terms: Any = {"from": self._payer, "gas": 1_000_000, "gasPrice": 20_000_000}
         self._sending = threading.Lock()
 
     def give_gas(self, address: str) -> None:
         """Send one ETH."""
         ether = Web3.to_wei(1, "ether")
-        self._web3.eth.send_transaction({"from": self._payer, "to": address, "value": ether})
+        self._web3.eth.send_transaction(self._terms | {"to": address, "value": ether})
 
     def use_vault(self, address: str) -> None:
         """Prepare deposits."""
@@ -52,7 +53,7 @@ class Chain:
 
     def _send(self, call: Any) -> None:
         with self._sending:
-            sent = call.transact({"from": self._payer, "gas": 1_000_000})
+            sent = call.transact(self._terms)
             assert self._web3.eth.wait_for_transaction_receipt(sent, poll_latency=0.5)["status"]
 
 
@@ -60,6 +61,7 @@ class Chain:
 def running_chain() -> Iterator[Chain]:
     """Run anvil on the loopback address of the run's network. Blocks are final after 10 s."""
     words = [*anvil.command(CHAIN_PORT, _BLOCK_MS, safe=2), "--mixed-mining"]
+    words += ["--disable-min-priority-fee"]  # Arbitrum has no tips.
     with subprocess.Popen([*words, "--prune-history", "10000"]) as process:
         try:
             yield Chain()

@@ -29,6 +29,9 @@ PERIOD_SECONDS: Final = 120
 WINNER: Final = "Harbour"
 """The first word of each home team, which always wins."""
 _MATCH_SECONDS: Final = 30
+_TIP: Final = b'"eth_maxPriorityFeePerGas"'
+_BASE_FEE: Final = b'"eth_gasPrice"'.ljust(len(_TIP))
+"""Asked instead. Anvil's tip is 50 times Arbitrum's whole price, and would use up the wallets."""
 _BAD_GATEWAY: Final = b"HTTP/1.1 502 Bad Gateway\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
 
 
@@ -141,7 +144,7 @@ class Services:
             with closing(to_chain):
                 while chunk := await client.read(1 << 16):
                     if port != _PORTS[0] or self.first_provider == "works":
-                        to_chain.write(chunk)
+                        to_chain.write(chunk.replace(_TIP, _BASE_FEE))
                     elif self.first_provider == "refuses":
                         to_client.write(_BAD_GATEWAY)
                         break
