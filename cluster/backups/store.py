@@ -59,6 +59,7 @@ from quorumbook.node.audit.archive import (
     hash_file,
 )
 from quorumbook.node.audit.past_state import JournalEntry, stamp_of
+from quorumbook.node.telemetry.gradual_deletion import delete_gradually
 
 __all__ = [
     "BACKUPS",
@@ -238,7 +239,7 @@ class Store:
         for file in manifest.files:
             self.files.write(backup.file(file.path), folder / file.path)
             self.check(backup.file(file.path), file.blake3)
-            (folder / file.path).unlink()
+            delete_gradually(folder / file.path)  # It is on the journal's disk.
         if not self._has_files(backup, manifest):
             raise StoreError(f"{self.place_of(backup)} has lost files during its upload")
         name, content = backup.file(MANIFEST_NAME), (folder / MANIFEST_NAME).read_bytes()

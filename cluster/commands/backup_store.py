@@ -34,6 +34,7 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.service import backup_progress
+from quorumbook.node.telemetry.gradual_deletion import await_deletions
 
 if TYPE_CHECKING:
     from quorumbook.cluster.backups.schedule import Schedule
@@ -101,6 +102,7 @@ def run(  # noqa: PLR0913 - one argument for each option
             if once:
                 await_commit_record(deployment, number)
                 with_low_priority(schedule.run_once)
+                await_deletions()
             else:
                 asyncio.run(_serve(schedule, metrics))
 

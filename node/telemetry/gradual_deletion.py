@@ -23,6 +23,7 @@ _STEPS_MAX: Final = 2_048
 """Larger files take larger steps, so that each is free within a few minutes."""
 _FILES_MAX: Final = 16
 """If deleting falls this far behind, more files are freed at once."""
+_THREAD: Final = "deletion"
 _places: Final = threading.BoundedSemaphore(_FILES_MAX)
 
 
@@ -47,8 +48,15 @@ def free_gradually(descriptor: int, folder: Path) -> None:
             undo.callback(_places.release)
             own = os.dup(descriptor)
             undo.callback(os.close, own)
-            threading.Thread(None, _free, "deletion", (own, folder), daemon=True).start()
+            threading.Thread(None, _free, _THREAD, (own, folder), daemon=True).start()
             undo.pop_all()
+
+
+def await_deletions() -> None:
+    """Wait until all space is free. At the end of a process, the kernel frees the rest at once."""
+    for thread in threading.enumerate():
+        if thread.name == _THREAD:
+            thread.join()
 
 
 def _free(descriptor: int, folder: Path) -> None:

@@ -2,13 +2,12 @@
 
 import mmap
 import os
-import threading
 from pathlib import Path
 
 import pytest
 
 from quorumbook.node.telemetry import gradual_deletion
-from quorumbook.node.telemetry.gradual_deletion import STEP_BYTES, delete_gradually
+from quorumbook.node.telemetry.gradual_deletion import STEP_BYTES, await_deletions, delete_gradually
 
 CONTENT = b"x" * 5 * STEP_BYTES
 
@@ -16,7 +15,7 @@ CONTENT = b"x" * 5 * STEP_BYTES
 @pytest.fixture
 def file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Return a large file on a disk that has room."""
-    finish()
+    await_deletions()
     monkeypatch.setattr(gradual_deletion, "PAUSE_SECONDS", 0)
     monkeypatch.setattr(gradual_deletion, "room_for_others", lambda _folder: 1 << 40)
     (tmp_path / "segment").write_bytes(CONTENT)
@@ -36,13 +35,6 @@ def steps(monkeypatch: pytest.MonkeyPatch) -> list[int]:
     return sizes
 
 
-def finish() -> None:
-    """Wait for all deletions."""
-    for thread in threading.enumerate():
-        if thread.name == "deletion":
-            thread.join()
-
-
 def is_held(file: Path) -> bool:
     """Return whether this process keeps the file's space."""
     return any(str(file) in os.path.realpath(one) for one in Path("/proc/self/fd").iterdir())
@@ -51,7 +43,7 @@ def is_held(file: Path) -> bool:
 def test_file_is_freed_in_steps(file: Path, steps: list[int]) -> None:
     delete_gradually(file)
     assert not file.exists()
-    finish()
+    await_deletions()
     assert steps == [4, 3, 2, 1]
     assert not is_held(file)
 
@@ -59,7 +51,7 @@ def test_file_is_freed_in_steps(file: Path, steps: list[int]) -> None:
 def test_reader_gets_all_of_it(file: Path) -> None:
     with file.open("rb") as reader:
         delete_gradually(file)
-        finish()
+        await_deletions()
         assert reader.read() == CONTENT
 
 
@@ -68,7 +60,7 @@ def test_mapped_file_stays_whole(file: Path, steps: list[int]) -> None:
         mapped = mmap.mmap(reader.fileno(), 0, prot=mmap.PROT_READ)
     with mapped:
         delete_gradually(file)
-        finish()
+        await_deletions()
     assert steps == []
 
 
@@ -76,7 +68,7 @@ def test_mapped_file_stays_whole(file: Path, steps: list[int]) -> None:
 def test_other_name_keeps_the_content(file: Path, link: str) -> None:
     getattr(file.with_name("link"), link)(file)
     delete_gradually(file.with_name("link"))
-    finish()
+    await_deletions()
     assert file.read_bytes() == CONTENT
 
 
