@@ -48,7 +48,9 @@ def free_gradually(descriptor: int, folder: Path) -> None:
             undo.callback(_places.release)
             own = os.dup(descriptor)
             undo.callback(os.close, own)
-            threading.Thread(None, _free, _THREAD, (own, folder), daemon=True).start()
+            parent = os.open(folder, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
+            undo.callback(os.close, parent)
+            threading.Thread(None, _free, _THREAD, (own, parent), daemon=True).start()
             undo.pop_all()
 
 
@@ -59,14 +61,16 @@ def await_deletions() -> None:
             thread.join()
 
 
-def _free(descriptor: int, folder: Path) -> None:
+def _free(descriptor: int, parent: int) -> None:
+    folder = Path(f"/proc/self/fd/{parent}")  # Its own name may be deleted meanwhile.
     try:
         with suppress(OSError):  # Closing frees the file, too.
-            _sync_folder(folder)  # Or a power loss could bring back the name of a shortened file.
+            os.fsync(parent)  # Or a power loss could bring back the name of a shortened file.
             if _becomes_unused(descriptor, folder):
                 _shorten(descriptor, folder)
     finally:
         _places.release()
+        os.close(parent)
         os.close(descriptor)
 
 
@@ -101,11 +105,3 @@ def _pause(folder: Path) -> bool:
 
 def _has_room(folder: Path) -> bool:
     return room_for_others(folder) > 2 * reserve_on(folder)
-
-
-def _sync_folder(folder: Path) -> None:
-    descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)

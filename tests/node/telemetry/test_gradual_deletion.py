@@ -2,6 +2,9 @@
 
 import mmap
 import os
+import shutil
+import threading
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -46,6 +49,23 @@ def test_file_is_freed_in_steps(file: Path, steps: list[int]) -> None:
     await_deletions()
     assert steps == [4, 3, 2, 1]
     assert not is_held(file)
+
+
+def test_steps_go_on_after_the_folder_is_removed(
+    file: Path, steps: list[int], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    removed = threading.Event()
+    monkeypatch.setattr(gradual_deletion, "_pause", partial(pause_after, removed))
+    delete_gradually(file)
+    file.parent.rmdir()
+    removed.set()
+    await_deletions()
+    assert steps == [4, 3, 2, 1]
+
+
+def pause_after(event: threading.Event, folder: Path) -> bool:
+    """Look at the disk once the event is set."""
+    return event.wait() and shutil.disk_usage(folder).total > 0
 
 
 def test_reader_gets_all_of_it(file: Path) -> None:
