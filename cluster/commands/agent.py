@@ -14,6 +14,7 @@ from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.subjects import account_number
 from quorumbook.cluster.commands.options.values import USDC, owner_of
+from quorumbook.cluster.commands.reporting.currency import currency, money
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
@@ -149,7 +150,7 @@ def create(
     servers = mcp_servers(url, key, real_money=real_money, confirm=confirm)
     return Result(
         {"mcpServers": servers},
-        f"{name} has {usdc(spend)} USDC, and may buy for {usdc(terms.spend)} USDC a day.",
+        f"{name} has {money(spend)}, and may buy for {money(terms.spend)} a day.",
         f"It ends {at_text(terms.expiry_ns)}. Its key is shown only this once.",
         "",
         *instructions(servers),
@@ -181,7 +182,7 @@ def report(account: str, name: str | None, *, data: Path) -> Result:
         (one["name"], one["state"], *(usdc(one[key]) for key in amounts), at_text(one["ends_ns"]))
         for one in records
     ]
-    text = [Table(columns, rows, "amounts in USDC"), *map(_refusals, records)]
+    text = [Table(columns, rows, f"amounts in {currency()}"), *map(_refusals, records)]
     if not records:
         return Result({"agents": []}, f"{account} has no agents")
     notes = [

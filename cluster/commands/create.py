@@ -158,7 +158,9 @@ def _about_machines(folders: Folders, placement: Placement) -> Result:
     if payer := folders.wallets.get(PAYER.name):
         lines.append(f"send USDC for a few days' rewards to {payer}")
     if markets := placement.markets:
-        lines += _about_markets(markets, folders, has_vault=placement.vault is not None)
+        lines += _about_markets(
+            markets, folders, placement.play or "USDC", has_vault=placement.vault is not None
+        )
         if shared := sorted({*placement.web} & {markets.maker, *markets.resolvers}):
             lines.append(
                 f"warning: a web process shares {shared[0]} with the keys of the market maker or "
@@ -185,7 +187,9 @@ def _about_machines(folders: Folders, placement: Placement) -> Result:
     return Result({**_record(folders.deployment), **record, "wallets": folders.wallets}, *lines)
 
 
-def _about_markets(markets: MarketsPlacement, folders: Folders, *, has_vault: bool) -> list[str]:
+def _about_markets(
+    markets: MarketsPlacement, folders: Folders, currency: str, *, has_vault: bool
+) -> list[str]:
     lines = [f"note: {note}" for note in markets.file.notes]
     if markets.file.events:
         lines.append(f"once the nodes run: quorumbook market import {markets.file.path}")
@@ -197,7 +201,9 @@ def _about_markets(markets: MarketsPlacement, folders: Folders, *, has_vault: bo
         how = (
             "" if has_vault else ", with `quorumbook account create maker --wallet FILE --deposit`"
         )
-        lines.append(f"deposit {cash} USDC for the market maker, {owner}{how}. Its key is {wallet}")
+        lines.append(
+            f"deposit {cash} {currency} for the market maker, {owner}{how}. Its key is {wallet}"
+        )
     if len(set(markets.resolvers)) < len(markets.resolvers):
         lines.append(
             "warning: whoever controls a machine with several resolvers may decide results alone; "

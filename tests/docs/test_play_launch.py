@@ -124,7 +124,14 @@ def test_founder_gets_an_exchange_with_its_own_name_behind_tls(
         assert "users: 1;" in shown
         assert "First season" in shown
         assert "granter" in status
-        for words in ("account list", "account show 2", "account deposit 2 5", "fees list"):
+        type_in("quorumbook account create bot --deposit 10", base_port)
+        for words in (
+            "account list",
+            "account show 2",
+            "account deposit 2 5",
+            "fees list",
+            "agent create bot scout --spend 5",
+        ):
             (text,) = type_in(f"quorumbook {words}", base_port)
             assert ("acorns" in text, "USDC" in text) == (True, False), text
     finally:
