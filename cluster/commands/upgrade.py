@@ -13,6 +13,7 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.deploy.autostart import autostart_state, use_this_installation
 from quorumbook.cluster.deploy.markets import require_readable_file, require_unedited_file
+from quorumbook.cluster.deploy.play import keep_currency
 from quorumbook.cluster.deploy.upgrade_record import FOLDER
 from quorumbook.cluster.deploy.upgrading import Upgrade
 from quorumbook.cluster.local.changed_code import code_changed_at, require_built
@@ -22,6 +23,7 @@ from quorumbook.cluster.local.programs import Program, running_program
 from quorumbook.cluster.local.same_state import await_same_state
 from quorumbook.cluster.local.signals import end_on_sigterm
 from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.markets.accepted import keep_first_copy
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.domain.groups import NEWEST_RULES
@@ -138,10 +140,12 @@ def _to_this_version(data: Path, *, back: bool, every: bool, check: bool) -> Res
                 if back:
                     moved = upgrade.back()
                 else:
+                    keep_first_copy(deployment.root)
                     moved = upgrade.forward(
                         Program.own(), NEWEST_RULES, every=every, changed_at=code_changed_at()
                     )
                     use_this_installation(data)
+                    keep_currency(deployment.root)
             except (KeyboardInterrupt, SystemExit):
                 print_lines(
                     "the cluster runs two versions; the same command goes on from here", err=True

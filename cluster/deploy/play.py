@@ -14,8 +14,9 @@ from quorumbook.cluster.catalogue.play_tables import PlaySettings
 from quorumbook.cluster.deploy.programs import GRANTER
 from quorumbook.cluster.deploy.starter import start_program
 from quorumbook.cluster.local.deployment import Deployment, ensure_key
-from quorumbook.cluster.local.secret_files import make_folder
-from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.local.secret_files import make_folder, replace
+from quorumbook.cluster.output.console import CURRENCY_FILE, usdc
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.play_money import mark, play_currency
@@ -38,6 +39,14 @@ def prepare_play(root: Path, asked: str | None) -> str:
         if is_new:
             play_tables.change_settings(transaction, invitation_only=False)
     return currency_of(root)
+
+
+def keep_currency(root: Path) -> None:
+    """Store the name of play money for commands, which earlier releases did not do."""
+    if (root / GRANTER.folder).exists() and not (root / CURRENCY_FILE).exists():
+        with suppress(DeploymentError):  # The next `up` stores it, too.
+            if currency := currency_of(root):
+                replace(root / CURRENCY_FILE, currency.encode())
 
 
 def key_file(root: Path) -> Path:
