@@ -70,7 +70,9 @@ class Installed:
                 check=False,
             )
         except subprocess.TimeoutExpired as error:
-            raise BrokenError(f"{' '.join(words[1:])} was not done in {seconds} s") from error
+            said = (error.stderr or b"").decode(errors="replace").splitlines()[-_LAST_LINES:]
+            late = f"{' '.join(words[1:])} was not done in {seconds} s"
+            raise BrokenError("\n".join([late, *said])) from error
         if done.returncode not in codes or (done.returncode and not done.stdout):
             printed = (done.stderr.strip() or done.stdout.strip()).splitlines()
             lines = [line.strip() for line in printed if line.strip(" ^~")]
@@ -90,6 +92,7 @@ class Installed:
 
     def _environment(self) -> dict[str, str]:
         own = {name: one for name, one in os.environ.items() if not name.startswith("QUORUMBOOK_")}
+        own.pop("PYTHONDONTWRITEBYTECODE", None)  # Each start would compile the sources again.
         path = f"{self.commands}{os.pathsep}{own.get('PATH', os.defpath)}"
         return {**own, "PATH": path, "PYTHONPATH": self.path}
 
@@ -156,6 +159,15 @@ class Cluster:
         """Run a Python program of a user on this cluster."""
         variables = {"QUORUMBOOK_DATA": str(self.data)}
         return self.installed.python(program, *words, variables=variables)
+
+
+def await_end(process: "subprocess.Popen[str]", name: str) -> str:
+    """Close a process's input, and return its output. Raises BrokenError if it does not end."""
+    try:
+        return process.communicate(timeout=SECONDS_MAX)[0]
+    except subprocess.TimeoutExpired as error:
+        process.kill()
+        raise BrokenError(f"{name} did not end in {SECONDS_MAX} s") from error
 
 
 def replayed(installed: Installed, *folders: Path) -> list[dict[str, Any]]:

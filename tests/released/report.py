@@ -1,5 +1,6 @@
 """Prints the result of each compatibility check as soon as it is known."""
 
+import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from tests.released import comparison
@@ -54,6 +55,25 @@ class Report:
         """Return the counts."""
         counts = f"{self.kept} promises kept, {self.corrected} corrected, {self.broken} broken"
         return f"{counts}, {self.skipped} skipped"
+
+
+class StepFailedError(Exception):
+    """A step has failed, and its findings are printed."""
+
+
+class StepReport(Report):
+    """For steps that build on each other. After a failure, each would wait until its time limit."""
+
+    def __init__(self) -> None:
+        """Start the clock."""
+        super().__init__({})
+        self._began = time.monotonic()
+
+    def check(self, promise: str, find: Callable[[], Iterable[str] | None]) -> bool:
+        """Print a promise with the time of its start. Raises StepFailedError if it is broken."""
+        if not super().check(f"{time.monotonic() - self._began:4.0f} s  {promise}", find):
+            raise StepFailedError(promise)
+        return True
 
 
 def _print(result: str, promise: str, findings: Sequence[str] = ()) -> None:

@@ -19,7 +19,7 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any, Final
 
-from tests.released.installed import BrokenError, Cluster, Installed, replayed
+from tests.released.installed import BrokenError, Cluster, Installed, await_end, replayed
 from tests.support.paths import ROOT
 
 FIRST_RELEASE: Final = "fc3a754"
@@ -55,7 +55,7 @@ def trading(cluster: Cluster, installed: Installed, account: str, rate: int) -> 
         try:
             yield report
         finally:
-            printed, _ = process.communicate()
+            printed = await_end(process, f"the client of {account}")
     if process.returncode:
         raise BrokenError(f"the client of {installed.sources} ended with {process.returncode}")
     report.append(json.loads(printed))

@@ -74,7 +74,7 @@ async def main(data: Path, account: str, market: int, intent: str, rate: int) ->
         running = set()
         began = last = time.monotonic()
         sent, due = 0, 0.0
-        while not ended.done():
+        while not (sent and ended.done()):  # The input may be closed before the first order.
             now = time.monotonic()
             due = min(due + (now - last) * rate, _WAITING_MAX - orders.waiting)
             last = now

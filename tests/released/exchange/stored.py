@@ -67,10 +67,10 @@ def understood(cluster: Cluster) -> dict[str, Any]:
     return found
 
 
-def restored_point(cluster: Cluster, target: Path) -> dict[str, Any]:
+def restored_point(cluster: Cluster, target: Path, *options: str | Path) -> dict[str, Any]:
     """Restore all that the store has into a new folder, and return the digests there."""
     words = ("backup", "restore", cluster.data / STORE, target, "--latest", "--json")
-    point = json.loads(cluster.installed.quorumbook(*words))
+    point = json.loads(cluster.installed.quorumbook(*words, *options))
     return {name: point[name] for name in _POINT}
 
 

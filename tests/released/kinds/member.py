@@ -20,6 +20,14 @@ def log_in(cluster: Cluster, wallet: Wallet) -> Browser:
     return browser
 
 
+def approved_key(cluster: Cluster, name: str, *terms: str) -> dict[str, str]:
+    """Let an account's wallet approve the web process, and return an API key that it has made."""
+    file = cluster.data / "chain" / f"{name}.key"
+    cluster.quorumbook("keys", "approve", "--wallet", file, *terms)
+    secret = bytes.fromhex(file.read_text().strip().removeprefix("0x"))
+    return new_key(log_in(cluster, Wallet(secret)))
+
+
 def new_key(browser: Browser) -> dict[str, str]:
     """Return an API key that may trade."""
     made = browser("POST", "/v1/api-keys", {"scopes": ["read", "trade"]}).json
@@ -31,9 +39,9 @@ def with_key(cluster: Cluster, key: dict[str, str]) -> Caller:
     return KeyCaller(web_address(cluster.data), key)
 
 
-def buy(caller: Caller, outcome: str, price: str) -> None:
-    """Bid for ten shares in the first market."""
-    order = {"market": 1, "side": "buy", "outcome": outcome, "price": price, "shares": "10"}
+def buy(caller: Caller, outcome: str, price: str, market: int = 1) -> None:
+    """Bid for ten shares."""
+    order = {"market": market, "side": "buy", "outcome": outcome, "price": price, "shares": "10"}
     caller("POST", "/v1/orders", order)
 
 
@@ -42,7 +50,7 @@ def until(differences: Callable[[], Iterable[str]]) -> None:
     deadline = time.monotonic() + _WAIT_SECONDS
     while found := list(differences()):
         if time.monotonic() > deadline:
-            raise BrokenError("\n".join(found))
+            raise BrokenError("\n".join([f"still after {_WAIT_SECONDS} s:", *found]))
         time.sleep(0.5)
 
 

@@ -1,11 +1,7 @@
 """An exchange with play money, a paid reward, and bets on a match that has no result yet."""
 
-import json
-import re
 import time
-from collections.abc import Iterator
-from contextlib import closing, contextmanager
-from datetime import UTC, datetime
+from contextlib import closing
 from pathlib import Path
 from typing import Final
 
@@ -16,6 +12,7 @@ from quorumbook.cluster.catalogue.reward_terms import day_of
 from tests.released import comparison
 from tests.released.exchange.stored import name_markets_file
 from tests.released.installed import Cluster, Installed, pack, replayed, unpack_cluster
+from tests.released.kinds.football import FILE, Match, shipped_settings
 from tests.released.kinds.member import buy, log_in, new_key, until_answered, with_key
 from tests.released.release import Release
 from tests.released.report import Report
@@ -23,30 +20,20 @@ from tests.released.web import databases
 from tests.support.paths import ROOT
 from tests.support.web.browser import Wallet
 from tests.support.web.play_exchange import await_grant
-from tests.support.web_server import answers, web_server
 
-_FILE: Final = "football.toml"
 _DAY_NS: Final = 86_400 * 10**9
 _WINNER, _LOSER = Wallet(b"\1" * 32), Wallet(b"\2" * 32)
 _KICK_OFF_SECONDS: Final = 300
-_NO_SCORE: Final[dict[str, object]] = {"fullTime": {"home": None, "away": None}}
-_HOME_WIN: Final[dict[str, object]] = {
-    "winner": "HOME_TEAM",
-    "duration": "REGULAR",
-    "fullTime": {"home": 2, "away": 1},
-    **{part: {"home": 0, "away": 0} for part in ("regularTime", "extraTime", "penalties")},
-}
-"""With the provider's placeholder zeros, for which 0.4.0 would have paid a draw."""
 
 
 def add_play(release: Release, installed: Installed, work: Path) -> None:
     """Write the files `play-data` and `play`."""
     starts = int(time.time()) + _KICK_OFF_SECONDS
     with Cluster(installed, work / "play") as cluster:
-        data, file = cluster.data, cluster.data / _FILE
+        data, file = cluster.data, cluster.data / FILE
         cluster.create("--play", "acorns", "--payer")
-        file.write_text(_shipped_settings())
-        with _provider(file, starts, "TIMED", _NO_SCORE):
+        file.write_text(shipped_settings(ROOT))
+        with Match(starts).served(file):
             cluster.up("--markets", str(file))
             keys = [_join(cluster, wallet) for wallet in (_WINNER, _LOSER)]
             winner, loser = (with_key(cluster, key) for key in keys)
@@ -61,7 +48,7 @@ def add_play(release: Release, installed: Installed, work: Path) -> None:
                 "/v1/markets/1": {name: market[name] for name in ("name", "rules", "rules_hash")},
                 "/v1/rewards": {"referrals": winner("GET", "/v1/rewards")["referrals"]},
             }
-    name_markets_file(data, Path(_FILE))
+    name_markets_file(data, Path(FILE))
     databases.use_database(data, databases.SQLITE)
     pack(data, release.archive("play-data"))
     nodes = replayed(installed, *sorted(data.glob("node-*")))
@@ -73,14 +60,14 @@ def check_play(release: Release, installed: Installed, work: Path, report: Repor
     """Start the exchange after the home team has won."""
     expected, check, data = release.read("play"), report.check, work / "play"
     unpack_cluster(release.archive("play-data"), data)
-    name_markets_file(data, data / _FILE)
+    name_markets_file(data, data / FILE)
     check(
         "play: an offline replay of all nodes gives the same digests and sums",
         lambda: comparison.state(
             expected["nodes"], replayed(installed, *sorted(data.glob("node-*")))
         ),
     )
-    provider = _provider(data / _FILE, expected["starts"], "FINISHED", _HOME_WIN)
+    provider = Match(expected["starts"], is_finished=True).served(data / FILE)
     with provider, Cluster(installed, data) as cluster:
         if not check("play: all programs start", lambda: cluster.start(expected["made_ns"])):
             return
@@ -97,29 +84,6 @@ def check_play(release: Release, installed: Installed, work: Path, report: Repor
             "play: the match pays its winner, and neither grant nor reward is paid again",
             lambda: until_answered(winner, {"/v1/balances": {"cash": "1008"}}),
         )
-
-
-def _shipped_settings() -> str:
-    """Return the example for football, without a token, a maker, fees or long waits."""
-    text = (ROOT / "config" / "examples" / _FILE).read_text()
-    text = re.sub(r"(?m)^(headers|picture|liquidity|fees|poll) = .*\n", "", text)
-    return text.replace("[[matches]]\n", '[[matches]]\npoll = "1s"\nchallenge = "20s"\n')
-
-
-@contextmanager
-def _provider(file: Path, starts: int, status: str, score: dict[str, object]) -> Iterator[None]:
-    """Serve one match on this machine, and write that address into the markets file."""
-    match = {
-        "id": 1,
-        "utcDate": f"{datetime.fromtimestamp(starts, UTC):%Y-%m-%dT%H:%M:%SZ}",
-        "status": status,
-        "homeTeam": {"id": 1, "name": "Harbour City"},
-        "awayTeam": {"id": 2, "name": "Mountain United"},
-        "score": score,
-    }
-    with web_server(answers(content=json.dumps({"matches": [match]}).encode())) as server:
-        file.write_text(re.sub(r"https?://[\w.:-]+(?=/v4/)", server.url, file.read_text()))
-        yield
 
 
 def _join(cluster: Cluster, wallet: Wallet) -> dict[str, str]:

@@ -7,11 +7,10 @@ from typing import Any, Final
 from tests.released import comparison
 from tests.released.exchange.stored import STORE, restored_point, shorten_store_path
 from tests.released.installed import Cluster, Installed, pack, replayed, unpack_cluster, until_final
-from tests.released.kinds.member import buy, log_in, new_key, until, until_answered, with_key
+from tests.released.kinds.member import approved_key, buy, until, until_answered, with_key
 from tests.released.release import Release
 from tests.released.report import Report
 from tests.released.web import databases
-from tests.support.web.browser import Wallet
 
 _NAMES: Final = ("alice", "bob")
 
@@ -24,11 +23,8 @@ def add_real(release: Release, installed: Installed, work: Path) -> None:
         run("event", "create", "Weather", "--independent")
         run("market", "create", "1", "Rain", "--open")
         for name in _NAMES:
-            file = data / "chain" / f"{name}.key"
             run("account", "create", name, "--deposit", "1000")
-            run("keys", "approve", "--wallet", file, "--days", "3650")
-            secret = bytes.fromhex(file.read_text().strip().removeprefix("0x"))
-            keys[name] = new_key(log_in(cluster, Wallet(secret)))
+            keys[name] = approved_key(cluster, name, "--days", "3650")
         _trade_and_settle(cluster, keys)
         run("snapshot", "create")
         _trade_and_settle(cluster, keys)

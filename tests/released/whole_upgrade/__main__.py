@@ -2,21 +2,29 @@
 
 `python -m tests.released.whole_upgrade` starts the old version with its programs, and types the
 commands of the changelog and docs/exchange/upgrades.md, `--back` too, while clients of both
-versions and an API key trade. Exit code 1 if a promise is broken.
+versions and an API key trade. An upgrade ends at its first broken promise, and the exit code is 1.
 """
 
 import argparse
 import sys
 import tempfile
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
-from tests.released.installed import Installed
-from tests.released.report import Report
+from tests.released.installed import BrokenError, Installed
+from tests.released.report import StepFailedError, StepReport
 from tests.released.rolling import sources_of
-from tests.released.whole_upgrade import from_0_2, from_0_3
+from tests.released.whole_upgrade import from_0_2, from_0_3, play_from_0_4, real_from_0_4
 
-_UPGRADES: Final = {"12dd9f1": from_0_2.run, "4a616d81": from_0_3.run}
+_UPGRADES: Final = (
+    ("9f14ec79", "real", real_from_0_4.run),
+    ("9f14ec79", "play", play_from_0_4.run),
+    ("4a616d81", "protected", from_0_3.run),
+    ("12dd9f1", "trial", from_0_2.run),
+)
+_RATE: Final = 10
+"""Old versions run in pure Python, and replay their log at each start. `rolling` has heavy load."""
 
 
 def main() -> int:
@@ -24,21 +32,29 @@ def main() -> int:
     parser = argparse.ArgumentParser(
         prog="python -m tests.released.whole_upgrade", description=__doc__.partition("\n")[0]
     )
-    parser.add_argument("--release", choices=_UPGRADES, help="upgrade only from this one")
-    parser.add_argument("--rate", type=int, default=500, help="orders a second")
+    only = parser.add_mutually_exclusive_group()
+    only.add_argument("--release", choices=sorted({one[0] for one in _UPGRADES}))
+    only.add_argument("--kind", choices=[one[1] for one in _UPGRADES])
+    parser.add_argument("--rate", type=int, default=_RATE, help="orders a second")
     parser.add_argument("--keep", type=Path, help="a new folder that keeps data and logs")
     given = parser.parse_args()
-    report = Report({})
+    report = StepReport()
     with tempfile.TemporaryDirectory(prefix="upgrade-") as scratch:
-        for release in [given.release] if given.release else _UPGRADES:
-            work = (given.keep or Path(scratch)).absolute() / release
+        for release, kind, run in _UPGRADES:
+            if given.release not in {None, release} or given.kind not in {None, kind}:
+                continue
+            work = (given.keep or Path(scratch)).absolute() / kind
             sources = sources_of(release, work / "sources")
             if sources is None:
                 report.skip(f"the upgrade from {release}", "it is not in this clone")
                 continue
-            print(f"From {release}:", flush=True)
+            print(f"A {kind} exchange of {release}:", flush=True)
             old, new = Installed(work / "old", sources), Installed(work / "new")
-            _UPGRADES[release](old, new, work, given.rate, report)
+            with suppress(StepFailedError):
+                try:
+                    run(old, new, work, given.rate, report)
+                except BrokenError as error:
+                    report.check("the commands between the checks work", str(error).splitlines)
     print(report)
     return 1 if report.broken else 0
 

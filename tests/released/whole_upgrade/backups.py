@@ -1,4 +1,4 @@
-"""The backups of 0.3.0: they go on during the upgrade, get a key, and are restored."""
+"""The backups of an old version: they go on during the upgrade, and are restored."""
 
 import json
 import shutil
@@ -6,16 +6,16 @@ import tomllib
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
 from tests.released import comparison
 from tests.released.exchange import stored
-from tests.released.installed import Cluster, Installed
+from tests.released.installed import Cluster, Installed, await_end
 from tests.released.report import Report
-from tests.released.whole_upgrade import markets, steps
+from tests.released.whole_upgrade import steps
+from tests.released.whole_upgrade.balances import Balances
 from tests.released.whole_upgrade.traders import Traders
 
-_ACCOUNTS: Final = ("alice", "bob", "carol", "dave")
 _FIRST_CLIENT_PORT: Final = 10
 """From the base port."""
 
@@ -29,7 +29,7 @@ def running(cluster: Cluster, store: Path) -> Iterator[None]:
             yield
         finally:
             process.terminate()
-            process.communicate()
+            await_end(process, "`backup run`")
 
 
 def go_on(cluster: Cluster, store: Path, *, is_signed: bool) -> Iterator[str]:
@@ -74,38 +74,36 @@ class OldBackup:
         self._traders = traders
         self._key = traders.web.key
         self._lots = traders.accepted_lots()
-        self._accounts = _accounts(cluster)
+        self._balances = Balances(cluster)
         cluster.quorumbook("down")
         cluster.quorumbook("backup", "run", "1", cluster.data / stored.STORE, "--once")
         shutil.copytree(cluster.data, self._safe)
         copy = Cluster(cluster.installed, self._safe)
-        self._point = stored.restored_point(copy, work / "restored-by-old")
+        self._point = stored.restored_point(copy, work / "restored-by-old", "--secrets", self._safe)
 
-    def check_restore(self, new: Installed, agent: dict[str, Any], report: Report) -> None:
-        """Follow "On one machine" of docs/on-call/restore.md. The old ports must be free."""
-        check = report.check
+    @contextmanager
+    def restored(self, new: Installed, report: Report, *options: str) -> Iterator[Cluster]:
+        """Follow "On one machine" of docs/on-call/restore.md, and yield the trading exchange.
+
+        `options` are those of `up`. The old ports must be free.
+        """
+        check, traders = report.check, self._traders
         with Cluster(new, self._work / "restored") as cluster:
-            if not check(
-                "an old backup restores to the old version's digests",
-                lambda: self._restore(cluster),
-            ) or not check("the restored exchange starts", lambda: self._start(cluster)):
-                return
-            check(
-                "it has the balances and positions of the backup",
-                lambda: comparison.state(self._accounts, _accounts(cluster)),
-            )
+            check("an old backup restores to the old digests", lambda: self._restore(cluster))
+            check("the restored exchange starts", lambda: self._start(cluster, *options))
+            check("it has every balance", lambda: self._balances.require_same(cluster))
             check("it has each order once", lambda: steps.executed_once(cluster, self._lots))
-            if not check("it has the vault's batches, and resumes", lambda: _resume(cluster)):
-                return
-            self._traders.web.key = self._key
-            with self._traders.web.running():
-                check("the old agent trades there", lambda: markets.agent_buys(cluster, agent))
-                check(
-                    "the old API key trades there, and a batch settles",
-                    lambda: steps.goes_on(cluster, self._traders),
-                )
-            check("its series goes on", lambda: markets.series_goes_on(cluster, after_outage=True))
-            check("it agrees with the vault", lambda: steps.reconciled(cluster))
+            if has_vault := steps.has_vault(cluster):
+                check("it has the vault's batches, and resumes", lambda: _resume(cluster))
+            traders.web.key = self._key
+            with traders.running(new, new):  # The key alone would get no fill, and so no batch.
+                check("the old API key trades there", lambda: steps.key_trades(traders))
+                yield cluster
+                if has_vault:
+                    check("a batch settles there", lambda: steps.goes_on(cluster, traders))
+            check("no order fails there", traders.errors)
+            if has_vault:
+                check("it agrees with the vault", lambda: steps.reconciled(cluster))
 
     def _restore(self, cluster: Cluster) -> Iterator[str]:
         settings = tomllib.loads((self._safe / "node-1" / "node.toml").read_text())
@@ -116,17 +114,12 @@ class OldBackup:
         )
         yield from comparison.state(self._point, json.loads(printed))
 
-    def _start(self, cluster: Cluster) -> None:
-        for folder in (self._safe / "chain", *self._safe.glob("settler-*")):
+    def _start(self, cluster: Cluster, *options: str) -> None:
+        for folder in (*self._safe.glob("chain"), *self._safe.glob("settler-*")):
             shutil.copytree(folder, cluster.data / folder.name, dirs_exist_ok=True)
         cluster.quorumbook("backup", "restore-database", self._store)
-        file, store = markets.write_file(self._work), self._work / "restored-store"
-        cluster.up("--protect", "--web", "--markets", str(file), "--backups", str(store))
+        cluster.up(*options, "--backups", str(self._work / "restored-store"))
 
 
 def _resume(cluster: Cluster) -> None:
     steps.vote(cluster, "pause", "none")
-
-
-def _accounts(cluster: Cluster) -> dict[str, Any]:
-    return {name: cluster.ask("account", "show", name) for name in _ACCOUNTS}

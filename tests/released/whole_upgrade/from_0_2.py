@@ -31,11 +31,10 @@ def run(old: Installed, new: Installed, work: Path, rate: int, report: Report) -
         with traders.running(old, new):
             check("the old version trades and settles", goes_on)
             cluster.installed = new
-            if not check(
+            check(
                 "`upgrade` restarts every process",
                 lambda: steps.upgrade(cluster, steps.PROCESSES, _RULES),
-            ):
-                return
+            )
             check("the old API key trades, and settlement goes on", goes_on)
             check("`upgrade --back` leaves only the web process", lambda: _go_back(cluster))
             check("trading and settlement go on with the old nodes", goes_on)

@@ -26,15 +26,17 @@ def run(old: Installed, new: Installed, work: Path, rate: int, report: Report) -
         exchange = _Exchange(cluster, work, rate, report)
         backup = exchange.trade_and_back_up()
         with exchange.traders.running(old, new):
-            if not exchange.upgrade(new):
-                return
+            exchange.upgrade(new)
             exchange.follow_changelog()
             exchange.switch_rules()
         exchange.sign_commands()
         steps.check_after_trading(cluster, exchange.traders, report)
     steps.check_logs(cluster, work, report)
     print(exchange.traders)
-    backup.check_restore(new, exchange.agent, report)
+    options = ("--protect", "--web", "--markets", str(markets.write_file(work)))
+    with backup.restored(new, report, *options) as copy:
+        report.check("the old agent trades there", lambda: markets.agent_buys(copy, exchange.agent))
+        report.check("its series goes on", lambda: markets.series_goes_on(copy, after_outage=True))
 
 
 class _Exchange:
@@ -64,28 +66,25 @@ class _Exchange:
         cluster.up("--web")
         return backup
 
-    def upgrade(self, new: Installed) -> bool:
-        """Upgrade, go back and upgrade again; return whether the new version runs."""
+    def upgrade(self, new: Installed) -> None:
+        """Upgrade, go back and upgrade again."""
         cluster, check = self._cluster, self._check
         upgrade = partial(steps.upgrade, cluster, _PROCESSES, _RULES)
         with backups.running(cluster, self._old_store):
             cluster.installed = new
             check("the new version reads the markets file", self._show_series)
-            if not check("`upgrade` restarts every process", upgrade):
-                return False
+            check("`upgrade` restarts every process", upgrade)
             self._check_all("after the upgrade")
             check(
                 "`upgrade --back` returns every process",
                 lambda: steps.move(cluster, _PROCESSES, "upgrade", "--back"),
             )
             self._check_all("after the way back")
-            if not check("`upgrade` works again", upgrade):
-                return False
+            check("`upgrade` works again", upgrade)
             check(
                 "the old version's backups go on, and pass a trial",
                 lambda: backups.go_on(cluster, self._old_store, is_signed=False),
             )
-        return True
 
     def follow_changelog(self) -> None:
         """Do what the changelog of 0.4 says under "You must"."""
@@ -97,7 +96,7 @@ class _Exchange:
             "all restarts, with settlers that wait for the backups",
             lambda: steps.move(cluster, _PROCESSES | {"backup"}, "restart"),
         )
-        check("`doctor` finds no error", lambda: _errors(_doctor(cluster)))
+        check("`doctor` finds no error", lambda: steps.errors(steps.doctor(cluster)))
 
     def switch_rules(self) -> None:
         """Switch to the newest rules, and use everything."""
@@ -155,19 +154,10 @@ class _Exchange:
         cluster.quorumbook("verify")
         steps.vote(cluster, "require-signatures")
         cluster.quorumbook("require-signatures")
-        checks = _doctor(cluster)
-        yield from _errors(checks)
+        checks = steps.doctor(cluster)
+        yield from steps.errors(checks)
         if not any(one["check"] == _SIGNING_CHECK for one in checks):
             yield "`doctor` does not see the switch"
-
-
-def _doctor(cluster: Cluster) -> list[dict[str, str]]:
-    checks: list[dict[str, str]] = cluster.ask("doctor", codes=(0, 1))["checks"]
-    return checks
-
-
-def _errors(checks: list[dict[str, str]]) -> list[str]:
-    return [str(one) for one in checks if one["status"] == "error"]
 
 
 def _is_refused(cluster: Cluster, key: dict[str, str]) -> Iterator[str]:

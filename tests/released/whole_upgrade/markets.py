@@ -3,29 +3,31 @@
 import asyncio
 import time
 from collections.abc import Iterator
-from itertools import pairwise
+from http import HTTPStatus
+from itertools import count, pairwise
 from pathlib import Path
 from typing import Any, Final
 
-from tests.released.exchange import stored
-from tests.released.installed import Cluster
+from tests.released.installed import SECONDS_MAX, Cluster
 from tests.released.web.callers import Caller
 from tests.released.web.databases import web_address
 from tests.released.whole_upgrade.steps import until
 from tests.support.agents.conversation import over_stdio
 
 PROCESSES: Final = frozenset({"scheduler", "resolver-1", "resolver-2", "resolver-3", "maker"})
-_QUOTED: Final = 2
+QUOTED: Final = 2
 """The first market of the file. Market 1 is that of the traders."""
-_PERIOD_SECONDS: Final = 15
-_FILE: Final = f"""\
+_PERIOD_SECONDS: Final = 10
+QUOTED_ROW: Final = """\
 [[markets]]
 event = "Snow in Berlin"
 market = "Will it snow in Berlin on the last day of the year 2036?"
 closes = 2037-01-01T00:00:00Z
 price = 0.4
 liquidity = 200
-
+"""
+_FILE: Final = f"""\
+{QUOTED_ROW}
 [[series]]
 name = "btc"
 title = "Bitcoin up or down, {{start:%H:%M:%S}}?"
@@ -50,27 +52,44 @@ def series_goes_on(cluster: Cluster, *, after_outage: bool = False) -> Iterator[
 
     After a long outage, the scheduler creates only the last periods that it has missed.
     """
-    known = max((start for start, _ in _periods(cluster)), default=0)
+    seen: dict[int, Any] = {}
+    known = max((start for start, _ in _periods(cluster, seen)), default=0)
     first_new = max(known + 1, time.time() * 1_000)
 
     def is_paid() -> bool:
-        periods = _periods(cluster)
+        periods = _periods(cluster, seen)
         later = [result for start, result in periods if start >= first_new]
         earlier = [result for start, result in periods if start < first_new]
         return bool(later) and None not in (*earlier, later[0])
 
     until("a new period is paid out, and all before it", is_paid)
-    for (start, _), (following, _) in pairwise(_periods(cluster)):
+    for (start, _), (following, _) in pairwise(_periods(cluster, seen)):
         gap = following - start - _PERIOD_SECONDS * 1_000
         if gap < 0 or (gap and not after_outage):
             yield f"the period that starts at {start} ms is followed by one at {following} ms"
 
 
-def _periods(cluster: Cluster) -> list[tuple[int, str | None]]:
-    """Return the start in ms and the result of each period, the oldest first."""
-    markets = [one for one in stored.markets(cluster).values() if one["series"]]
+def _periods(cluster: Cluster, seen: dict[int, Any]) -> list[tuple[int, str | None]]:
+    """Return the start in ms and the result of each period, the oldest first.
+
+    `seen` keeps the markets. Asking for the paid ones each time would reach the rate limit.
+    """
+    nobody = Caller(web_address(cluster.data))
+    for number in count(1):
+        if not seen.get(number, {}).get("result"):
+            answer = nobody.send("GET", f"/v1/markets/{number}")
+            if answer.status != HTTPStatus.OK:
+                break
+            seen[number] = answer.body
+    markets = [one for one in seen.values() if one["series"]]
     periods = [(one["series"]["starts_at"], one["result"]) for one in markets]
     return sorted(periods, key=lambda one: one[0])
+
+
+def await_quotes(cluster: Cluster, market: int = QUOTED) -> None:
+    """Wait until a market has an offer."""
+    nobody, path = Caller(web_address(cluster.data)), f"/v1/markets/{market}"
+    until(f"market {market} has an offer", lambda: nobody.send("GET", path).body.get("ask"))
 
 
 def agent_buys(cluster: Cluster, agent: dict[str, Any]) -> Iterator[str]:
@@ -78,10 +97,9 @@ def agent_buys(cluster: Cluster, agent: dict[str, Any]) -> Iterator[str]:
 
     async def buy() -> Any:
         async with over_stdio(agent) as call:
-            return await call.order(market=_QUOTED, side="buy", outcome="yes", price=0.9, shares=1)
+            return await call.order(market=QUOTED, side="buy", outcome="yes", price=0.9, shares=1)
 
-    nobody = Caller(web_address(cluster.data))
-    until("the market maker quotes", lambda: nobody("GET", f"/v1/markets/{_QUOTED}")["ask"])
-    order = asyncio.run(buy())
+    await_quotes(cluster)
+    order = asyncio.run(asyncio.wait_for(buy(), SECONDS_MAX))
     if float(order["filled_shares"]) != 1:
         yield f"the agent's order is not filled: {order}"

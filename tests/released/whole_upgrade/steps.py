@@ -4,15 +4,17 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
 from quorumbook.client.history.database import open_database
+from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.history.rebuild import rebuild
 from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.cluster.history.kills import TABLES, counts, digest
 from tests.released.installed import SECONDS_MAX, BrokenError, Cluster, replayed
 from tests.released.report import Report
 from tests.released.rolling import lots_of, open_market
+from tests.released.whole_upgrade.balances import query
 from tests.released.whole_upgrade.traders import Traders
 
 PROCESSES: Final = frozenset(
@@ -21,9 +23,9 @@ PROCESSES: Final = frozenset(
         *("chain", "history", "web-1"),
     }
 )
-BATCH_SECONDS: Final = ("config", "limit", "batch_seconds", "10")
+BATCH_SECONDS: Final = ("config", "limit", "batch_seconds", "3")
 """Many checks wait for a batch, which takes a minute by default."""
-_RESTART_SECONDS: Final = 60
+_RESTART_SECONDS: Final = 30
 """For each process. They restart one by one, which is slow on a busy machine."""
 _USDC: Final = 1_000_000
 
@@ -56,20 +58,31 @@ def open_accounts(cluster: Cluster) -> None:
     open_market(cluster)
 
 
-def vault(cluster: Cluster) -> dict[str, Any]:
-    """Return what the exchange knows of its vault."""
-    state: dict[str, Any] = cluster.ask("settlement", "status")["vault"]
+def has_vault(cluster: Cluster) -> bool:
+    """Return whether an exchange has a development chain."""
+    return (cluster.data / "chain" / "vault.json").exists()
+
+
+def vault(cluster: Cluster) -> VaultRecord:
+    """Return what the exchange knows of its vault. A command would need two seconds to start."""
+    state = query(cluster, lambda client: client.vault.state(linearizable=True))
+    assert state is not None
     return state
+
+
+def key_trades(traders: Traders) -> None:
+    """Wait until the API key has traded again."""
+    web, accepted = traders.web, traders.web.accepted
+    until("the API key trades", lambda: web.accepted > accepted + 1 or web.refusals)
+    if web.refusals:
+        raise BrokenError(web.refusals[0])
 
 
 def goes_on(cluster: Cluster, traders: Traders) -> None:
     """Wait until the API key has traded again, and a batch that is cut from now on is final."""
-    web = traders.web
-    accepted, sequence = web.accepted, vault(cluster)["sequence"]
-    until("the API key trades", lambda: web.accepted > accepted + 1 or web.refusals)
-    if web.refusals:
-        raise BrokenError(web.refusals[0])
-    until("a new batch is final", lambda: vault(cluster)["final"] > sequence)
+    sequence = vault(cluster).sequence
+    key_trades(traders)
+    until("a new batch is final", lambda: vault(cluster).final > sequence)
 
 
 def move(cluster: Cluster, expected: frozenset[str], *words: str) -> Iterator[str]:
@@ -95,12 +108,24 @@ def switch_rules(cluster: Cluster, send: Callable[..., object]) -> None:
     until("the newest rules apply", lambda: cluster.ask("config", "rules")["rules"] == NEWEST_RULES)
 
 
+def doctor(cluster: Cluster) -> list[dict[str, str]]:
+    """Return the checks of `doctor`."""
+    checks: list[dict[str, str]] = cluster.ask("doctor", codes=(0, 1))["checks"]
+    return checks
+
+
+def errors(checks: list[dict[str, str]]) -> list[str]:
+    """Return those that have found an error."""
+    return [str(one) for one in checks if one["status"] == "error"]
+
+
 def money_moves(cluster: Cluster) -> None:
     """Deposit and withdraw with a wallet of the old version."""
 
     def cash() -> int:
-        account = cluster.ask("account", "show", "dave")
-        return int(account["cash_free"] + account["cash_locked"])
+        account = query(cluster, lambda client: client.queries.account(), "dave")
+        assert account is not None
+        return account.cash_free + account.cash_locked
 
     before = cash()
     cluster.quorumbook("account", "deposit", "dave", "30")
@@ -116,14 +141,19 @@ def executed_once(cluster: Cluster, accepted: dict[str, int]) -> Iterator[str]:
             yield f"{account} ordered {lots} lots, and has or bids for {found}"
 
 
-def reconciled(cluster: Cluster) -> None:
-    """Wait until all is settled, and let each settler compare exchange and vault."""
+def settled(cluster: Cluster) -> None:
+    """Wait until all is settled."""
 
     def is_settled() -> bool:
         state = vault(cluster)
-        return bool(state["final"] == state["sequence"] and not state["lanes"])
+        return state.final == state.sequence and not state.lanes
 
     until("all batches are final", is_settled)
+
+
+def reconciled(cluster: Cluster) -> None:
+    """Wait until all is settled, and let each settler compare exchange and vault."""
+    settled(cluster)
     for number in (1, 2, 3):
         settings = cluster.data / f"settler-{number}" / "settler.toml"
         cluster.installed.quorumbook("settlement", "reconcile", "--config", settings)
@@ -134,7 +164,8 @@ def check_after_trading(cluster: Cluster, traders: Traders, report: Report) -> N
     check = report.check
     check("no order fails", traders.errors)
     check("every order is executed once", lambda: executed_once(cluster, traders.accepted_lots()))
-    check("exchange and vault agree account by account", lambda: reconciled(cluster))
+    if has_vault(cluster):
+        check("exchange and vault agree account by account", lambda: reconciled(cluster))
     check("the recorder is up to date", lambda: _await_history(cluster))
 
 

@@ -13,7 +13,7 @@ from tests.released.web.callers import KeyCaller
 from tests.released.web.databases import web_address
 
 ORDER: Final = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.5", "shares": "0.01"}
-"""One lot. Larger orders would take so many of bob's that alice's reach the limit of open ones."""
+"""One lot."""
 
 
 class WebTrader:
@@ -42,7 +42,7 @@ class WebTrader:
             thread.join()
 
     def _trade(self) -> None:
-        while not self._ending.wait(0.2) and not self.refusals:
+        while not self._ending.wait(0.5) and not self.refusals:
             began = time.monotonic()
             self._order(began + SECONDS_MAX)
             self.pause = max(self.pause, time.monotonic() - began)
@@ -67,12 +67,12 @@ class WebTrader:
 class Traders:
     """Trades in market 1, and keeps what each trader saw accepted."""
 
-    def __init__(self, cluster: Cluster, rate: int) -> None:
-        """Give carol an API key. alice and bob send `rate` orders a second together."""
+    def __init__(self, cluster: Cluster, rate: int, key: dict[str, str] | None = None) -> None:
+        """Use carol's API key, or make one. alice and bob send `rate` orders a second."""
         self._cluster = cluster
         self._rate = rate
         self._sent: dict[str, list[dict[str, Any]]] = {"alice": [], "bob": []}
-        self.web = WebTrader(web_address(cluster.data), cluster.ask("web", "key", "carol"))
+        self.web = WebTrader(web_address(cluster.data), key or cluster.ask("web", "key", "carol"))
 
     @contextmanager
     def running(self, of_alice: Installed, of_bob: Installed) -> Iterator[None]:

@@ -1,0 +1,157 @@
+"""The upgrade of a play exchange of 9f14ec79, in its one checkout, with bets on a match."""
+
+import shutil
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+from tests.released import comparison
+from tests.released.exchange.stored import STORE
+from tests.released.installed import Cluster, Installed
+from tests.released.kinds.football import FILE, Match, shipped_settings
+from tests.released.kinds.member import buy, log_in, new_key, until_answered, with_key
+from tests.released.report import Report
+from tests.released.web.callers import Caller, login
+from tests.released.web.databases import web_address
+from tests.released.whole_upgrade import backups, markets, steps
+from tests.released.whole_upgrade.balances import Balances
+from tests.released.whole_upgrade.traders import Traders
+from tests.support.web.browser import Wallet
+from tests.support.web.play_exchange import CURRENCY, await_grant
+
+_RULES: Final = 4
+_PROCESSES: Final = markets.PROCESSES | {
+    *("node-1", "node-2", "node-3", "history", "web-1", "granter", "payer", "backup")
+}
+_OPTIONS: Final = ("--play", CURRENCY, "--payer")
+_WINNER, _LOSER, _GUEST = (Wallet(bytes([number]) * 32) for number in (1, 2, 3))
+_HOME, _QUESTION = markets.QUOTED + 1, markets.QUOTED + 4
+"""The first of the match's three markets, and the market after them."""
+
+
+def run(old: Installed, new: Installed, work: Path, rate: int, report: Report) -> None:
+    """Upgrade, restore an old backup, and print each promise with its result."""
+    check, file, match = report.check, work / FILE, Match(int(time.time()) + 3_600)
+    file.write_text(markets.QUOTED_ROW + shipped_settings(old.sources))
+    # The checkout changes during the upgrade, and alice's client must stay old.
+    checkout = shutil.copytree(old.sources, work / "checkout", symlinks=True)
+    with match.served(file):
+        with Cluster(Installed(work / "server", checkout), work / "cluster") as cluster:
+            cluster.create(*_OPTIONS, "--backups", str(cluster.data / STORE))
+            steps.open_accounts(cluster)
+            cluster.up("--markets", str(file))
+            community, traders = _Community(cluster, match), Traders(cluster, rate)
+            with traders.running(old, old):
+                check("the old version trades", lambda: steps.key_trades(traders))
+            backup = backups.OldBackup(cluster, traders, work)
+            cluster.up()
+            balances = Balances(cluster, at_cost=True)
+            with traders.running(old, new):
+                _pull(checkout, new.sources)
+                _upgrade(cluster, report)
+                check("the old API key trades", lambda: steps.key_trades(traders))
+            check("every account has what it had", lambda: balances.require_same(cluster))
+            check("a member is still logged in", community.use_login)
+            community.check(cluster, report)
+            check("a typo in the markets file stops no program", lambda: _mistype(cluster, file))
+            check(
+                "the old store gets backups, which pass a trial",
+                lambda: backups.go_on(cluster, cluster.data / STORE, is_signed=True),
+            )
+            steps.check_after_trading(cluster, traders, report)
+        steps.check_logs(cluster, work, report)
+        print(traders)
+        match.starts, match.is_finished = int(time.time()) + 3_600, False
+        with backup.restored(new, report, *_OPTIONS, "--markets", str(file)) as copy:
+            community.check(copy, report)
+            check("it switches its rules", lambda: steps.switch_rules(copy, copy.quorumbook))
+
+
+def _pull(checkout: Path, sources: Path) -> None:
+    """Leave the files that `git pull && make server` would, without compiling again."""
+    for name in ("chaos", "client", "cluster", "config", "contracts", "node", "quorumbook"):
+        (checkout / name).rename(checkout / f"{name}.old")
+        shutil.copytree(
+            sources / name,
+            checkout / name,
+            symlinks=True,
+            ignore=shutil.ignore_patterns("node_modules", "__pycache__"),
+            copy_function=shutil.copy,
+        )
+    for library in sources.glob("*.so"):
+        shutil.copy(library, checkout)
+    for module in checkout.glob("node/**/*.so"):
+        module.touch()
+
+
+def _upgrade(cluster: Cluster, report: Report) -> None:
+    check = report.check
+    check("`upgrade` restarts every process", lambda: steps.upgrade(cluster, _PROCESSES, _RULES))
+    check("commands name the play money", lambda: _names_currency(cluster))
+    check("the newest rules apply", lambda: steps.switch_rules(cluster, cluster.quorumbook))
+
+
+def _names_currency(cluster: Cluster) -> Iterator[str]:
+    printed = cluster.quorumbook("account", "list")
+    if CURRENCY not in printed or "USDC" in printed:
+        yield from printed.splitlines()
+
+
+def _mistype(cluster: Cluster, file: Path) -> Iterator[str]:
+    """The old version kept no copy of the accepted file, so `upgrade` must have made one."""
+    text = file.read_text()
+    file.write_text(f"{text}\n[[markets")
+    cluster.quorumbook("down")
+    programs = cluster.up()["programs"]
+    file.write_text(text)
+    yield from (f"{one} does not run" for one in sorted(markets.PROCESSES) if not programs[one])
+
+
+class _Community:
+    """Two members who have bet on a match with the old version, an invitation and a season."""
+
+    def __init__(self, cluster: Cluster, match: Match) -> None:
+        self._match = match
+        self._browser, other = (log_in(cluster, one) for one in (_WINNER, _LOSER))
+        for browser in (self._browser, other):
+            await_grant(browser)
+        self._winner, loser = (with_key(cluster, new_key(one)) for one in (self._browser, other))
+        (self._invitation,) = cluster.ask("play", "invite")["codes"]
+        cluster.quorumbook("play", "season", "First season")
+        until_answered(loser, {f"/v1/markets/{_HOME}": {"state": "open"}})
+        buy(self._winner, "yes", "0.4", _HOME)
+        buy(loser, "no", "0.6", _HOME)
+        markets.await_quotes(cluster)
+        buy(loser, "yes", "0.9", markets.QUOTED)
+        self._shown = cluster.ask("play", "show")
+
+    def use_login(self) -> Iterator[str]:
+        """Read a balance with the cookie of the old version."""
+        return comparison.state({"cash": "996"}, self._browser("GET", "/v1/balances").json)
+
+    def check(self, cluster: Cluster, report: Report) -> None:
+        """Go on with the new version."""
+        report.check(
+            "members, invitations and seasons are the same",
+            lambda: comparison.state(self._shown, cluster.ask("play", "show")),
+        )
+        report.check(
+            "an old invitation admits a member",
+            lambda: await_grant(log_in(cluster, _GUEST), self._invitation),
+        )
+        report.check("an old member becomes the founder, and asks", lambda: _ask(cluster))
+        report.check("the old football settings pay the winner", self._finish_match)
+
+    def _finish_match(self) -> None:
+        self._match.starts, self._match.is_finished = int(time.time()), True
+        until_answered(self._winner, {"/v1/balances": {"cash": "1006"}})
+
+
+def _ask(cluster: Cluster) -> None:
+    address, link = web_address(cluster.data), cluster.ask("play", "founder")["link"]
+    text = Caller(address)("POST", "/v1/login/challenge", {"address": _LOSER.address})["message"]
+    body = {"message": text, "signature": _LOSER.sign(text), "link": link.partition("#")[2]}
+    founder = Caller(address, login(address, "/v1/login", body))
+    founder("POST", "/v1/moderation/questions", {"title": "Will it rain on Friday?"})
+    markets.await_quotes(cluster, _QUESTION)
