@@ -82,7 +82,7 @@ def _name_three_providers(cluster: Cluster) -> None:
         text = file.read_text()
         found = re.search(r'(?m)^(urls?) = \[?"(.+?)".*', text.partition("[chain]")[2])
         assert found, file
-        urls = json.dumps([f"{found[2]}/{name}" for name in "abc"])
+        urls = json.dumps([f"{found[2]}/?key={name}" for name in "abc"])
         file.write_text(text.replace(found[0], f"{found[1]} = {urls}"))
 
 
