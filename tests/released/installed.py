@@ -70,9 +70,9 @@ class Installed:
                 check=False,
             )
         except subprocess.TimeoutExpired as error:
-            said = (error.stderr or b"").decode(errors="replace").splitlines()[-_LAST_LINES:]
+            last = (error.stderr or b"").decode(errors="replace").splitlines()[-_LAST_LINES:]
             late = f"{' '.join(words[1:])} was not done in {seconds} s"
-            raise BrokenError("\n".join([late, *said])) from error
+            raise BrokenError("\n".join([late, *last])) from error
         if done.returncode not in codes or (done.returncode and not done.stdout):
             printed = (done.stderr.strip() or done.stdout.strip()).splitlines()
             lines = [line.strip() for line in printed if line.strip(" ^~")]
