@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Hashable
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
-from quorumbook.client.errors import NotConfirmedError, QueryRefusedError
+from quorumbook.client.errors import ClientError, NotConfirmedError, QueryRefusedError
 from quorumbook.client.streams.answers import Answer
 from quorumbook.client.streams.reader import Reader
 from quorumbook.node.protocol import messages
@@ -94,7 +94,10 @@ class ConfirmingReader(Reader):
             self.restart()  # The own node may have named a log index that does not exist.
             raise
         if _compared(agreed, fields) != claim:
-            if isinstance(agreed, Answer) and agreed.log_index == log_index:
+            is_same_index = isinstance(agreed, Answer) and agreed.log_index == log_index
+            if is_same_index and (
+                isinstance(own, Answer) or await self._refuses(question, log_index)
+            ):
                 name = messages.Subject(question[0]).name
                 _log.error("two nodes contradict %s about %s", self._finder.first, name)
             return agreed
@@ -103,6 +106,15 @@ class ConfirmingReader(Reader):
                 self._confirmed.clear()
             self._confirmed[question] = claim
         return own
+
+    async def _refuses(self, question: tuple[int, ...], log_index: int) -> bool:
+        """Ask the own node again. A refusal has no log index, so it may have been true before."""
+        where = {"cursor": question[3], "at_least_index": log_index}
+        try:
+            await super().ask(*question[:3], linearizable=False, **where)
+        except ClientError as error:
+            return isinstance(error, QueryRefusedError)
+        return False
 
 
 async def _outcome(ask: Callable[[], Awaitable[Answer]]) -> _Outcome:

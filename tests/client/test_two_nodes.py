@@ -26,7 +26,9 @@ from quorumbook.cluster.venue import clients
 from quorumbook.cluster.venue.created import require_created_market
 from quorumbook.cluster.venue.roles import protect_cluster
 from quorumbook.node.domain.terms import Role
-from quorumbook.node.protocol import messages
+from quorumbook.node.protocol import messages, refusals
+from quorumbook.node.protocol.encoding import encode_refused
+from quorumbook.node.protocol.fields import field_i64
 from tests.support.free_ports import free_ports
 from tests.support.node.lossy_relay import LossyRelay
 from tests.support.node.lying_nodes import (
@@ -148,6 +150,41 @@ def test_contradicted_node_is_named_in_the_log(
 ) -> None:
     nodes.relays[0].changes = SWAP
     nodes.run(name_of_rain)
+    assert f"two nodes contradict 127.0.0.1:{nodes.relays[0].port} about MARKET" in caplog.text
+
+
+def test_node_is_not_named_for_a_market_that_was_created_after_its_answer(
+    nodes: Nodes, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def work(client: Client) -> None:
+        await client.open()
+        event = (await client.admin.create_event("Later", exclusive=False)).result
+        last = (await client.admin.create_market(event, "Fog")).result
+
+        async def create_meanwhile(*_: object) -> bool:
+            monkeypatch.undo()
+            await client.admin.create_market(event, "Frost")
+            return True
+
+        monkeypatch.setattr(two_nodes.TwoNodes, "are_needed", create_meanwhile)
+        assert await client.queries.market(last + 1) is not None
+
+    nodes.run(work)
+    assert "contradict" not in caplog.text
+
+
+def test_node_that_keeps_denying_a_market_is_named(
+    nodes: Nodes, caplog: pytest.LogCaptureFixture
+) -> None:
+    def deny(frame: bytes) -> bytes:
+        if not is_answer(frame, messages.MARKET):
+            return frame
+        return encode_refused(
+            refusals.NOT_FOUND, closing=False, request=field_i64(frame, messages.ANSWER_REQUEST)
+        )
+
+    nodes.relays[0].changes = deny
+    assert nodes.run(name_of_rain) == "Rain"
     assert f"two nodes contradict 127.0.0.1:{nodes.relays[0].port} about MARKET" in caplog.text
 
 

@@ -18,6 +18,8 @@ OF_AN_OUTAGE: Final = frozenset(
     {"NoLeader", "NoSettler", "VaultNotAudited", "WebUnavailable", "WebWithoutDatabase"}
 )
 """Critical alerts that only name what the run has switched off."""
+_ALARMS: Final = ("settlement_alarm_raised", "two nodes contradict", "false_owner")
+"""Logged errors on which the manual tells somebody to act."""
 _LINE: Final = re.compile(r"(?:\S+ \S+ UTC quorumbook-(\S+)\.service\S+ )?(\{.*)")
 
 
@@ -104,7 +106,7 @@ class Record:
                 continue
             program = found[1] or name
             self.warnings[f"{program.rstrip('@-0123456789')}: {event}"] += 1
-            if level == "critical" or event == "settlement_alarm_raised":
+            if level == "critical" or event.startswith(_ALARMS):
                 self.other_asks.append(f"{program} logs {found[2]}")
 
     def asks(self) -> list[str]:

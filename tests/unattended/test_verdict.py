@@ -65,15 +65,16 @@ def test_ask_for_a_person_fails_the_run_even_if_it_clears(record: Record, alert:
     assert list(record.failures()) == [f"a person was asked: alert {alert.name} a"]
 
 
-def test_logged_alarm_counts_once_the_launch_is_over(record: Record) -> None:
-    entry = {"event": "settlement_alarm_raised", "level": "error"}
+@pytest.mark.parametrize("event", ["settlement_alarm_raised", "two nodes contradict a about KEYS"])
+def test_logged_alarm_counts_once_the_launch_is_over(record: Record, event: str) -> None:
+    entry = {"event": event, "level": "error"}
     lines = [
         f"Thu 1970-01-01 {at} UTC quorumbook-settler@2.service[71]: "
         + json.dumps({**entry, "timestamp": f"1970-01-01T{at}Z"})
         for at in ("00:00:30", "00:02:00")
     ]
     record.note_log("10.0.0.12", ["-- Boot --", '{"cut off', *lines])
-    assert record.warnings == {"settler: settlement_alarm_raised": 1}
+    assert record.warnings == {f"settler: {event}": 1}
     (ask,) = record.asks()
     assert ask.startswith("settler@2 logs")
 
