@@ -293,7 +293,7 @@ class Resolver:
             try:
                 await self._find_in_time(case, resolution)
             except (NotYetError, SourceFailedError) as error:
-                await self._doubt(case, is_withdrawn=isinstance(error, NotYetError))
+                await self._doubt(case, error)
                 raise
             resolution = await self._resolution(case)
             await self._act(case, resolution)
@@ -404,16 +404,19 @@ class Resolver:
                 raise SourceFailedError(str(error)) from error
         return await self._sources.read(source_in_use(case.rule.source), at_ns)
 
-    async def _doubt(self, case: Case, *, is_withdrawn: bool) -> None:
+    async def _doubt(self, case: Case, error: Exception) -> None:
         """Dispute resolvers' result if the source has withdrawn it, or does not confirm it."""
         found = await self._resolution(case) if case.is_proposed or case.found else None
         if found is None or not self._vouches_for(case, found):
             return
+        is_withdrawn = isinstance(error, NotYetError)
         is_own = found.evidence in case.found and not case.has_given_up
         # The last reading may have found another result, whose dispute a leader has dropped.
         is_wrong = case.finding is not None and _next_command(case, found) is Verdict.DISPUTE
         if (is_withdrawn and is_own) or is_wrong or case.is_unconfirmed(found, self._clock()):
             await self._dispute(case, found, "the source does not confirm the result")
+            # An outage has its own warning, and resolvers decide by themselves when it ends.
+            case.is_contested = is_withdrawn or is_wrong or isinstance(error, ContradictionError)
 
     def _vouches_for(self, case: Case, resolution: ResolutionRecord) -> bool:
         """Return whether resolvers' result is proposed, and this one has ever read the source.

@@ -211,6 +211,23 @@ async def test_result_that_the_source_does_not_confirm_waits_for_it(
     assert await world.paid(until=400) == YES
 
 
+@pytest.mark.parametrize("is_down", [True, False])
+@with_world
+async def test_withdrawn_result_calls_a_person_and_an_outage_only_warns(
+    world: World, is_down: bool
+) -> None:
+    world.answer = lambda _: finished(3)
+    file = world.file(world.row(MATCH))
+    await world.sell(file)
+    resolvers = await world.resolvers(file)
+    await world.until(40)
+    world.answer = lambda _: {"status": "IN_PLAY", "total": 2}
+    world.refusal = lambda: web.Response(status=503) if is_down else None
+    assert await world.paid(until=130) is None
+    cases = [one.status.cases[1] for one in resolvers if one.status.disputes]
+    assert {(bool(one.failure), one.is_contested) for one in cases} == {(is_down, not is_down)}
+
+
 @with_world
 async def test_resolver_that_loses_its_own_access_does_not_keep_a_market_from_paying(
     world: World,
