@@ -7,7 +7,7 @@ import pytest
 
 from quorumbook.node.storage import changed_pages
 from quorumbook.node.storage.changed_pages import ON_DISK_BYTES, ChangedPages
-from tests.node.telemetry.test_gradual_deletion import finish
+from quorumbook.node.telemetry.gradual_deletion import await_deletions
 
 MANY = [(b"key-%06d" % number, bytes([number]) * (ON_DISK_BYTES // 50)) for number in range(51)]
 
@@ -37,7 +37,7 @@ def test_many_pages_move_to_a_file_that_is_gone_afterwards(tmp_path: Path) -> No
         assert (open_files_in(tmp_path), list(tmp_path.iterdir())) == (1, [])
         assert list(changes) == MANY
         assert list(changes) == MANY
-    finish()
+    await_deletions()
     assert open_files_in(tmp_path) == 0
 
 
