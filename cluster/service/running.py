@@ -11,6 +11,7 @@ import structlog
 
 from quorumbook.cluster.service.health import Figures, serve
 from quorumbook.cluster.service.log_rotation import reopen_on_signal
+from quorumbook.cluster.service.memory import keep_freeing_memory
 from quorumbook.cluster.service.provider_metrics import ProviderMetrics
 from quorumbook.config import Endpoint
 from quorumbook.node.passing_errors import wait_out
@@ -57,6 +58,7 @@ async def until_stopped(
 
         task = asyncio.ensure_future(logged())
         ending.enter_context(stopping_with(task.cancel))
+        ending.callback(asyncio.create_task(keep_freeing_memory()).cancel)
         reopen_on_signal()
         with suppress(asyncio.CancelledError):
             await task

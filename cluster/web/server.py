@@ -12,6 +12,7 @@ import uvicorn
 from picows import WSListener, WSUpgradeRequest, WSUpgradeResponseWithListener
 from picows.common import WSUpgradeResponse
 
+from quorumbook.cluster.service.memory import keep_freeing_memory
 from quorumbook.cluster.service.running import patiently
 from quorumbook.cluster.web.app import fast_endpoints, make_app
 from quorumbook.cluster.web.polymarket.sockets import ClobStreams
@@ -78,6 +79,7 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
     listening = patiently(lambda: _listen(settings), settings.own)
     services.start()
     services.keep_running(hub.send_heartbeats())
+    services.keep_running(keep_freeing_memory())
     server, interrupted = _Server(config, hub), asyncio.create_task(services.interrupted())
     requesting = server.server_state.connections
     services.counters.connections = lambda: len(requesting) + len(hub.connections)

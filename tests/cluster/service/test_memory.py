@@ -1,0 +1,37 @@
+"""A running program returns the memory that it no longer uses."""
+
+import platform
+import subprocess
+import sys
+
+import pytest
+
+pytestmark = pytest.mark.integration
+
+PROGRAM = """
+import asyncio, gc, pathlib
+from quorumbook.cluster.service import memory, running
+
+def megabytes():
+    status = pathlib.Path("/proc/self/status").read_text()
+    return sum(int(status.split(one)[1].split()[0]) for one in ("RssAnon:", "VmSwap:")) >> 10
+
+async def work():
+    cycle = [b"x" * size for size in [50_000] * 2_000]
+    in_use = cycle[99::100]  # They keep the C library from shortening its heap.
+    cycle.append(cycle)
+    gc.collect()  # Now it is in the oldest generation.
+    before = megabytes()
+    del cycle
+    for _ in range(10):
+        await asyncio.sleep(0)
+    assert before - megabytes() > 50
+
+memory.EVERY_SECONDS = 0
+asyncio.run(running.until_stopped(work, None, None))
+"""
+
+
+@pytest.mark.skipif(platform.libc_ver()[0] != "glibc", reason="needs glibc")
+def test_old_garbage_between_used_blocks_goes_back_to_the_system() -> None:
+    subprocess.run([sys.executable, "-c", PROGRAM], check=True)
