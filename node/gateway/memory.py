@@ -1,4 +1,4 @@
-"""How much memory clients may take: less where the machine or the container has little.
+"""How much memory clients and past events may take: less where a machine or container has little.
 
 The kernel kills a process that takes too much, and the node of every other machine is as full.
 """
@@ -18,6 +18,7 @@ CONNECTION_BYTES: Final = 50_000
 """Of a client that has logged in over TLS, as measured; 5,000 without."""
 _PART_FOR_CONNECTIONS: Final = 4
 _PART_FOR_OUTPUT: Final = 8
+_PART_FOR_EVENTS: Final = 4
 
 log = structlog.get_logger("gateway")
 
@@ -51,8 +52,22 @@ def _group_limits(system: Path) -> Iterator[int]:
 
 
 def within_memory(config: NodeConfig) -> NodeConfig:
-    """Return `config` with limits for clients that leave most memory to the node itself."""
+    """Return `config` with limits that leave memory for the node's state."""
     limit = memory_limit()
+    return _limit_events(_limit_clients(config, limit), limit)
+
+
+def _limit_events(config: NodeConfig, limit: int) -> NodeConfig:
+    """Even a quiet exchange fills this buffer after some months."""
+    most = limit // _PART_FOR_EVENTS
+    if config.storage.event_journal_bytes_max <= most:
+        return config
+    log.info("events_limited_by_memory", memory_bytes=limit, event_journal_bytes_max=most)
+    limited = msgspec.structs.replace(config.storage, event_journal_bytes_max=most)
+    return msgspec.structs.replace(config, storage=limited)
+
+
+def _limit_clients(config: NodeConfig, limit: int) -> NodeConfig:
     gateway = config.gateway
     connections = min(gateway.connections, limit // _PART_FOR_CONNECTIONS // CONNECTION_BYTES)
     output = min(gateway.output_bytes_total, limit // _PART_FOR_OUTPUT)

@@ -1,4 +1,4 @@
-"""Client connections may use only a part of the machine's or container's memory."""
+"""Clients and past events may use only a part of the machine's or container's memory."""
 
 from pathlib import Path
 
@@ -47,3 +47,13 @@ def test_low_memory_limit_reduces_the_gateway_limits(
 
     assert (small.connections, small.output_bytes_total) == (2_684, 64 << 20)
     assert within_memory(config) is config
+
+
+@pytest.mark.parametrize(("gibibytes", "kept"), [(4, 1), (8, 2), (64, 8)])
+def test_past_events_never_fill_the_machine(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, gibibytes: int, kept: int
+) -> None:
+    config = load_node(write_node(tmp_path, head='number = 1\nprofile = "production"'))
+    monkeypatch.setattr(memory, "memory_limit", lambda: gibibytes << 30)
+
+    assert within_memory(config).storage.event_journal_bytes_max == kept << 30
