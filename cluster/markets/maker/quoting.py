@@ -121,6 +121,8 @@ class Quoter:
         # No event tells the maker when an outcome is eliminated, which raises the others' prices.
         outcome.waiting = states.count(MarketState.CLOSED)
         if outcome.is_over:
+            self._with_start.difference_update(one.number for one in group.members)
+            self._not_freed.discard(group.members[0].event_number)
             return outcome
         if group.is_exclusive and await self._free_collateral(group, markets, positions):
             return Outcome(changed=True)

@@ -1,0 +1,26 @@
+"""The maker keeps nothing about markets that are over."""
+
+import pytest
+
+from quorumbook.cluster.markets.directory import Directory
+from quorumbook.cluster.markets.maker.quoting import Group, Quoter
+from quorumbook.cluster.markets.maker_settings import MakerSettings
+from tests.cluster.markets.maker.test_bound import Setup, markets_text
+from tests.support.markets import USDC, Exchange, file_of, with_exchange
+
+pytestmark = pytest.mark.integration
+
+
+@with_exchange
+async def test_only_the_market_that_is_over_is_forgotten(exchange: Exchange) -> None:
+    file = file_of(markets_text(Setup([50])))
+    await exchange.create(file)
+    maker, directory = await exchange.trader(USDC), Directory(file)
+    await directory.refresh(maker.queries)
+    quoter = Quoter(maker, MakerSettings(10))
+    quoter._with_start, quoter._not_freed = {1, 2}, {1, 2}
+    await exchange.operator.admin.close_market(1)
+
+    await quoter.requote([Group(tuple(directory.listed.values()))])
+
+    assert quoter._with_start == quoter._not_freed == {2}
