@@ -20,6 +20,12 @@ class Sample(NamedTuple):
     megabytes: float
     files: int
     processor_seconds: float = 0.0
+    buffered: float = 0.0
+    """The part of `megabytes` in a node's buffers, which have limits but take days to fill."""
+
+    def judged(self, resource: Resource) -> float:
+        """Return the use that must not keep growing."""
+        return self.files if resource == "files" else self.megabytes - self.buffered
 
 
 def lives(samples: Sequence[Sample]) -> list[list[Sample]]:
@@ -36,7 +42,7 @@ def levels(samples: Sequence[Sample], resource: Resource) -> list[float]:
     seconds = 0.0
     for life in lives(samples):
         if warm := [one for one in life if one.at >= life[0].at + _WARM_UP_SECONDS]:
-            values = [getattr(one, resource) for one in warm]
+            values = [one.judged(resource) for one in warm]
             offset = min(joined[-3:]) - min(values[:3]) if joined else 0
             joined += [one + offset for one in values]
             seconds += warm[-1].at - warm[0].at

@@ -62,4 +62,5 @@ def _use(samples: Sequence[Sample]) -> str:
     if not (memory := levels(samples, "megabytes")):
         return f"{start}  {last.megabytes:.0f} MB, {last.files} files; too short to judge growth"
     files = "".join(f"{one:4.0f}" for one in levels(samples, "files"))
-    return f"{start} {''.join(f'{one:7.1f}' for one in memory)} MB {files} files"
+    buffers = f"; also {last.buffered:.1f} MB of log and events" if last.buffered else ""
+    return f"{start} {''.join(f'{one:7.1f}' for one in memory)} MB {files} files{buffers}"

@@ -7,12 +7,24 @@ from collections.abc import Iterator
 from contextlib import closing, suppress
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
+from urllib.parse import quote
 
 from quorumbook.cluster.machines.placement import PROMETHEUS_PORT
+from quorumbook.node.machine import DIGESTS_KEPT
 from tests.support.namespaces.hosts import DATABASE
 from tests.unattended.growth import Sample
 from tests.unattended.record import Alert
+
+BUFFERED_BYTES: Final = (
+    "quorumbook_event_journal_bytes + quorumbook_journal_bytes"
+    " + 180 * (quorumbook_last_index - quorumbook_checkpoint_index)"
+    f" + 170 * clamp_max(quorumbook_last_index, {DIGESTS_KEPT})"
+)
+"""A node's events and log, the Python objects of each entry, and those of the last digests.
+
+Nodes under a steady load took 186 and 173 bytes for these objects.
+"""
 
 
 def _ask(path: str) -> Any:
@@ -29,6 +41,15 @@ def leader() -> int | None:
     if not answer or not answer["result"]:
         return None
     return int(answer["result"][0]["metric"]["instance"].partition(":")[0].rpartition(".")[2])
+
+
+def _buffered_megabytes(node: int) -> float:
+    """Return 0 if Prometheus does not know: then all of the node's memory is judged."""
+    answer = _ask(f"query?query={quote(BUFFERED_BYTES)}")
+    for one in answer["result"] if answer else ():
+        if one["metric"]["instance"].startswith(f"10.0.0.{10 + node}:"):
+            return float(one["value"][1]) / 1e6
+    return 0.0
 
 
 def active_alerts() -> dict[Alert, bool] | None:
@@ -51,7 +72,11 @@ def samples_of(cgroup: Path) -> Iterator[tuple[str, Sample]]:
         if unit.match("quorumbook-*.service"):
             with suppress(OSError, IndexError):  # It has just ended.
                 pids = map(int, (unit / "cgroup.procs").read_text().split())
-                yield unit.stem.removeprefix("quorumbook-"), sample_of(list(pids))
+                name, sample = unit.stem.removeprefix("quorumbook-"), sample_of(list(pids))
+                program, _, number = name.partition("@")
+                if program == "node":
+                    sample = sample._replace(buffered=_buffered_megabytes(int(number)))
+                yield name, sample
 
 
 def sample_of(pids: list[int]) -> Sample:
