@@ -13,6 +13,7 @@ from quorumbook.config.outgoing.blocking import fetch_internal
 OK: Final = "ok"
 STOPPED: Final = "stopped"
 NO_ANSWER: Final = "no answer"
+NO_CHAIN_YET: Final = "starting: the chain has not answered yet"
 UNKNOWN: Final = "unknown: it was started without a health check"
 
 

@@ -8,6 +8,7 @@ from prometheus_client import ProcessCollector
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
+from quorumbook.cluster.service.probe import NO_CHAIN_YET
 from quorumbook.cluster.settlement.alarms import Alarm
 from quorumbook.cluster.settlement.settler.settler import Settler
 
@@ -41,7 +42,8 @@ class SettlerMetrics(Collector):
         alarms = ", ".join(sorted({alarm.name for alarm in [*self._settler.alarms.values()]}))
         tasks = ", ".join(sorted(self._settler.unanswered))
         silence = tasks and f"node, chain or signer does not answer: {tasks}"
-        return alarms or silence or "; ".join([*self._settler.too_expensive.values()])
+        prices = "; ".join([*self._settler.too_expensive.values()])
+        return alarms or silence or prices or ("" if self._settler.has_read_vault else NO_CHAIN_YET)
 
     def describe(self) -> Iterator[Metric]:
         """Return nothing, because a settler may not have any data before the first request."""

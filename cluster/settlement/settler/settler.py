@@ -93,6 +93,8 @@ class Settler:
         self._remote_signers: Final = [key for key in keys if isinstance(key, RemoteSigner)]
         self.alarms: Final[dict[str, Alarm]] = {}
         """The active alarms, by task."""
+        self.has_read_vault = False
+        """Whether a check for proposed signers has passed. Other tasks may need no chain."""
         self.unanswered: Final[set[str]] = set()
         """The tasks whose last attempt got no answer from node, chain or signer."""
         self.troubles: Final[dict[str, int]] = dict.fromkeys(
@@ -113,7 +115,7 @@ class Settler:
             group.create_task(self._repeat("send", self.submitter.step, node_s))
             group.create_task(self._repeat("prove", self._prove, self._pace.every_s))
             # A task of its own: neither another alarm nor a node that is down may hide this one.
-            group.create_task(self._repeat("keys", self._rotations.step, self._pace.every_s_max))
+            group.create_task(self._repeat("keys", self._check_keys, self._pace.every_s_max))
             # These two as well: an alarm of "sign" would slow the signatures.
             group.create_task(self._repeat("confirm", self.signer.confirmations.step, _NODE_S))
             if self._backups is not None:
@@ -129,6 +131,10 @@ class Settler:
         """Notice a failed signer before a batch needs it. It has no network, and so no port."""
         for signer in self._remote_signers:
             await signer.check()
+
+    async def _check_keys(self) -> None:
+        await self._rotations.step()
+        self.has_read_vault = True
 
     async def _watch(self) -> None:
         self._chain.clear()  # The other tasks use what is read now.

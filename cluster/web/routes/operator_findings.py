@@ -12,6 +12,7 @@ from typing import Final
 
 import msgspec
 
+from quorumbook.cluster.service.probe import NO_CHAIN_YET
 from quorumbook.config import Endpoint
 from quorumbook.config.outgoing.blocking import fetch_internal
 
@@ -80,7 +81,7 @@ def _trouble(settler: Endpoint) -> str | None:
     except OSError:
         return None
     text = answer.content.decode(errors="replace").strip()
-    if answer.status == HTTPStatus.SERVICE_UNAVAILABLE:
+    if answer.status == HTTPStatus.SERVICE_UNAVAILABLE and text != NO_CHAIN_YET:
         return text[:_TEXT_MAX] or None
     if "\nquorumbook_settler_alarm{" in text:  # Older settlers answer every path with metrics.
         return ", ".join(_RAISED.findall(text))

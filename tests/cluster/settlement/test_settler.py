@@ -42,6 +42,19 @@ def test_deposits_are_credited_and_a_sealed_batch_settles_once(world: Settlement
     assert sum(node.sent for node in world.nodes) == 1
 
 
+def test_settler_is_not_ready_before_the_chain_has_answered(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """An upgrade goes on at the first `ok`, and a provider may need seconds to fail."""
+    world = SettlementWorld()
+    monkeypatch.setattr(world.nodes[0], "proposed_keys", lambda: asyncio.sleep(10))
+    trouble = SettlerMetrics(world.settlers[0]).trouble
+    world.run(5)
+    assert trouble() == "starting: the chain has not answered yet"
+    world.run(10)
+    assert not trouble()
+
+
 def test_restarted_settler_rebuilds_its_ledger(world: SettlementWorld) -> None:
     for number in range(12):
         world.venue.seal_batch()

@@ -4,6 +4,7 @@ import asyncio
 
 import pytest
 
+from quorumbook.cluster.service.probe import NO_CHAIN_YET
 from quorumbook.cluster.web.routes.operator_findings import batch_findings, settler_findings
 from quorumbook.config import Endpoint
 from tests.cluster.web.conftest import Venue
@@ -27,6 +28,7 @@ quorumbook_settler_alarm{alarm="foreign_batch",cluster="ab"} %d.0
         (answers(200, OLD_METRICS % 1), "SettlerAlarm", "Alarm: foreign_batch, at 1 of 1"),
         (answers(200, OLD_METRICS % 0), None, ""),
         (answers(200, b"<html>another program"), "SettlerSilent", "alarms are unknown"),
+        (answers(503, NO_CHAIN_YET.encode()), "SettlerSilent", "alarms are unknown"),
         (sends(b""), "SettlerSilent", "alarms are unknown"),
     ],
 )
