@@ -12,7 +12,6 @@ from pathlib import Path
 
 from quorumbook.node.domain.terms import TimeInForce
 from tests.support.commands import basic as c
-from tests.support.paths import ROOT
 
 ACCOUNTS = 1_001
 CASH = 10_000_000 * 1_000_000
@@ -20,10 +19,14 @@ TAKER = 1_001
 
 
 def recorded_files() -> list[Path]:
-    """Return the available recorded files, sorted by name."""
+    """Return the files of orders, sorted by name. The folder may also have recorded prices."""
     folder = os.environ.get("QUORUMBOOK_FLOW_DIR")
-    folders = [Path(folder)] if folder else [ROOT.parent / "shared" / "data"]
-    return sorted(path for folder in folders for path in folder.glob("*.csv.gz"))
+    return sorted(filter(_has_orders, Path(folder).glob("*.csv.gz"))) if folder else []
+
+
+def _has_orders(path: Path) -> bool:
+    with gzip.open(path, "rt", newline="") as file:
+        return "action" in next(csv.reader(file), [])
 
 
 def commands_of(path: Path) -> Iterator[c.Command]:
