@@ -10,6 +10,7 @@ from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import RECENT_IDS_PER_ACCOUNT
+from quorumbook.node.engine.records import pages
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_session_open
@@ -72,6 +73,24 @@ def test_replies_and_events_are_the_same_without_it(recent_ids: int) -> None:
         plain.apply(index, group)
         assert (looking.replies, looking.digest) == (plain.replies, plain.digest)
     assert plain.state.treasury.fills > 0
+
+
+def test_snapshot_is_the_same_without_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    if build_form() == "compiled":
+        pytest.skip("compiled pages always prefetch: `make coverage` runs this")
+
+    def saved_pages() -> list[tuple[bytes, bytes]]:
+        venue = opened(8)
+        session = venue.session(1)
+        assert session is not None
+        venue.apply(2, random_group(Random(8), session.next_sequence))
+        checkpoint = venue.freeze()
+        assert checkpoint.step(10_000)
+        return checkpoint.changes
+
+    plain = saved_pages()
+    monkeypatch.setattr(pages, "can_prefetch", lambda: True)
+    assert saved_pages() == plain
 
 
 def test_only_the_compiled_form_looks_ahead() -> None:
