@@ -8,6 +8,7 @@ from typing import Final
 
 from quorumbook.contracts.json_rpc import Answer, Call, NodeError
 from quorumbook.contracts.providers.answers import BLOCK, DEPTHS, depth_of, is_estimate
+from quorumbook.contracts.providers.differences import report_differences
 from quorumbook.contracts.providers.lag import LagCheck
 from quorumbook.contracts.providers.member import Ask, Asking, Member
 from quorumbook.contracts.providers.tally import Tally
@@ -73,8 +74,7 @@ class Comparison:
         for place, tally in tallies.items():
             tallies[place] = yield from self._at_one_block(tally)
         yield from self._collect(list(tallies.values()))
-        for tally in tallies.values():
-            self._blame(tally)
+        yield from self._blame(list(tallies.values()))
         if differing:  # Only one, so that a provider cannot multiply the calls.
             yield from self._check_lag(differing[0])
         found = []
@@ -110,13 +110,12 @@ class Comparison:
             return tally
         return Tally((method, [*parameters[:-1], head["result"]["number"]]))
 
-    @staticmethod
-    def _blame(tally: Tally) -> None:
-        if not is_estimate(tally.call) and not depth_of(tally.call):
-            for member in tally.contradicted():
-                member.note_difference(tally.call[0])
-        for member, answer in tally.errors.items() if tally.agreed() else ():
-            member.rest(f"answers: {answer['error']['message']}")
+    def _blame(self, tallies: Sequence[Tally]) -> Asking[None]:
+        fixed = [one for one in tallies if not is_estimate(one.call) and not depth_of(one.call)]
+        yield from report_differences(fixed, self._ask)
+        for tally in tallies:
+            for member, answer in tally.errors.items() if tally.agreed() else ():
+                member.rest(f"answers: {answer['error']['message']}")
 
     def _check_lag(self, tally: Tally) -> Asking[None]:
         safe_block = max(self._known.newest.get(one, -1) for one in ("safe", "finalized"))
@@ -196,10 +195,9 @@ class Comparison:
             yield from self._collect([tally])
             agreed = tally.agreed()
             if agreed and agreed.get("result"):
-                self._blame(tally)
+                yield from self._blame([tally])
                 return agreed
-        for member in tally.contradicted():
-            member.note_difference(BLOCK)
+        yield from report_differences([tally], self._ask)
         raise _no_agreement(tally)
 
 

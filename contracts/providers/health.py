@@ -6,6 +6,8 @@ from typing import Final
 
 ALARM_SECONDS: Final = 900.0
 """A difference stays an alarm for so long, so that a single lie is noticed."""
+CORRECTIONS_MAX: Final = 4
+"""More corrected answers within that time are an alarm, too."""
 
 
 @dataclass
@@ -17,6 +19,8 @@ class Health:
     failure: str = ""
     """Why its last answer was not usable."""
     differed_at: float = float("-inf")
+    corrected_at: tuple[float, ...] = ()
+    """The recent differences that were gone when the call was repeated."""
 
     @property
     def differs(self) -> bool:

@@ -9,7 +9,7 @@ from quorumbook.config.chain_providers import provider_name
 from quorumbook.config.outgoing.messages import Answer as Reply
 from quorumbook.contracts.json_rpc import Answer, Call, JsonRpc, NodeError, Post
 from quorumbook.contracts.providers.answers import is_revert, quantity
-from quorumbook.contracts.providers.health import BY_URL, Health
+from quorumbook.contracts.providers.health import ALARM_SECONDS, BY_URL, CORRECTIONS_MAX, Health
 
 _Result = TypeVar("_Result")
 Asking = Generator[tuple[str, Post], Reply, _Result]
@@ -49,9 +49,14 @@ class Member:
         self.rests_until = time.monotonic() + REST_SECONDS
         self.health.failure = failure or self.health.failure
 
-    def note_difference(self, method: str) -> None:
-        """Raise the alarm that another provider has contradicted this one."""
-        self.health.differed_at = time.monotonic()
+    def note_difference(self, method: str, *, is_corrected: bool = False) -> None:
+        """Raise the alarm for a contradicted answer, unless it is one of a few corrected ones."""
+        health, now = self.health, time.monotonic()
+        if is_corrected:
+            recent = (one for one in health.corrected_at if now < one + ALARM_SECONDS)
+            health.corrected_at = (*recent, now)
+        if not is_corrected or len(health.corrected_at) > CORRECTIONS_MAX:
+            health.differed_at = now
         self.rest(f"answers {method} differently from another provider")
 
     def ask(

@@ -2,8 +2,9 @@
 
 import json
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from itertools import cycle
 from typing import Any
 
 import pytest
@@ -12,12 +13,13 @@ from quorumbook.config import ConfigError
 from quorumbook.config.chain_providers import AGREE_VARIABLE, must_agree, provider_urls
 from quorumbook.config.outgoing.messages import Answer
 from quorumbook.contracts.json_rpc import NodeError
-from quorumbook.contracts.providers.health import BY_URL
+from quorumbook.contracts.providers.health import ALARM_SECONDS, BY_URL
 from quorumbook.contracts.providers.provider_list import ProviderList
 from tests.support.settlement.rpc_provider import CannedResponse, Provider, refused
 
 HEAD = 10_000
 CALL = ("eth_call", [{"to": "0x01"}, "latest"])
+AT_HEAD = ("eth_call", [{"to": "0x01"}, hex(HEAD)])
 LATEST = ("eth_getBlockByNumber", ["latest", False])
 SEND = ("eth_sendRawTransaction", ["0x02"])
 DOWN = CannedResponse("", 502)
@@ -133,6 +135,59 @@ def test_two_that_differ_give_an_alarm_and_no_answer(*, needs_two: bool) -> None
     with pytest.raises(NodeError, match="differ about eth_call"):
         nodes.ask(CALL, needs_two=needs_two)
     assert nodes.alarms == [True, True]
+
+
+def _answering(results: Iterable[Any], method: str = "eth_call") -> Node:
+    """Return a node that gives these results first. Later calls return 0x01."""
+    node, left = Node(eth_call="0x01"), iter(results)
+    usual = node.answer
+    node.answer = lambda name, given: (
+        next(left, usual(name, given)) if name == method else usual(name, given)
+    )
+    return node
+
+
+@pytest.mark.parametrize("place", range(2))
+def test_wrong_answer_that_is_corrected_at_once_is_not_believed_and_no_alarm(place: int) -> None:
+    nodes = Nodes(*(_answering(["0xff"] * (at == place)) for at in range(3)))
+    assert nodes.ask(AT_HEAD) == "0x01"
+    assert not any(nodes.alarms)
+    assert "differently" in nodes.providers.health[place].failure
+
+
+@pytest.mark.parametrize("again", ["0x01", "0x02"])
+def test_answer_that_changes_at_all_providers_is_no_alarm(again: str) -> None:
+    """While anvil writes a block, it gives that block's state for the one before."""
+    nodes = Nodes(_answering(["0x01", again]), _answering(["0x02"]), _answering(["0x02"]))
+    nodes.ask(AT_HEAD)
+    assert not any(nodes.alarms)
+
+
+@pytest.mark.parametrize("others", [1, 2])
+def test_newest_block_that_was_just_replaced_is_no_alarm(others: int) -> None:
+    replaced = {"number": hex(HEAD), "hash": "0xff", "timestamp": hex(int(time.time()))}
+    nodes = Nodes(_answering([replaced], LATEST[0]), *(Node() for _ in range(others)), agree=True)
+    assert nodes.ask(LATEST)["hash"] == hex(HEAD)
+    assert not any(nodes.alarms)
+
+
+@pytest.mark.parametrize("again", ["0xff", "0xfe", None, refused(-1, "no")])
+def test_wrong_answer_that_is_not_corrected_is_an_alarm(again: Any) -> None:
+    nodes = Nodes(_answering(["0xff", again]), _answering([]), _answering([]))
+    assert nodes.ask(AT_HEAD) == "0x01"
+    assert nodes.alarms == [True, False, False]
+
+
+@pytest.mark.parametrize(("seconds", "is_alarm"), [(61, True), (ALARM_SECONDS / 3, False)])
+def test_frequent_corrections_are_an_alarm(
+    monkeypatch: pytest.MonkeyPatch, seconds: float, *, is_alarm: bool
+) -> None:
+    nodes = Nodes(_answering(cycle(["0xff", "0x01"])), _answering([]), _answering([]))
+    for turn in range(5):
+        monkeypatch.setattr(time, "monotonic", lambda now=turn * seconds: now)
+        assert not any(nodes.alarms)
+        assert nodes.ask(AT_HEAD) == "0x01"
+    assert nodes.alarms == [is_alarm, False, False]
 
 
 def test_provider_cannot_choose_an_old_state_while_another_is_down() -> None:

@@ -31,16 +31,10 @@ class Alert(NamedTuple):
     severity: str
 
     @property
-    def is_judged(self) -> bool:
-        """Whether it counts. While anvil writes a block, it contradicts itself about the last."""
-        is_of_anvil = self.name == "ProvidersDiffer" or "providers_differ" in self.subject
-        return not is_of_anvil and self.name not in OF_HARDWARE
-
-    @property
     def asks_for_a_person(self) -> bool:
         """Whether it calls somebody, or waits for `node accept`."""
         calls = self.severity == "critical" and self.name not in OF_AN_OUTAGE
-        return (calls and self.is_judged) or self.name == "NodeCannotConfirm"
+        return calls or self.name == "NodeCannotConfirm"
 
 
 @dataclass
@@ -112,8 +106,7 @@ class Record:
                 continue
             program = found[1] or name
             self.warnings[f"{program.rstrip('@-0123456789')}: {event}"] += 1
-            is_alarm = event.startswith(_ALARMS) and entry.get("alarm") != "providers_differ"
-            if level == "critical" or is_alarm:
+            if level == "critical" or event.startswith(_ALARMS):
                 self.other_asks.append(f"{program} logs {found[2]}")
 
     def asks(self) -> list[str]:
@@ -135,7 +128,7 @@ class Record:
             if payment.paid is None:
                 yield f"{payment.kind} {payment.name} has not arrived"
         for one in self.firings:
-            if one.cleared is None and one.alert.is_judged:
+            if one.cleared is None and one.alert.name not in OF_HARDWARE:
                 yield f"alert {one.alert.name} {one.alert.subject} has not cleared"
 
     def failures(self) -> Iterator[str]:

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 import msgspec
 
 from tests.unattended.events import EVENTS
-from tests.unattended.record import Event, Record
+from tests.unattended.record import OF_HARDWARE, Event, Record
 from tests.unattended.report import report
 from tests.unattended.site import SERVERS, Site
 from tests.unattended.traders import Trader
@@ -127,7 +127,7 @@ class Run:
         self._pending = [
             f"alert {one.name} {one.subject} is about to fire"
             for one, fires in alerts.items()
-            if not fires and one.is_judged
+            if not fires and one.name not in OF_HARDWARE
         ]
         for one in self.record.note_alerts([one for one in alerts if alerts[one]], time.time()):
             change = "fires" if one.cleared is None else "has cleared"

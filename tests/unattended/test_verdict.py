@@ -79,13 +79,6 @@ def test_logged_alarm_counts_once_the_launch_is_over(record: Record, event: str)
     assert ask.startswith("settler@2 logs")
 
 
-def test_alerts_of_the_shared_disk_and_of_anvil_are_only_reported(record: Record) -> None:
-    alerts = [Alert("SlowDisk", "a", "warning"), Alert("ProvidersDiffer", "a", "critical")]
-    record.note_alerts(alerts, 110)
-    assert "0:50 to the end ProvidersDiffer" in report(record)
-    assert not any(record.failures())
-
-
 def test_missing_double_and_untried_payments_fail_the_run(record: Record) -> None:
     deposit, series, _, withdrawal = record.payments
     deposit.paid, series.began, withdrawal.paid = None, 90, Decimal(10)

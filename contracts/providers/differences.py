@@ -1,0 +1,36 @@
+"""Repeats calls on which providers contradict each other, and reports those that still do.
+
+Providers are asked one after another. In between, the newest block may be replaced, or a node may
+be writing the next one. This raises alarms only: no repeated answer is believed.
+"""
+
+from collections.abc import Sequence
+
+from quorumbook.contracts.providers.member import Ask, Asking, Member
+from quorumbook.contracts.providers.tally import Tally
+
+
+def report_differences(tallies: Sequence[Tally], ask: Ask) -> Asking[None]:
+    """Note each contradicted provider. It takes at most one more request to each provider."""
+    again = {one: Tally(one.call) for one in tallies if one.contradicted()}
+    suspects = dict.fromkeys(member for one in again for member in one.contradicted())
+    if not all(one.health.differs for one in suspects):  # A known liar causes no more calls.
+        for member in dict.fromkeys(member for one in again for member in one.answers):
+            if answers := (yield from ask(member, [one.call for one in again])):
+                for tally, answer in zip(again.values(), answers, strict=True):
+                    tally.add(member, answer)
+    for member in suspects:
+        own = [one for one in again if member in one.contradicted()]
+        lasting = [one for one in own if not _agrees_now(member, one, again[one])]
+        member.note_difference((lasting or own)[0].call[0], is_corrected=not lasting)
+
+
+def _agrees_now(member: Member, first: Tally, second: Tally) -> bool:
+    """Return whether its second answer is one that another provider has given."""
+    content = second.content_of(member)
+    return content is not None and any(
+        tally.content_of(other) == content
+        for tally in (first, second)
+        for other in tally.answers
+        if other is not member
+    )
