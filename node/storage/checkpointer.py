@@ -63,10 +63,12 @@ class Checkpointer:
     def frozen_pages(self) -> int:
         """The number of pages in a checkpoint that nodes are encoding; 0 without one.
 
-        Other nodes may take longer, so it counts for up to twice this node's time.
+        Other nodes may take longer, so it counts for up to twice this node's time. It also counts
+        while the next one is deferred: other nodes have begun that, and this one may at any moment.
         """
         is_recent = self._commit is not None and self._now_ns() < self._all_encoded_ns
-        return self._frozen_pages if self._encoding is not None or is_recent else 0
+        counts = self._encoding is not None or is_recent or self._owed is not None
+        return self._frozen_pages if counts else 0
 
     def begin(self, checkpoint: Checkpoint, describe: Callable[[Checkpoint], SnapshotMeta]) -> None:
         """Start a frozen checkpoint; `describe` is called once its digests are known."""

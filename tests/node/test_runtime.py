@@ -203,6 +203,27 @@ def test_error_at_any_step_of_a_checkpoint_is_reported(
     assert [type(error) for error in errors] == [StrangeError]
 
 
+def test_frozen_pages_count_while_the_next_checkpoint_is_deferred(
+    venue: Venue, tmp_path: Path
+) -> None:
+    """The leader keeps its entries small by this number."""
+    store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
+
+    async def run() -> None:
+        checkpointer = Checkpointer(store, lambda *_: None, lambda _: None, lambda: 0)
+        checkpointer.begin(venue.freeze(), _describe)
+        pages = checkpointer.frozen_pages
+        await asyncio.sleep(0)  # The clock stands still, so one slice encodes all pages.
+        assert checkpointer.frozen_pages == 0
+        checkpointer.owe(lambda: None)
+        assert checkpointer.frozen_pages == pages > 0
+        await checkpointer.finish()
+        assert checkpointer.frozen_pages == 0
+
+    asyncio.run(run())
+    store.close()
+
+
 def test_dropped_journal_tail_and_outdated_journal_are_logged_at_start() -> None:
     journal = SimpleNamespace(dropped_bytes=7)
     replica = SimpleNamespace(journal=journal, may_have_lost_votes=True, term=4)
