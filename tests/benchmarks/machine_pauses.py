@@ -40,13 +40,29 @@ while not select.select([sys.stdin], [], [], 0.001)[0]:
     last = now
 print(json.dumps(pauses))
 """
+_WATCH_DISK: Final = f"""
+import contextlib, json, os, select, sys, tempfile, time
+with contextlib.suppress(PermissionError):
+    os.sched_setscheduler(0, os.SCHED_FIFO, os.sched_param(1))
+syncs, file = [], tempfile.TemporaryFile()
+while not select.select([sys.stdin], [], [], 0.02)[0]:
+    began = time.monotonic_ns()
+    os.pwrite(file.fileno(), b"x", 0)
+    os.fdatasync(file.fileno())
+    if (now := time.monotonic_ns()) - began > {PAUSE_NS}:
+        syncs.append((began, now))
+print(json.dumps(syncs))
+"""
 
 
 @contextmanager
-def watching_pauses() -> Iterator[list[tuple[int, int]]]:
-    """Yield a list that afterwards has the start and end of each pause, by the monotonic clock."""
+def watching_pauses(*, of_disk: bool = False) -> Iterator[list[tuple[int, int]]]:
+    """Yield a list that afterwards has the start and end of each pause, by the monotonic clock.
+
+    A pause of the disk is a slow sync of one byte. The measured programs may have caused it.
+    """
     pauses: list[tuple[int, int]] = []
-    command = [sys.executable, "-c", _WATCH]
+    command = [sys.executable, "-c", _WATCH_DISK if of_disk else _WATCH]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as watcher:
         yield pauses
         pauses.extend(map(tuple, json.loads(watcher.communicate()[0])))

@@ -138,7 +138,7 @@ def measure(deployment: Deployment) -> dict[str, float]:
     await_quiet_disk()
     term, snapshots = await_leader(deployment).term, snapshots_of(deployment)
     before = large_files(deployment)
-    with watching_pauses() as pauses:
+    with watching_pauses() as pauses, watching_pauses(of_disk=True) as syncs:
         deliveries = uvloop.run(send(deployment, load, COMMANDS, rate))
     for old, new in zip(before, large_files(deployment), strict=True):
         assert old - new, "the run was too short for a deletion"
@@ -156,6 +156,8 @@ def measure(deployment: Deployment) -> dict[str, float]:
         "longest_gap_ms": (gaps[0][1] - gaps[0][0]) / 1e6,
         "longest_gap_beyond_machine_pauses_ms": max(without_pauses(one, pauses) for one in gaps)
         / 1e6,
+        "longest_gap_beyond_slow_syncs_ms": max(without_pauses(one, syncs) for one in gaps) / 1e6,
+        "longest_sync_ms": max((to - since for since, to in syncs), default=0) / 1e6,
         "machine_pauses": len(pauses),
         "longest_machine_pause_ms": max((to - since for since, to in pauses), default=0) / 1e6,
         "elections": await_leader(deployment).term - term,
