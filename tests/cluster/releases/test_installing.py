@@ -46,7 +46,14 @@ def test_changed_package_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     with zipfile.ZipFile(wheel, "w") as packed:
         packed.writestr("tool-1.dist-info/METADATA", "Name: tool\nVersion: 1\n")
     lock = f"tool==1 --hash=sha256:{hashlib.sha256(wheel.read_bytes()).hexdigest()}\n"
-    files = {name: (ROOT / name).read_text() for name in ("Makefile", "pyproject.toml", "setup.py")}
+    names = (
+        "Makefile",
+        "pyproject.toml",
+        "setup.py",
+        "node/_compiler_hints.py",
+        "node/_prefetch.h",
+    )
+    files = {name: (ROOT / name).read_text() for name in names}
     commit_release(tmp_path / "source", "1", {**files, "config/requirements/build.txt": lock})
     with zipfile.ZipFile(wheel, "a") as packed:
         packed.writestr("tool.py", "changed = True")
