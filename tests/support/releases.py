@@ -29,6 +29,7 @@ def commit_release(checkout: Path, version: str, files: Mapping[str, str] | None
         unwanted = shutil.ignore_patterns("__pycache__")
         shutil.copytree(ROOT / name, checkout / name, ignore=unwanted, dirs_exist_ok=True)
     for name, text in {"Makefile": _MAKEFILE, "VERSION": version, **(files or {})}.items():
+        (checkout / name).parent.mkdir(exist_ok=True)
         (checkout / name).write_text(text)
     git = ["git", "-C", str(checkout), "-c", "user.name=Test", "-c", "user.email=test@example.org"]
     for words in ("init", "add --all", f"commit --no-gpg-sign -m {version}", f"tag {version}"):
