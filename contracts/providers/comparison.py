@@ -112,7 +112,8 @@ class Comparison:
 
     def _blame(self, tallies: Sequence[Tally]) -> Asking[None]:
         fixed = [one for one in tallies if not is_estimate(one.call) and not depth_of(one.call)]
-        yield from report_differences(fixed, self._ask)
+        if retracted := (yield from report_differences(fixed, self._ask)):
+            raise _no_agreement(retracted[0])
         for tally in tallies:
             for member, answer in tally.errors.items() if tally.agreed() else ():
                 member.rest(f"answers: {answer['error']['message']}")

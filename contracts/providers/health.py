@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Final
 
 ALARM_SECONDS: Final = 900.0
-"""A difference stays an alarm for so long, so that a single lie is noticed."""
+"""A difference stays an alarm for so long, so that somebody notices it."""
 CORRECTIONS_MAX: Final = 4
 """More corrected answers within that time are an alarm, too."""
 

@@ -159,8 +159,22 @@ def test_wrong_answer_that_is_corrected_at_once_is_not_believed_and_no_alarm(pla
 def test_answer_that_changes_at_all_providers_is_no_alarm(again: str) -> None:
     """While anvil writes a block, it gives that block's state for the one before."""
     nodes = Nodes(_answering(["0x01", again]), _answering(["0x02"]), _answering(["0x02"]))
-    nodes.ask(AT_HEAD)
+    assert nodes.ask(AT_HEAD) == "0x01", "the retracted answer was used"
     assert not any(nodes.alarms)
+
+
+def test_liar_that_corrects_itself_does_not_leave_the_alarm_to_the_other() -> None:
+    nodes = Nodes(_answering(["0xff"]), _answering(["0x01", refused(-1, "no")]), Node(fails=DOWN))
+    assert nodes.ask(AT_HEAD) == "0x01"
+    assert nodes.alarms == [True, True, False]
+
+
+def test_corrected_answer_does_not_prolong_an_alarm(monkeypatch: pytest.MonkeyPatch) -> None:
+    nodes = Nodes(_answering(["0xff"] * 3), _answering([]), _answering([]))
+    for seconds, is_alarm in ((0, True), (ALARM_SECONDS - 1, True), (ALARM_SECONDS + 1, False)):
+        monkeypatch.setattr(time, "monotonic", lambda now=seconds: now)
+        assert nodes.ask(AT_HEAD) == "0x01"
+        assert nodes.alarms == [is_alarm, False, False]
 
 
 @pytest.mark.parametrize("others", [1, 2])
