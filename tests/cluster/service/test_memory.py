@@ -1,10 +1,14 @@
 """A running program returns the memory that it no longer uses."""
 
+import asyncio
+import gc
 import platform
 import subprocess
 import sys
 
 import pytest
+
+from quorumbook.cluster.service import memory
 
 pytestmark = pytest.mark.integration
 
@@ -35,3 +39,23 @@ asyncio.run(running.until_stopped(work, None, None))
 @pytest.mark.skipif(platform.libc_ver()[0] != "glibc", reason="needs glibc")
 def test_old_garbage_between_used_blocks_goes_back_to_the_system() -> None:
     subprocess.run([sys.executable, "-c", PROGRAM], check=True)
+
+
+def test_program_with_many_objects_is_not_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
+    collections: list[None] = []
+    gc.collect()
+    monkeypatch.setattr(gc, "collect", lambda: collections.append(None))
+    monkeypatch.setattr(memory, "EVERY_SECONDS", 0)
+
+    async def run() -> None:
+        task = asyncio.create_task(memory.keep_freeing_memory())
+        await asyncio.sleep(0)
+        objects = [object() for _ in range(2 * memory.NEW_OBJECTS_MAX)]
+        await asyncio.sleep(0)
+        assert not collections
+        objects.clear()
+        await asyncio.sleep(0)
+        assert collections
+        task.cancel()
+
+    asyncio.run(run())
