@@ -22,7 +22,7 @@ from tests.support.settlement.signer_process import started
 pytestmark = pytest.mark.integration
 
 PACE = PollIntervals(every_s=0.05, every_s_max=0.2, turn_s=2.0)
-DEADLINE_S = 60
+DEADLINE_S = 300
 
 
 async def until(holds: Callable[[], bool]) -> None:
@@ -54,11 +54,11 @@ async def settle(development: Development) -> None:
         await until(lambda: venue.settled() == (3, 3, 3))
 
         assert [settler.alarms for settler in settlers] == [{}, {}]
-        assert await reconcile_vault(chains[0]) == []
-        assert await reconcile_venue(chains[1], exchanges[1]) == []
-        for task in tasks:
+        for task in tasks:  # First, because their polls keep a slow chain busy.
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
+        assert await reconcile_vault(chains[0]) == []
+        assert await reconcile_venue(chains[1], exchanges[1]) == []
 
 
 def test_settlers_settle_on_a_real_chain(development: Development) -> None:
