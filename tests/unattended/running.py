@@ -44,7 +44,9 @@ class Run:
         """Begin the record."""
         self.record: Final = Record(time.time())
         self._site, self._plan, self._tell = site, plan, tell
-        self._traders = [Trader(site, self.record, number) for number in range(_TRADERS)]
+        self._traders = [
+            Trader(site, self.record, number, plan.length) for number in range(_TRADERS)
+        ]
         self._ends = threading.Event()
         self._pending: list[str] = []
 

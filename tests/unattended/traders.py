@@ -18,6 +18,8 @@ from tests.unattended.services import PERIOD_SECONDS, WINNER
 from tests.unattended.site import Site
 
 _MICRO: Final = 10**6
+_WITHDRAWALS: Final = 20
+"""Of each trader in a run. The exchange allows 24 a day, and one must follow the last event."""
 _MONEY_SECONDS: Final = 60
 """From one deposit or withdrawal to the next."""
 _CHECK_SECONDS: Final = 15
@@ -54,8 +56,9 @@ class _ProxiedBrowser(Browser):
 class Trader:
     """Buys one outcome from the market maker. It logs in once, so the login must last."""
 
-    def __init__(self, site: Site, record: Record, number: int) -> None:
+    def __init__(self, site: Site, record: Record, number: int, run_seconds: float) -> None:
         """Make a wallet without money."""
+        self._withdrawal_seconds = max(_MONEY_SECONDS, int(run_seconds / _WITHDRAWALS))
         self.is_active = True
         """If not, it only waits for its payments."""
         self._site, self._record, self._number = site, record, number
@@ -85,7 +88,7 @@ class Trader:
                 self._check()
             if self.is_active:
                 self._buy()
-            if self.is_active and self._is_due("withdrawal", _MONEY_SECONDS):
+            if self.is_active and self._is_due("withdrawal", self._withdrawal_seconds):
                 amount = self._new_amount(10)
                 self._write("/v1/withdrawals", amount=str(amount))
                 self._payment("withdrawal", amount).due = amount
