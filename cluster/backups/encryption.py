@@ -42,6 +42,10 @@ class EncryptedFiles(Files):
         """Return all files below a folder, with their sizes in the store."""
         return self._files.below(folder)
 
+    def scan(self, folder: str) -> Iterator[StoredFile]:
+        """Yield the same one by one."""
+        return self._files.scan(folder)
+
     def parts(self, name: str) -> Iterator[bytes]:
         """Yield a file's plain content. Raises ForgedFileError, at the latest at its end."""
         parts, head = self._files.parts(name), b""

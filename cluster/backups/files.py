@@ -59,6 +59,10 @@ class Files(ABC):
     def below(self, folder: str) -> list[StoredFile]:
         """Return all files below a folder, sorted by name."""
 
+    def scan(self, folder: str) -> Iterator[StoredFile]:
+        """Yield the same one by one, for large folders. Not every S3 server sorts them."""
+        return iter(self.below(folder))
+
     @abstractmethod
     def parts(self, name: str) -> Iterator[bytes]:
         """Yield the content of a file of any size. Raises MissingFileError."""
@@ -98,20 +102,24 @@ class FolderFiles(Files):
 
     def below(self, folder: str) -> list[StoredFile]:
         """Return all files below a folder, sorted by name."""
+        return sorted(self.scan(folder))
+
+    def scan(self, folder: str) -> Iterator[StoredFile]:
+        """Yield the same one by one. Only their names are in memory together."""
         self._root.stat()
-        found = []
-        with suppress(FileNotFoundError), os.scandir(self._root / folder) as entries:
-            for entry in entries:
-                name = f"{folder}/{entry.name}"
-                with suppress(FileNotFoundError):  # Another node's program has deleted it.
-                    # Through a link, the expiry of a backup would delete files anywhere.
-                    if entry.is_dir(follow_symlinks=False):
-                        found += self.below(name)
-                    else:
-                        found.append(
-                            StoredFile(name, entry.stat().st_size, entry.stat().st_mtime_ns)
-                        )
-        return sorted(found)
+        path, names = self._root / folder, []
+        with suppress(FileNotFoundError), os.scandir(path) as entries:
+            # Through a link, the expiry of a backup would delete files anywhere.
+            names = sorted(
+                f"{one.name}/" if one.is_dir(follow_symlinks=False) else one.name for one in entries
+            )
+        for name in names:
+            with suppress(FileNotFoundError):  # Another node's program has deleted it.
+                if name.endswith("/"):
+                    yield from self.scan(f"{folder}/{name[:-1]}")
+                else:
+                    found = (path / name).stat()
+                    yield StoredFile(f"{folder}/{name}", found.st_size, found.st_mtime_ns)
 
     def parts(self, name: str) -> Iterator[bytes]:
         """Yield a file's content."""

@@ -86,20 +86,20 @@ class LogCopy:
         if not self.is_same_log or time.monotonic() < self._check_at:
             return
         self.binding.require_in_place()
-        last, segments = self.last_index, self._files.good_segments()
+        last, ranges = self.last_index, ranges_of(self._files.scan())
         backups = self._store.backups()
         first = backups[0].snapshot_index + 1 if backups else self.first_index
-        gaps = gaps_in(ranges_of(segments), max(first, 1), last)
+        gaps = gaps_in(ranges, max(first, 1), last)
         if not set(gaps) <= set(self._lost):
-            segments = sorted([*segments, *self._fill(gaps)])
+            ranges = sorted(ranges + ranges_of(self._fill(gaps)))
             self.binding.require_in_place()
-            gaps = self._lost = gaps_in(ranges_of(segments), max(first, 1), last)
+            gaps = self._lost = gaps_in(ranges, max(first, 1), last)
         with self._changing:
             if self.first_index <= last:  # Or else `copy` has just found a later gap.
                 self.first_index = gaps[-1][1] + 1 if gaps else min(first, self.first_index)
         if self._files.fault:
             raise StoreError(f"{self._files.fault}. Find out who did, and then delete the file")
-        self._check_at = time.monotonic() + len(segments) // _FILES_CHECKED_A_SECOND
+        self._check_at = time.monotonic() + self._files.file_count // _FILES_CHECKED_A_SECOND
 
     def _fill(self, gaps: list[tuple[int, int]]) -> list[Segment]:
         tail, added = LogTail(self._node), []

@@ -70,12 +70,15 @@ class S3Files(Files):
 
     def below(self, folder: str) -> list[StoredFile]:
         """Return all files below a folder, sorted by name."""
+        return sorted(self.scan(folder))
+
+    def scan(self, folder: str) -> Iterator[StoredFile]:
+        """Yield the same one by one, in the server's order."""
         with self._explained("list", folder):
-            return sorted(
-                StoredFile(one["path"], one["size"], nanoseconds_of(one["last_modified"]))
-                for page in self._store.list(folder, chunk_size=1_000)
-                for one in page
-            )
+            # The chunks only divide the server's pages: they cause no further requests.
+            for chunk in self._store.list(folder, chunk_size=50):
+                for one in chunk:
+                    yield StoredFile(one["path"], one["size"], nanoseconds_of(one["last_modified"]))
 
     def parts(self, name: str) -> Iterator[bytes]:
         """Yield a file in parts: the time limit of a request includes its whole answer."""

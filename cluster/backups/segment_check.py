@@ -1,5 +1,9 @@
 """Finds the files of a store's log that a restore would refuse, while the backups run."""
 
+from array import array
+from bisect import bisect_left
+from collections.abc import Iterator
+
 import structlog
 
 from quorumbook.cluster.backups.files import DamagedFileError, MissingFileError, StoredFile
@@ -18,12 +22,15 @@ class SegmentCheck:
         self._store = store
         self._written: set[str] = set()
         self._faults: dict[StoredFile, str] = {}
-        """For each file of the last listing; "" if nothing is known against it."""
+        self._good = array("q")
+        """Sorted hashes of the names, sizes and dates of the good files: 8 bytes for each."""
+        self.file_count = 0
+        """Of the last listing."""
 
     @property
     def fault(self) -> str:
         """Return what is wrong with the first such file; "" if there is none."""
-        return next(filter(None, self._faults.values()), "")
+        return self._faults[min(self._faults)] if self._faults else ""
 
     def note_written(self, segment: Segment) -> None:
         """Spare the download of a file."""
@@ -32,20 +39,33 @@ class SegmentCheck:
 
     def good_segments(self) -> list[Segment]:
         """List the log, without the files that do not count."""
-        listed = self._store.segment_files()
-        if self._store.key is None:
-            return list(listed)
-        needed_after, faults = self._store.newest_snapshot_index(), {}
-        for segment, file in listed.items():
+        return sorted(self.scan())
+
+    def scan(self) -> Iterator[Segment]:
+        """Yield the same one by one, in any order. `fault` changes after the last."""
+        needed_after = self._store.newest_snapshot_index() if self._store.key else None
+        good, faults, self.file_count = array("q"), {}, 0
+        for segment, file in self._store.scan_log():
+            self.file_count += 1
+            is_needed = needed_after is not None and segment.last > needed_after
+            # Python hashes text with a secret key, so a forger cannot aim for a known hash.
+            digest, fault = hash(repr(file)), self._faults.get(file, "")
             if segment.name in self._written:
                 self._written.discard(segment.name)
-                faults[file] = ""
-            elif file in self._faults:
-                faults[file] = self._faults[file]
-            elif segment.last > needed_after:
-                faults[file] = self._fault_of(segment)
-        self._faults = faults
-        return [segment for segment, file in listed.items() if not faults.get(file)]
+                fault = ""
+            elif is_needed and not fault and not self._was_good(digest):
+                fault = self._fault_of(segment)
+            if fault:
+                faults[file] = fault
+                continue
+            if is_needed:
+                good.append(digest)
+            yield segment
+        self._good, self._faults = array("q", sorted(good)), faults
+
+    def _was_good(self, digest: int) -> bool:
+        place = bisect_left(self._good, digest)
+        return digest in self._good[place : place + 1]
 
     def _fault_of(self, segment: Segment) -> str:
         try:

@@ -17,8 +17,8 @@ from quorumbook.node.confirmation.statement import quorum_of, reached_by, read_s
 
 def statement_files(store: Store) -> list[tuple[int, str]]:
     """Return the highest log index and the name of each file, in order."""
-    found = (STATEMENTS_NAME.fullmatch(file.name) for file in store.files.below(STATEMENTS))
-    return [(int(one[1]), one[0]) for one in found if one]
+    found = (STATEMENTS_NAME.fullmatch(file.name) for file in store.files.scan(STATEMENTS))
+    return sorted((int(one[1]), one[0]) for one in found if one)
 
 
 def add_statements(store: Store, last_index: int, signed: Sequence[bytes]) -> None:

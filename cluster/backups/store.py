@@ -2,7 +2,7 @@
 
 import os
 import zlib
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Final
@@ -280,15 +280,17 @@ class Store:
 
     def segments(self) -> list[Segment]:
         """Return the files of the log by their first index. Those of two nodes overlap."""
-        return list(self.segment_files())
+        return sorted(segment for segment, _ in self.scan_log())
 
     def segment_files(self) -> dict[Segment, StoredFile]:
         """Return the same with their sizes and dates."""
-        return {
-            Segment(int(found[1]), int(found[2]), file.name): file
-            for file in self.files.below(LOG)
-            if (found := SEGMENT_NAME.fullmatch(file.name))
-        }
+        return dict(sorted(self.scan_log()))
+
+    def scan_log(self) -> Iterator[tuple[Segment, StoredFile]]:
+        """Yield the same one by one, in any order. Five nodes write 600,000 in two weeks."""
+        for file in self.files.scan(LOG):
+            if found := SEGMENT_NAME.fullmatch(file.name):
+                yield Segment(int(found[1]), int(found[2]), file.name), file
 
     def add_segment(self, entries: Sequence[JournalEntry]) -> Segment:
         """Upload entries whose indexes have no gap."""
@@ -412,13 +414,18 @@ def open_files(address: str, environment: Mapping[str, str] = os.environ) -> Fil
 
 def ranges_of(segments: Iterable[Segment]) -> list[tuple[int, int]]:
     """Return first and last index of each stretch of the log that has no gap."""
-    ranges: list[tuple[int, int]] = []
-    for one in segments:
-        if ranges and one.first <= ranges[-1][1] + 1:
-            ranges[-1] = (ranges[-1][0], max(ranges[-1][1], one.last))
+    # The first pass leaves little to sort if the files come in order, as they usually do.
+    return _merged(sorted(_merged((one.first, one.last) for one in segments)))
+
+
+def _merged(ranges: Iterable[tuple[int, int]]) -> list[tuple[int, int]]:
+    merged: list[tuple[int, int]] = []
+    for first, last in ranges:
+        if merged and merged[-1][0] <= first <= merged[-1][1] + 1:
+            merged[-1] = (merged[-1][0], max(merged[-1][1], last))
         else:
-            ranges.append((one.first, one.last))
-    return ranges
+            merged.append((first, last))
+    return merged
 
 
 def gaps_in(ranges: Iterable[tuple[int, int]], first: int, last: int) -> list[tuple[int, int]]:
