@@ -29,7 +29,8 @@ def report_differences(tallies: Sequence[Tally], ask: Ask) -> Asking[list[Tally]
 
 def _is_retracted(first: Tally, second: Tally) -> bool:
     majority = (one for one in first.answers if one not in first.dissenters())
-    return any(second.content_of(one) not in (None, first.content_of(one)) for one in majority)
+    repeating = (one for one in majority if one in second.answers)  # `null` is an answer too.
+    return any(second.content_of(one) != first.content_of(one) for one in repeating)
 
 
 def _is_corrected(first: Tally, second: Tally) -> bool:

@@ -163,6 +163,14 @@ def test_answer_that_changes_at_all_providers_is_no_alarm(again: str) -> None:
     assert not any(nodes.alarms)
 
 
+def test_block_that_one_of_two_no_longer_has_is_not_used() -> None:
+    replaced = {"number": hex(HEAD), "hash": "0xff", "timestamp": hex(int(time.time()))}
+    liar, honest = (_answering(one, LATEST[0]) for one in (cycle([replaced]), [replaced, None]))
+    nodes = Nodes(liar, Node(), honest)
+    assert nodes.ask((LATEST[0], [hex(HEAD), False]))["hash"] == hex(HEAD)
+    assert nodes.alarms[0]
+
+
 def test_liar_that_corrects_itself_does_not_leave_the_alarm_to_the_other() -> None:
     nodes = Nodes(_answering(["0xff"]), _answering(["0x01", refused(-1, "no")]), Node(fails=DOWN))
     assert nodes.ask(AT_HEAD) == "0x01"
