@@ -61,6 +61,8 @@ class Services:
         self._first_second = int(time.time()) - 86_400
         self._cents, self._random = [300_000], random.Random(0)
         self._ends = threading.Event()
+        self._answering: set[asyncio.Task[None]] = set()
+        """The event loop has only weak references to its tasks."""
 
     def cents_at(self, second: int) -> int:
         """Return the price, a random walk."""
@@ -141,6 +143,8 @@ class Services:
         with closing(to_client), suppress(OSError, RuntimeError, asyncio.CancelledError):
             chain, to_chain = await asyncio.open_connection("127.0.0.1", CHAIN_PORT)
             answering = asyncio.create_task(answer())
+            self._answering.add(answering)
+            answering.add_done_callback(self._answering.discard)
             with closing(to_chain):
                 while chunk := await client.read(1 << 16):
                     if port != _PORTS[0] or self.first_provider == "works":
