@@ -17,6 +17,7 @@ from tests.released.web.databases import web_address
 from tests.released.whole_upgrade import backups, markets, steps
 from tests.released.whole_upgrade.balances import Balances
 from tests.released.whole_upgrade.traders import Traders
+from tests.support.installations import write_version
 from tests.support.web.browser import Wallet
 from tests.support.web.play_exchange import CURRENCY, await_grant
 
@@ -49,6 +50,7 @@ def run(old: Installed, new: Installed, work: Path, rate: int, report: Report) -
             balances = Balances(cluster, at_cost=True)
             with traders.running(old, new):
                 _pull(checkout, new.sources)
+                write_version(work / "server", new.sources)
                 _upgrade(cluster, report)
                 check("the old API key trades", lambda: steps.key_trades(traders))
             check("every account has what it had", lambda: balances.require_same(cluster))
