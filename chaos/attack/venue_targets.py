@@ -20,7 +20,7 @@ from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE
+from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, NEWEST_RULES
 from quorumbook.node.domain.replies import REPLY_CODE, REPLY_SIZE
 from quorumbook.node.engine.snapshot.checkpoint import digests
 from quorumbook.node.engine.venue import Venue
@@ -42,7 +42,8 @@ class AttackedVenue:
 
     def __init__(self) -> None:
         """Set up three accounts with money, three open markets, a few orders."""
-        self.venue = Venue(Genesis(b"attacked venue..", 0, OPERATOR_KEY, default_limits()))
+        genesis = Genesis(b"attacked venue..", 0, OPERATOR_KEY, default_limits(), NEWEST_RULES)
+        self.venue = Venue(genesis)
         self.next_sequence = 1
         self.executed: list[tuple[int, bytes]] = []
         opening = encode_session_open(OPERATOR_KEY, _WINDOW, bytes(32), bytes(64))
