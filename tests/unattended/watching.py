@@ -11,6 +11,7 @@ from typing import Any, Final
 from urllib.parse import quote
 
 from quorumbook.cluster.machines.placement import PROMETHEUS_PORT
+from quorumbook.node.confirmation.history import POINTS_KEPT
 from quorumbook.node.machine import DIGESTS_KEPT
 from tests.support.namespaces.hosts import DATABASE
 from tests.unattended.growth import Sample
@@ -20,10 +21,12 @@ BUFFERED_BYTES: Final = (
     "quorumbook_event_journal_bytes + quorumbook_journal_bytes"
     " + 180 * (quorumbook_last_index - quorumbook_checkpoint_index)"
     f" + 170 * clamp_max(quorumbook_last_index, {DIGESTS_KEPT})"
+    f" + 96 * clamp_max(quorumbook_last_index, {POINTS_KEPT})"
 )
 """A node's events and log, the Python objects of each entry, and those of the last digests.
 
-Nodes under a steady load took 186 and 173 bytes for these objects.
+Nodes under a steady load took 186 and 173 bytes for these objects. With signed commands, a node
+also keeps the last points of its history, each a tuple of 64 bytes and an integer of 32.
 """
 
 
