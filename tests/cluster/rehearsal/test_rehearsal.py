@@ -16,6 +16,7 @@ from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC
 from tests.support.terminal import Terminal
 
 
+@pytest.mark.integration
 def test_nothing_real_stays_in_its_file(tmp_path: Path) -> None:
     names = "proxy database recorder prometheus scheduler maker claimer payer audit resolvers"
     hosts = "".join(f'{name} = "192.0.2.{n}"\n' for n, name in enumerate(names.split(), 20))
