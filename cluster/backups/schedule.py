@@ -33,7 +33,7 @@ LATE_SECONDS: Final = 120.0
 _LOOK_SECONDS: Final = 60.0
 """Between two looks at the store for its newest backup and trial."""
 _AGAIN_SECONDS: Final = 3_600.0
-"""After which a backup that lacks the database is repeated."""
+"""After which a backup that lacks the database is repeated, unless that returns sooner."""
 _RETRY_SECONDS_MAX: Final = 300.0
 _STATED_SECONDS: Final = 15.0
 _STOP_SECONDS: Final = 10.0
@@ -82,6 +82,7 @@ class Schedule:
         self._untried_since: float | None = None
         self._has_locked_backups = False
         self._lacks_database = ""
+        self._awaits_database_since = math.inf
         self._expiry_due_for: Backup | None = None
         """The newest backup, until those that it makes unnecessary are deleted."""
         self._stopping = threading.Event()
@@ -96,8 +97,9 @@ class Schedule:
             self._log_job,
             Job("check", self.log.check, periods.log, _LOOK_SECONDS),
         ]
+        self._database_job = Job("database", self._copy_tables, periods.database, periods.database)
         if database is not None:
-            self.jobs.append(Job("database", self._copy_tables, periods.database, periods.database))
+            self.jobs.append(self._database_job)
         self._backup_job = Job("backup", self._back_up_if_due, look_seconds, _RETRY_SECONDS_MAX)
         self._expiry_job = Job("expiry", self._expire, look_seconds, _RETRY_SECONDS_MAX)
         self._report_job = Job("report", self._report, _REPORT_SECONDS, 1)
@@ -291,12 +293,15 @@ class Schedule:
     def _is_database_due(self) -> bool:
         """Return whether the recent backups lack the database, as those of other nodes may."""
         if self._lacks_database:
-            return self.backup_age_seconds >= _AGAIN_SECONDS
+            return self._has_database_returned() or self.backup_age_seconds >= _AGAIN_SECONDS
         return self._database is not None and self._tables_age.seconds >= self.periods.backup
+
+    def _has_database_returned(self) -> bool:
+        return self._database_job.done_at > self._awaits_database_since
 
     def _back_up(self) -> None:
         began, contents = time.monotonic(), Contents(self._database)
-        was_needed = self._statements.needs_backup
+        was_needed, had_returned = self._statements.needs_backup, self._has_database_returned()
         with TemporaryDirectory(dir=self._scratch) as scratch:
             manifest = back_up_live(self._node, Path(scratch, "backup"), contents)
             self.log.binding.require_in_place()
@@ -310,6 +315,9 @@ class Schedule:
             seconds=round(time.monotonic() - began, 1),
         )
         self._lacks_database = contents.failure and f"it lacks the database: {contents.failure}"
+        # If it failed although the database answers, as without room, it would fail again at once.
+        is_awaited = contents.failure and not had_returned
+        self._awaits_database_since = time.monotonic() if is_awaited else math.inf
         self._expiry_due_for = backup
 
     def _expire(self) -> None:

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.client.history.database import open_database
+from quorumbook.client.history.database import DatabaseError, open_database
+from quorumbook.cluster.backups import contents
 from quorumbook.cluster.backups.schedule import work_folder
 from quorumbook.cluster.backups.store import Store
 from quorumbook.cluster.output.failure import DeploymentError
@@ -122,3 +123,31 @@ def test_second_program_for_one_node_is_refused(tmp_path: Path) -> None:
         work_folder(tmp_path),
     ):
         pass
+
+
+def test_backup_is_repeated_as_soon_as_a_late_database_answers(
+    node: GrowingNode, store: Store, tmp_path: Path
+) -> None:
+    node.grow(10)
+    schedule = node.schedule(store, str(tmp_path / "late.db"))
+    assert all(round_of(schedule).startswith("database: ") for _ in range(2))
+    assert len(store.backups()) == 1
+
+    open_database(tmp_path / "late.db").close()
+    assert [round_of(schedule) for _ in range(2)] == ["", ""]
+    _, repeated = store.backups()
+    assert contents.TABLES_FILE in {one.path for one in store.manifest(repeated).files}
+
+
+def test_backup_without_room_for_the_database_is_repeated_only_once(
+    node: GrowingNode, store: Store, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def fail(*_: object) -> None:
+        raise DatabaseError("no room")
+
+    monkeypatch.setattr(contents, "copy_tables", fail)
+    open_database(tmp_path / "large.db").close()
+    node.grow(10)
+    schedule = node.schedule(store, str(tmp_path / "large.db"))
+    assert {round_of(schedule) for _ in range(5)} == {"backup: it lacks the database: no room"}
+    assert len(store.backups()) == 2
