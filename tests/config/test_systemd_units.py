@@ -6,6 +6,7 @@ import shlex
 import shutil
 import signal
 import subprocess
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -301,7 +302,8 @@ def as_ordinary_user(command: list[str], trace: Path, folder: Path) -> list[str]
     if os.geteuid() != 0:
         return command
     for path in (trace, folder, *folder.rglob("*")):
-        os.chown(path, NOBODY, NOBODY)
+        with suppress(FileNotFoundError):  # A running node has renamed its temporary file.
+            os.chown(path, NOBODY, NOBODY)
     reading = "dac_read_search"
     return [
         *("setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "--no-new-privs"),
