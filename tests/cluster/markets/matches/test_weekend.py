@@ -27,6 +27,8 @@ HOME, DRAW, AWAY = [10_000, 0, 0], [0, 10_000, 0], [0, 0, 10_000]
 THIRDS = [3_333, 3_334, 3_333]
 FIRST_START, PLAYING, WAIT, WINDOW = 240, 20, 120, 150
 PATIENCE_SECONDS = 900.0
+BUYING_SECONDS = 20
+"""Between two kills. Each order waits a second, so 400 markets would last into the payouts."""
 
 
 @contextmanager
@@ -88,8 +90,9 @@ async def prices(client: Client) -> dict[int, list[int | None]]:
 
 async def buy(client: Client, bought: dict[int, int]) -> None:
     """Buy a share of YES from the maker wherever there is none yet, and note its cost."""
+    end = time.monotonic() + BUYING_SECONDS
     for one in await client.queries.markets():
-        if one.state == MarketState.OPEN and one.number not in bought:
+        if one.state == MarketState.OPEN and one.number not in bought and time.monotonic() < end:
             before = await client.queries.account()
             with suppress(RejectedError):
                 reply = await client.orders.place(
