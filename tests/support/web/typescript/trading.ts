@@ -122,6 +122,7 @@ async function streams(network: Network): Promise<void> {
   await until(() => levels.includes('bid,0.4,8') && events.length >= 4);
   await alice.post('/v1/orders', { body: { ...order, price: '0.5' } });
 
+  await until(() => stream.isLive); // Before the first heartbeat, `isLive` would not show the cut.
   network.cut();
   await until(async () => !stream.isLive && (await openOrders()).length === 1); // That of the stream is cancelled.
   await assert.rejects(stream.place(order), { status: 'refused', code: 'not_connected' });
