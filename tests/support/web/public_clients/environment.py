@@ -27,10 +27,13 @@ class Environment:
         wanted = "\n".join([sys.version, str(interpreter), *packages])
         if installed.exists() and installed.read_text() == wanted:
             return
-        _run(interpreter, "-m", "venv", "--clear", "--without-pip", folder)
+        # Another interpreter brings its own pip: that of Debian 12 fails under Python 3.12.
+        is_own = str(interpreter) == sys.executable
+        _run(interpreter, "-m", "venv", "--clear", *(["--without-pip"] if is_own else []), folder)
+        pip = (sys.executable if is_own else self.python, "-m", "pip")
         words = ("--python", self.python, "install", "-q", "--disable-pip-version-check")
         # Most of their modules are never imported.
-        done = _run(sys.executable, "-m", "pip", *words, "--no-compile", *packages, check=False)
+        done = _run(*pip, *words, "--no-compile", *packages, check=False)
         if done.returncode:
             pytest.skip(f"cannot install {', '.join(packages)}: {done.stderr.strip()[-300:]}")
         installed.write_text(wanted)
@@ -76,7 +79,7 @@ def find_interpreter(*versions: str) -> Path | None:
     for version in versions:
         kept = sorted(root.glob(f"{version}.*/bin/python{version}"))
         for found in (shutil.which(f"python{version}"), *kept):
-            if found and _run(found, "-c", "import venv", check=False).returncode == 0:
+            if found and _run(found, "-c", "import ensurepip", check=False).returncode == 0:
                 return Path(found)
     return None
 
