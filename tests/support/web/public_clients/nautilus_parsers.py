@@ -7,6 +7,7 @@ Its own clients are not started, because some of their addresses cannot be chang
 
 import asyncio
 import json
+import os
 import sys
 import time
 from pathlib import Path
@@ -104,3 +105,4 @@ def main() -> None:
 
 
 main()
+os._exit(0)  # A thread of nautilus_trader can abort the process while Python shuts down.
