@@ -445,3 +445,17 @@ def outcome(
     demand = sum(lots for at, lots in bids if at >= price)
     supply = sum(lots for at, lots in asks if at <= price)
     return min(demand, supply), demand - supply
+
+
+@pytest.mark.parametrize(("limit", "code"), [(1, Code.WOULD_CROSS), (2, Code.OK)])
+def test_search_for_own_orders_counts_those_that_a_quote_replaces(limit: int, code: Code) -> None:
+    pair = VenuePair(genesis(fills_per_order=limit))
+    pair.open_account(AccountMode.NET, 10**12)
+    pair.execute(c.EventCreate())
+    pair.execute(c.MarketCreate(1, 1, 1_000, 100))
+    pair.execute(life.AuctionCall(1))
+    for number in (1, 2):
+        pair.execute(c.buy_yes(1, 1, 1_000, 1, number))
+    leg = o.Leg(1, BUY_NO, 1_000, 1, 3, old_client_order_id=2)
+    assert pair.try_execute(o.Quote(1, (leg,))).code == code
+    pair.check()

@@ -25,6 +25,7 @@ class ModelQuotes(ModelOrders):
 
     leg = 0
     entered: tuple[ModelOrder, ...] = ()
+    replaced: tuple[ModelOrder, ...] = ()
 
     def _quote(self, command: o.Quote) -> Outcome:
         self._account(command.account)
@@ -41,6 +42,7 @@ class ModelQuotes(ModelOrders):
         account = self.accounts[command.account]
         names = set(account.orders)
         leaving = self._leaving(command, account)
+        self.replaced = tuple(leaving)
         kept = {old.client_order_id: old for old in leaving}
         for old in leaving:
             self._unlock(old)
@@ -54,7 +56,7 @@ class ModelQuotes(ModelOrders):
             self._enter_leg(leg, account, names, known, command.accept_by_ns)
         for old in leaving:
             self._net(account, self.markets[old.market])
-        self.entered = ()
+        self.entered = self.replaced = ()
         return first
 
     def _meet_own_in_call(self, taker: ModelOrder, market: ModelMarket) -> CloseReason | None:
@@ -127,6 +129,8 @@ class ModelQuotes(ModelOrders):
     def _require_no_own_crossing(self, order: ModelOrder, market: ModelMarket) -> None:
         """Reject a leg that crosses an own order in an auction, or if the search hits its limit."""
         own = [one for one in self._own_others(order, market) if one not in self.entered]
-        countable = len(own) <= self.limits[Limit.FILLS_PER_ORDER]
+        # The engine searches before it cancels, so it also counts the orders that are replaced.
+        old = sum(one.market == order.market and one.side != order.side for one in self.replaced)
+        countable = len(own) + old <= self.limits[Limit.FILLS_PER_ORDER]
         crosses = any(order.crosses(one.yes_price) for one in own)
         require(countable and not crosses, Code.WOULD_CROSS)
