@@ -1,5 +1,6 @@
 """Reads the commands of a page of the docs, and checks the exchange that they have started."""
 
+import asyncio
 import json
 import re
 import socket
@@ -10,7 +11,7 @@ from pathlib import Path
 from typing import Any, Final
 from urllib.parse import urlsplit
 
-from websockets.sync.client import connect
+from websockets.asyncio.client import connect
 
 from tests.support.namespaces.network import Machine
 from tests.support.paths import ROOT
@@ -27,16 +28,21 @@ def blocks_of(page: str) -> list[str]:
 
 def first_book(url: str, address: str, authority: Path) -> Any:
     """Return the snapshot of market 1 from a WebSocket through the proxy at `address`."""
+    # The threaded client uses one TLS socket from two threads, and sometimes hangs as it connects.
+    return asyncio.run(asyncio.wait_for(_first_book(url, address, authority), WAIT_SECONDS))
+
+
+async def _first_book(url: str, address: str, authority: Path) -> Any:
     parts = urlsplit(url)
-    with connect(
+    async with connect(
         f"wss://{parts.netloc}/v1/stream",
         sock=socket.create_connection((address, parts.port or 443)),
         ssl=ssl.create_default_context(cafile=authority),
         additional_headers={"Origin": url},
-        open_timeout=WAIT_SECONDS,
+        open_timeout=None,
     ) as stream:
-        stream.send(json.dumps({"op": "subscribe", "channel": "book", "market": 1}))
-        while (message := json.loads(stream.recv(WAIT_SECONDS)))["type"] != "snapshot":
+        await stream.send(json.dumps({"op": "subscribe", "channel": "book", "market": 1}))
+        while (message := json.loads(await stream.recv()))["type"] != "snapshot":
             assert message["type"] != "error", message
         return message
 
