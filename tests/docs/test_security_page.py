@@ -9,9 +9,12 @@ from contracts.toolchain import FOLDER
 ROOT = FOLDER.parent
 
 
-@pytest.mark.parametrize("page", ["security.md", "vault-version-3.md", "old-vault-security.md"])
-def test_every_test_named_in_the_security_page_exists(page: str) -> None:
-    text = (ROOT / "docs/auditors" / page).read_text()
+@pytest.mark.parametrize(
+    "pages",
+    [["security.md", "compromised-machines.md"], ["vault-version-3.md"], ["old-vault-security.md"]],
+)
+def test_every_test_named_in_the_security_page_exists(pages: list[str]) -> None:
+    text = "".join((ROOT / "docs/auditors" / page).read_text() for page in pages)
     named = set(re.findall(r"`((?:test|invariant|check)_\w+)`", text))
     sources = [*(FOLDER / "test").rglob("*.sol"), *(ROOT / "tests").rglob("test_*.py")]
     written = {
