@@ -1,8 +1,9 @@
-"""Orders, payments, grants, openings and results are not sent again once nobody waits for them.
+"""Keeps the client from resending risky commands after their caller has stopped waiting.
 
-A command that asks for nothing takes the sequence of each, so later commands still run once and in
-order. Cancels and other commands that only limit a risk are always sent. A grant that lowers a
-budget looks like any other, so its caller must repeat it.
+This covers orders, payments, grants, and opening or resolving markets. The client sends a no-op in
+place of each abandoned command, with the same sequence number, so later commands still run once and
+in order. Cancels and other commands that only reduce risk are always sent. A grant that lowers a
+budget cannot be told from one that raises it, so it is dropped too, and its caller must repeat it.
 """
 
 from __future__ import annotations

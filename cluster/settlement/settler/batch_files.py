@@ -17,7 +17,11 @@ _SUFFIX: Final = ".batch"
 
 
 class SavedBatch(msgspec.Struct, frozen=True):
-    """A batch. A start can begin with a whole state or a saved `state`; both have their inbox."""
+    """A batch as it is stored on disk.
+
+    A settler can restart from it if the batch publishes the whole state, or if `state` is set. In
+    both cases, `inbox` is set too.
+    """
 
     batch: SealedBatch
     inbox: Inbox | None = None
@@ -26,7 +30,10 @@ class SavedBatch(msgspec.Struct, frozen=True):
 
 
 class BatchFiles:
-    """The folder with the batches since the last final one that a start can begin with."""
+    """The folder of batches from which a settler rebuilds its state after a restart.
+
+    It keeps the newest batch that is final on the chain and has a full state, and all later ones.
+    """
 
     def __init__(self, folder: Path) -> None:
         """Use a folder, which is created with the first file."""

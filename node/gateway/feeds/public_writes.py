@@ -1,7 +1,7 @@
-"""Turns for what is written to the public, so that nobody's own replies and events wait for it.
+"""Limits the rate of public market data, so that it does not delay replies and private events.
 
-A write to a socket costs the loop some ten microseconds. A thousand followers of one market, at a
-thousand groups a second, would take ten times all there are.
+A write to a socket takes the event loop about ten microseconds. Sending a thousand log entries a
+second to each of a thousand subscribers would therefore need ten seconds of CPU time every second.
 """
 
 from __future__ import annotations
@@ -22,10 +22,10 @@ The number is small, because on a busy machine a process that uses the processor
 to get it again.
 """
 STEPS_A_TURN: Final = 1_024
-"""The same for followers without anything to write."""
+"""Subscribers visited in one turn, if they have nothing to receive."""
 
 Work = Iterator[int]
-"""Yields after each follower the number of writes that its work was worth, 0 for none."""
+"""Yields after each subscriber the number of writes that its work was worth, 0 for none."""
 
 
 class PublicWrites:
