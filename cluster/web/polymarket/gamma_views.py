@@ -47,6 +47,7 @@ async def market_view(services: Services, row: Row) -> Json:
     return {
         **_common(services, row),
         **gamma_rewards(services.rewards.terms.pools.get(row.number)),
+        "version": "v1",  # It tells programs that the tokens are in `clobTokenIds`.
         "conditionId": condition_text(row.number),
         "questionID": condition_text(row.number),
         "marketMakerAddress": "",  # @polymarket/client requires it.

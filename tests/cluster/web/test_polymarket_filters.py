@@ -304,3 +304,10 @@ def test_order_with_an_unknown_or_unsupported_field_is_rejected(example: Example
 def test_unsupported_parameter_is_refused(example: Example, path: str, status: int) -> None:
     answer = example.alice("GET", path)
     assert (answer.status, bool(answer.json["error"])) == (status, True)
+
+
+def test_every_market_names_its_protocol_version(example: Example) -> None:
+    listed = example.get("/gamma/markets")
+    in_events = [one for event in example.get("/gamma/events") for one in event["markets"]]
+    alone = example.get(f"/gamma/markets/{listed[0]['id']}")
+    assert {one["version"] for one in (*listed, *in_events, alone)} == {"v1"}
