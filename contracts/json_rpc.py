@@ -19,6 +19,7 @@ from quorumbook.config.outgoing.messages import Answer as Reply
 from quorumbook.config.outgoing.messages import Request, Retry
 from quorumbook.config.outgoing.retries import retry_after_s
 from quorumbook.contracts.node_text import NodeText
+from quorumbook.contracts.reduced_limit import ReducedLimit
 
 Call = tuple[str, Any]
 """A method and its parameters."""
@@ -32,6 +33,8 @@ WAIT_S_MAX: Final = 5.0
 """A node that wants a longer pause is given up for now, so that another can be asked."""
 _TRIES_MAX: Final = 6
 _BUSY_S_MAX: Final = 60.0
+_PAUSE_S_MAX: Final = 3_600.0
+"""Also if a provider names the end of the month: somebody may pay for a larger plan."""
 _UNPAID_S: Final = 60.0
 _INTERNAL_ERROR: Final = -32603
 _BUSY_CODES: Final = frozenset({429, -32029})
@@ -41,6 +44,11 @@ _ABOUT_RATE: Final = re.compile(
     re.IGNORECASE,
 )
 _ABOUT_LOGS: Final = re.compile(r"\b(range|blocks?|results|logs?|response size)\b", re.IGNORECASE)
+_ABOUT_LAG: Final = re.compile(
+    r"\b(header|block)\b.{0,90}\bnot found|unknown block|(could not|cannot) find block"
+    r"|beyond (the )?current head|(greater|higher|newer) than (the )?(latest|current)",
+    re.IGNORECASE,
+)
 _MEANINGS: Final[dict[int, str]] = {
     HTTPStatus.UNAUTHORIZED: "it does not accept the key in its address",
     HTTPStatus.PAYMENT_REQUIRED: "the quota of its plan is used up, or a bill is unpaid",
@@ -96,7 +104,7 @@ class JsonRpc:
         """Speak to the node at `url`."""
         self._text: Final = NodeText(url)
         self._numbers: Final = itertools.count(1)
-        self._at_once = CALLS_AT_ONCE
+        self._at_once: Final = ReducedLimit(CALLS_AT_ONCE)
         self._busy = 0  # replies in a row that asked for a pause
         self._free_at = self._delay_s = 0.0
         self._reason = ""
@@ -114,7 +122,7 @@ class JsonRpc:
         the calls in one request, and each refuses more in words of its own: then fewer are sent.
         """
         answers: list[Answer] = []
-        tries, at_once = 0, self._at_once
+        tries, at_once = 0, self._at_once.value
         while len(answers) < len(calls):
             asked = calls[len(answers) : len(answers) + at_once]
             numbers = [next(self._numbers) for _ in asked]
@@ -122,13 +130,13 @@ class JsonRpc:
             reply = yield Post(self._request(asked, numbers), self._pause(waits=waits))
             try:
                 found = self._answers(reply, numbers)
-                if refusal := _common_refusal(found):
+                if (refusal := _common_refusal(found)) and not lacks_block(found[0]):
                     # The first call alone shows whether the cause was their number.
                     number = next(self._numbers)
                     reply = yield Post(self._request(asked[:1], [number]), self._pause(waits=waits))
                     (alone,) = self._answers(reply, [number])
                     if alone.get("error", {}).get("message") != refusal:
-                        self._at_once = at_once = len(asked) // 2
+                        self._at_once.value = at_once = len(asked) // 2
                         found = [alone]
                 answers += found
                 tries = self._busy = 0
@@ -143,9 +151,9 @@ class JsonRpc:
                 raise
             except NodeError:
                 if len(asked) == 1:
-                    self._at_once = CALLS_AT_ONCE  # Their number was not the cause.
+                    self._at_once.value = CALLS_AT_ONCE  # Their number was not the cause.
                     raise
-                self._at_once = at_once = len(asked) // 2
+                self._at_once.value = at_once = len(asked) // 2
         return answers
 
     def _request(self, calls: Sequence[Call], numbers: Sequence[int]) -> bytes:
@@ -166,7 +174,7 @@ class JsonRpc:
     def _note_pause(self, error: BusyError, busy: int) -> None:
         wait_s = min(2.0**busy, _BUSY_S_MAX) if error.wait_s is None else error.wait_s
         self._busy = busy + 1
-        self._free_at = max(self._free_at, time.monotonic() + wait_s)
+        self._free_at = max(self._free_at, time.monotonic() + min(wait_s, _PAUSE_S_MAX))
         self._reason = str(error)
 
     def _answers(self, reply: Reply, numbers: Sequence[int]) -> list[Answer]:
@@ -223,6 +231,12 @@ class JsonRpc:
         if status == HTTPStatus.TOO_MANY_REQUESTS or wait_s is not None:
             raise BusyError(text, wait_s)
         raise (DeniedError if status in _MEANINGS else NodeError)(text)
+
+
+def lacks_block(answer: Answer) -> bool:
+    """Return whether an answer says that the node does not have the requested block yet."""
+    message = answer.get("error", {}).get("message", "")
+    return bool(_ABOUT_LAG.search(message)) and "revert" not in message.lower()
 
 
 def _is_answer(told: Any) -> bool:  # noqa: ANN401 - whatever a node says

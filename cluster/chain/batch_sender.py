@@ -5,7 +5,6 @@ from typing import Final
 from eth_account import Account
 from eth_typing import ChecksumAddress
 from hexbytes import HexBytes
-from web3.exceptions import TransactionNotFound
 
 from quorumbook.cluster.chain.node_errors import TooLargeError
 from quorumbook.cluster.chain.rpc_nodes import RpcNodes, View
@@ -60,17 +59,9 @@ class BatchSender:
     async def succeeded(self, transaction: bytes) -> bool | None:
         """Return whether a transaction has succeeded; None while it is in no block.
 
-        Raises ChainError.
+        Meanwhile, this sends it again. Raises ChainError.
         """
-
-        async def work(view: View) -> bool | None:
-            try:
-                receipt = await view.web3.eth.get_transaction_receipt(HexBytes(transaction))
-            except TransactionNotFound:
-                return None
-            return receipt["status"] == 1
-
-        return await self._nodes.ask("latest", work)
+        return await self._nodes.run(self._sender.succeeded("0x" + transaction.hex()))
 
     async def _send(self, view: View, calldata: bytes) -> bytes:
         sending = self._sender.send(self._nodes.chain_id, [Transaction(self._vault, calldata)])

@@ -1,6 +1,8 @@
 """Finding a vault's events by their numbers, without reading the whole chain."""
 
+import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from typing import Any, Final, NamedTuple
 
 from eth_typing import ChecksumAddress
@@ -8,11 +10,13 @@ from eth_typing import ChecksumAddress
 from quorumbook.cluster.chain.rpc_nodes import BadNodeError, View, call
 from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.contracts.json_rpc import Answer
+from quorumbook.contracts.reduced_limit import RETRY_SECONDS
 
 EVENTS_AT_ONCE: Final = 500
 """Named in one question. Nodes refuse those with 10,000 answers, which anybody could pay for."""
 _PLACES_AT_ONCE: Final = 8
 """Number of blocks whose state, and of block ranges whose events, are requested at once."""
+_NEW_BLOCKS: Final = 40
 _KNOWN_MAX: Final = 10_000
 
 
@@ -68,11 +72,14 @@ class EventSearch:
         self._refusal = ""  # why a node could not return their number
         self._may_scan: Final = may_scan
         self._scans = False
+        self._scans_since = 0.0
 
-    async def find(self, view: View, first: int, last: int) -> list[Event]:
+    async def find(
+        self, view: View, first: int, last: int, *, are_new: bool = False
+    ) -> list[Event]:
         """Return the events numbered `first` to `last`, or the first of them.
 
-        Raises BadNodeError.
+        With `are_new`, the newest blocks are searched first. Raises BadNodeError.
         """
         ((*result,),) = await view.read(self._vault, (self._numbered.function,))
         total = self._numbered.count(tuple(result))
@@ -82,15 +89,23 @@ class EventSearch:
             self._counts.clear()
         counts = self._counts if view.depth == "finalized" else dict(self._counts)
         counts[int(view.block["number"])] = total
+        wanted = range(first, min(last, total) + 1)
+        if are_new and view.block["number"] > _NEW_BLOCKS:
+            counts.update(await self._count(view, [view.block["number"] - _NEW_BLOCKS]))
+        if self._scans and time.monotonic() > self._scans_since + RETRY_SECONDS:
+            self._scans = False
+            with suppress(BadNodeError):  # With a copy, so that a failure keeps what was scanned.
+                return await self._search(view, dict(counts), wanted)
+            self._scans, self._scans_since = True, time.monotonic()
         try:
-            return await self._search(view, counts, range(first, min(last, total) + 1))
+            return await self._search(view, counts, wanted)
         except BadNodeError:
             if self._scans:
                 raise
             self._counts.clear()  # This node's earlier answers may be wrong, too.
             if not (self._may_scan and self._refusal):
                 raise
-        self._scans = True
+        self._scans, self._scans_since = True, time.monotonic()
         return await self.find(view, first, last)
 
     async def _search(self, view: View, counts: dict[int, int], wanted: range) -> list[Event]:

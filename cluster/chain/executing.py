@@ -86,8 +86,8 @@ def _await_all(web3: Web3, sender: Sender, sent: dict[int, str], seconds: float)
             receipts = run(sender.receipts(list(sent), end - time.monotonic()), web3)
         except NodeError as error:
             if time.monotonic() >= end:
-                raise UnknownOutcomeError(str(error), sent[min(sent)]) from error
+                raise UnknownOutcomeError(str(error), sender.pending[min(sent)]) from error
             time.sleep(_PAUSE_SECONDS)
     if missing := sent.keys() - {one.nonce for one in receipts}:
-        raise UnknownOutcomeError(f"has no receipt after {seconds} s", sent[min(missing)])
+        raise UnknownOutcomeError(f"has no receipt after {seconds} s", sender.pending[min(missing)])
     return sorted(receipts, key=lambda one: one.nonce)

@@ -11,12 +11,14 @@ from web3.exceptions import Web3Exception, Web3RPCError
 from web3.types import BlockData
 
 from quorumbook.cluster.chain.http_provider import HttpProvider
+from quorumbook.cluster.chain.steps import Steps, run_async
 from quorumbook.cluster.chain.vault_chain import ChainError, Depth, RefusedError, UnconfirmedError
 from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.config.chain_providers import provider_urls
 from quorumbook.contracts.json_rpc import Answer, NodeError
 from quorumbook.contracts.providers import comparison
 from quorumbook.contracts.providers.provider_list import ProviderList
+from quorumbook.contracts.reduced_limit import RETRY_SECONDS, ReducedLimit
 
 Result = TypeVar("Result")
 
@@ -41,8 +43,16 @@ class RpcNode:
         self.web3: Final = AsyncWeb3(self.provider, middleware=[])
         self.checked = False
         self.logs_range_max: Final = logs_range
-        self.logs_range = logs_range
-        """Largest number of blocks in one request for events. It shrinks when the node refuses."""
+        self._logs_range: Final = ReducedLimit(logs_range)
+
+    @property
+    def logs_range(self) -> int:
+        """Most blocks in one request for events. It shrinks for a while when the node refuses."""
+        return self._logs_range.value
+
+    @logs_range.setter
+    def logs_range(self, blocks: int) -> None:
+        self._logs_range.value = blocks
 
     async def check(self, chain_id: int) -> None:
         """Check, once until it fails, that this node belongs to the chain."""
@@ -140,6 +150,8 @@ class RpcNodes:
         else:
             each = provider_urls(" ".join(urls))
             self._nodes = self._confirming = [RpcNode(url, timeout_s, logs_range) for url in each]
+        self._whole_list: Final = HttpProvider(self.providers, timeout_s, needs_two=needs_two)
+        self._failed_at: Final[dict[RpcNode, float]] = {}
         self._behind_max: Final = behind_max
         self._tries: Final = tries
         self._newest: dict[Depth, int] = {}
@@ -155,6 +167,7 @@ class RpcNodes:
         `ProviderList.ask` explains `needs_two`.
         """
         failures: list[str] = []
+        self._retry_failed()
         for node in (self._confirming if needs_two else self._nodes) * self._tries:
             try:
                 return await work(await self._view(node, depth))
@@ -162,13 +175,29 @@ class RpcNodes:
                 raise
             except Exception as error:  # noqa: BLE001 - nonsense fails anywhere, in libraries, too
                 failures.append(f"{node.name} {_described(error)}")
-                node.checked = False
+                node.checked, self._failed_at[node] = False, time.monotonic()
                 self._put_last(node)
         # If a single node had reported a false newest block, all others would now count as behind.
         self._newest.clear()
         raise (UnconfirmedError if needs_two and self.providers.compares else ChainError)(
             f"no node of chain {self.chain_id} can be used: {'; '.join(dict.fromkeys(failures))}"
         )
+
+    async def run(self, steps: Steps[Result]) -> Result:
+        """Do work that needs no fixed block, which saves a request. Raises ChainError."""
+        try:
+            return await run_async(steps, self._whole_list.ask)
+        except NodeError as error:
+            raise ChainError(f"the node of chain {self.chain_id} {error}") from error
+
+    def _retry_failed(self) -> None:
+        """Ask a node first that failed some time ago. Otherwise it would never count as healthy."""
+        for node, failed_at in list(self._failed_at.items()):
+            if time.monotonic() > failed_at + RETRY_SECONDS and node in self._nodes:
+                del self._failed_at[node]
+                self._nodes.remove(node)
+                self._nodes.insert(0, node)
+                return
 
     async def _view(self, node: RpcNode, depth: Depth) -> View:
         await node.check(self.chain_id)
@@ -189,6 +218,7 @@ class RpcNodes:
 
     async def close(self) -> None:
         """Close all connections."""
+        await self._whole_list.disconnect()
         for node in {*self._nodes, *self._confirming}:
             await node.provider.disconnect()
 

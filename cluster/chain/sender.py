@@ -2,10 +2,14 @@
 
 Nonces come from the newest block each time, so a restart, a reorganisation or a dropped transaction
 leaves no gap. A transaction never moves to another nonce here, because then it could run twice.
+
+A node's answer is no promise: Arbitrum's sequencer drops queued transactions without an error. So
+a transaction is sent again for as long as a caller waits for its receipt.
 """
 
 import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from typing import Any, Final, NamedTuple
 
 from eth_account.signers.local import LocalAccount
@@ -13,6 +17,7 @@ from eth_typing import ChecksumAddress
 
 from quorumbook.cluster.chain import node_errors
 from quorumbook.cluster.chain.data_fee import data_gas
+from quorumbook.cluster.chain.gas_price import GasPrice, usual_offer
 from quorumbook.cluster.chain.node_errors import TooLargeError, explain_answer
 from quorumbook.cluster.chain.steps import (
     Answer,
@@ -28,15 +33,15 @@ from quorumbook.contracts.json_rpc import NodeError
 
 IN_FLIGHT_MAX: Final = 50
 """Callers send at most so many at once. Ethereum's nodes keep 64 that arrive out of order."""
-_FEE_STEP_PERCENT: Final = 125
-_RAISED_MAX: Final = 10
-"""Without a limit on fees, a replacement offers at most this many times the usual offer."""
 _GAS_SPARE: Final = 5
 """A fifth more than the estimate: other transactions in between may change the cost."""
 _LEAST_GAS: Final = 21_000
 _HASHES_KEPT: Final = 10
 _FIRST_PAUSE_S: Final = 0.05
 _PAUSE_MAX_S: Final = 1.0
+RESEND_S: Final = 2.0
+"""A transaction without a receipt is first sent again after this time, which then doubles."""
+_RESEND_MAX_S: Final = 8.0
 
 Reserve = Callable[[Mapping[int, int]], int]
 """Gets the highest costs in wei by nonce; returns how many may be sent, or raises for none."""
@@ -64,18 +69,6 @@ class Receipt(NamedTuple):
     block: int
     contract: str | None
     """The address of the contract that it has created."""
-
-
-class GasPrice(NamedTuple):
-    """The highest price of a unit of gas, in wei, and the part of it that is a tip."""
-
-    fee: int
-    tip: int
-
-    def raised(self) -> "GasPrice":
-        """Return the price for a replacement transaction: nodes require a tenth more of both."""
-        percent = _FEE_STEP_PERCENT
-        return GasPrice(self.fee * percent // 100 + 1, self.tip * percent // 100 + 1)
 
 
 class InsufficientGasFundsError(ChainError):
@@ -117,7 +110,7 @@ class _Terms(NamedTuple):
 
 
 class _InFlight(NamedTuple):
-    offer: GasPrice
+    attempt: _Attempt
     hashes: tuple[str, ...]
     """Of the last transactions with one nonce. Any of them may be the one that a block takes."""
 
@@ -140,11 +133,18 @@ class Sender:
         """What the fee for data added to each unit of gas at the last attempt, in wei."""
         self._chain_id = 0
         self._in_flight: dict[int, _InFlight] = {}
+        self._terms = _Terms(0, 0, len)
+        self._signed_at, self._resend_s = 0.0, RESEND_S
 
     @property
     def pending(self) -> dict[int, str]:
         """The last hash of each nonce that was signed, and whose receipt was not returned yet."""
         return {nonce: one.hashes[-1] for nonce, one in self._in_flight.items()}
+
+    @property
+    def hashes(self) -> set[str]:
+        """All hashes for which a receipt may still be returned."""
+        return {name for one in self._in_flight.values() for name in one.hashes}
 
     def try_calls(self, transactions: Sequence[Transaction]) -> Steps[list[bytes | RefusedError]]:
         """Return what each call would return now, or why it would revert. This costs no gas."""
@@ -179,8 +179,9 @@ class Sender:
         gas = yield from self._gas(transactions)
         base_fee = int(result_of(block)["baseFeePerGas"], 16)
         limit = yield from self._limit(transactions, sum(least for _, least in gas), base_fee)
-        usual, fee_max = _usual_offer(base_fee, number_of(tip), limit)
-        terms = _Terms(number_of(balance), fee_max, reserve)
+        usual, fee_max = usual_offer(base_fee, number_of(tip), limit)
+        terms = self._terms = _Terms(number_of(balance), fee_max, reserve)
+        self._resend_s = RESEND_S
         attempts = [
             self._outbidding(_Attempt(nonce, one, *limits, usual), terms)
             for nonce, (one, limits) in enumerate(zip(transactions, gas, strict=True), first)
@@ -193,18 +194,74 @@ class Sender:
         return dict(sorted(sent.items()))
 
     def receipts(self, nonces: Sequence[int] = (), seconds: float = 0) -> Steps[list[Receipt]]:
-        """Return each receipt of this sender's transactions once. Wait `seconds` for `nonces`."""
+        """Return each receipt of this sender's transactions once.
+
+        Wait `seconds` for `nonces`, and meanwhile send them again.
+        """
         found: list[Receipt] = []
         end, pause = time.monotonic() + seconds, _FIRST_PAUSE_S
         while self._in_flight:
             found += yield from self._new_receipts({one.nonce for one in found})
             if {one.nonce for one in found}.issuperset(nonces) or time.monotonic() >= end:
                 break
+            yield from self._resend(nonces)
             yield Pause(pause)
             pause = min(1.5 * pause, _PAUSE_MAX_S)
         for one in found:  # Only now, so that a failed request loses none.
             del self._in_flight[one.nonce]
         return found
+
+    def succeeded(self, transaction: str) -> Steps[bool | None]:
+        """Return whether a transaction, or a copy with a higher fee, has succeeded.
+
+        While it is in no block, return None and send it again.
+        """
+        own = {
+            nonce: one.hashes[one.hashes.index(transaction) :]
+            for nonce, one in self._in_flight.items()
+            if transaction in one.hashes
+        }
+        names = next(iter(own.values()), (transaction,))
+        for answer in (yield [("eth_getTransactionReceipt", [name]) for name in names]):
+            if receipt := result_of(answer):
+                return int(receipt["status"], 16) == 1
+        yield from self._resend(list(own))
+        return None
+
+    def _resend(self, nonces: Sequence[int]) -> Steps[None]:
+        """Send the transactions again that no block has, if it is time for that.
+
+        They go one by one, because the sequencer drops a nonce that overtakes the one before it.
+        Errors are ignored: an earlier copy may still be executed, so only a receipt decides.
+        """
+        if not nonces or time.monotonic() < self._signed_at + self._resend_s:
+            return
+        self._signed_at = time.monotonic()
+        self._resend_s = min(2 * self._resend_s, _RESEND_MAX_S)
+        with suppress(NodeError, RefusedError):
+            count, block = yield [
+                ("eth_getTransactionCount", [self.address, "latest"]),
+                ("eth_getBlockByNumber", ["latest", False]),
+            ]
+            first, base_fee = number_of(count), int(result_of(block)["baseFeePerGas"], 16)
+            for nonce in sorted(one for one in self._in_flight.keys() & nonces if one >= first):
+                attempt = self._in_flight[nonce].attempt
+                # This also saves the gas of a call that somebody else has made meanwhile.
+                (limits,) = yield from self._gas([attempt.transaction])
+                yield [self._sign(self._repriced(attempt, base_fee, *limits))[1]]
+
+    def _repriced(self, last: _Attempt, base_fee: int, gas: int, least_gas: int) -> _Attempt:
+        """Return the same attempt, unless it has become too cheap and the limits allow more."""
+        if base_fee <= last.offer.fee and least_gas <= last.gas:
+            return last
+        usual, _ = usual_offer(base_fee, 0, self._terms.fee_max)
+        offer = GasPrice(*map(max, usual, last.offer.raised()))
+        offer = offer._replace(fee=min(offer.fee, max(base_fee, self._terms.fee_max)))
+        attempt = last._replace(gas=gas, least_gas=least_gas, offer=offer)
+        with suppress(ChainError):
+            if offer.tip <= offer.fee and self._allowed([attempt], self._terms):
+                return attempt
+        return last
 
     def _new_receipts(self, known: set[int]) -> Steps[list[Receipt]]:
         (count,) = yield [("eth_getTransactionCount", [self.address, "latest"])]
@@ -262,7 +319,7 @@ class Sender:
         An offer at the limit of fees or of the ETH is repeated, because nodes may have dropped it.
         """
         last = self._in_flight.get(usual.nonce)
-        for offer in (last.offer.raised(), last.offer) if last else ():
+        for offer in (last.attempt.offer.raised(), last.attempt.offer) if last else ():
             attempt = usual._replace(offer=GasPrice(*map(max, usual.offer, offer)))
             can_pay = attempt.cost + attempt.transaction.value <= terms.balance
             if offer.fee <= terms.fee_max and can_pay:
@@ -289,8 +346,8 @@ class Sender:
     def _send_together(self, attempts: Sequence[_Attempt]) -> Steps[dict[int, str]]:
         """Return the hashes of those that a node accepts at once.
 
-        Arbitrum has no pool: it answers when a block has the transaction, so one after the other
-        would be four a second. It keeps a nonce that comes too early for about a second.
+        Arbitrum has no pool, and may answer only when a block has the transaction, so one after
+        the other would be four a second. It keeps a nonce that comes too early for about a second.
         """
         if len(attempts) == 1:
             return {}
@@ -350,7 +407,8 @@ class Sender:
         )
         name, last = signed.hash.to_0x_hex(), self._in_flight.get(nonce)
         others = [one for one in last.hashes if one != name] if last else []
-        self._in_flight[nonce] = _InFlight(offer, (*others, name)[-_HASHES_KEPT:])
+        self._in_flight[nonce] = _InFlight(attempt, (*others, name)[-_HASHES_KEPT:])
+        self._signed_at = time.monotonic()
         return name, ("eth_sendRawTransaction", [signed.raw_transaction.to_0x_hex()])
 
     def _call(self, transaction: Transaction) -> dict[str, str]:
@@ -358,14 +416,6 @@ class Sender:
         numbers = {name: hex(one) for name, one in (("gas", gas), ("value", value)) if one}
         recipient = {"to": to} if to else {}
         return {"from": self.address, **recipient, "data": "0x" + data.hex(), **numbers}
-
-
-def _usual_offer(base_fee: int, tip: int, limit: int | None) -> tuple[GasPrice, int]:
-    """Return twice the current gas price if the limit allows that, and the limit."""
-    doubled = 2 * base_fee + tip
-    fee_max = _RAISED_MAX * doubled if limit is None else limit
-    fee = max(base_fee + tip, min(doubled, fee_max))
-    return GasPrice(fee, max(tip, fee // 100)), fee_max
 
 
 def with_spare(gas: int) -> int:

@@ -166,7 +166,10 @@ class Chain(Protocol):
         """
 
     async def succeeded(self, transaction: bytes) -> bool | None:
-        """Return whether a transaction of `settle` has succeeded; None while it is in no block."""
+        """Return whether a transaction of `settle` has succeeded.
+
+        While it is in no block, return None, and send it again from time to time.
+        """
 
 
 class RootChain(Chain, Protocol):

@@ -60,12 +60,14 @@ class VaultHistory:
         self.final_block = 0
         """The last block that is known to be final."""
 
-    async def entries(self, view: View, first: int, last: int) -> list[Entry]:
+    async def entries(
+        self, view: View, first: int, last: int, *, are_new: bool = False
+    ) -> list[Entry]:
         """Return entries by index, in order.
 
         Their hashes form a chain that ends with the vault's.
         """
-        events = await self._entered.find(view, first, last)
+        events = await self._entered.find(view, first, last, are_new=are_new)
         if not events:
             return []
         ends = (first - 1, events[-1].number)

@@ -12,6 +12,7 @@ from quorumbook.cluster.chain import event_search, typed_data
 from quorumbook.cluster.chain.batch_sender import BatchSender
 from quorumbook.cluster.chain.conditions import Conditions, read_conditions
 from quorumbook.cluster.chain.funds import Funds, read_funds
+from quorumbook.cluster.chain.inbox_reader import InboxReader
 from quorumbook.cluster.chain.root_history import CHUNKS_AT_ONCE, RootHistory
 from quorumbook.cluster.chain.rpc_nodes import (
     BEHIND_MAX,
@@ -94,6 +95,7 @@ class Web3Chain:
             settings.calls,
             may_scan=settings.may_scan,
         )
+        self.inbox: Final = InboxReader(self._nodes, self._vault, self._history)
         domain = typed_data.domain_separator(settings.chain_id, settings.vault)
         self._roots: Final = RootHistory(self._vault, domain)
         self._version = 0  # not asked yet

@@ -42,6 +42,7 @@ def check_chain(root: Path) -> Iterator[Finding]:
     for one in users:
         if one.urls != own_chain:
             yield from chain_findings.check_count(one.name, one.urls, agree=one.agree)
+    yield from chain_findings.check_needs([one.urls for one in users if one.urls != own_chain])
     if not places:
         return
     urls, vault = places[-1]

@@ -34,7 +34,18 @@ def checked_providers(file: ExchangeFile, person: Person) -> tuple[str, ...]:
             raise RefusedError(f"{provider_name(url)} serves chain {chain}, not {vault.chain_id}")
     if sum(chain is not None for chain in chains.values()) < min(2, len(urls)):
         raise RefusedError(f"too few providers in {VARIABLE} answer")
+    _check_needs([url for url in urls if chains[url] is not None], person)
     return urls
+
+
+def _check_needs(urls: list[str], person: Person) -> None:
+    from quorumbook.cluster.chain import provider_needs  # It imports web3, which is slow.
+
+    lacking = provider_needs.shortcomings(urls)
+    if not provider_needs.are_enough(urls, lacking):
+        raise RefusedError(f"{'; '.join(lacking.values())}. In {VARIABLE}, {provider_needs.ADVICE}")
+    for text in lacking.values():
+        person.warn(text)
 
 
 def _chain_of(url: str) -> int | None:

@@ -10,8 +10,9 @@ from quorumbook.contracts.json_rpc import Answer, Call
 
 BLOCK: Final = "eth_getBlockByNumber"
 SEND: Final = "eth_sendRawTransaction"
+TIP: Final = "eth_maxPriorityFeePerGas"
 DEPTHS: Final = ("latest", "safe", "finalized")
-ESTIMATES: Final = frozenset({"eth_estimateGas", "eth_gasPrice", "eth_maxPriorityFeePerGas"})
+ESTIMATES: Final = frozenset({"eth_estimateGas", "eth_gasPrice", TIP})
 """Honest providers answer these with different numbers."""
 _NODE_INTERFACE: Final = f"0x{0xC8:040x}"
 _REVERTED: Final = 3
@@ -59,6 +60,21 @@ def depth_of(call: Call) -> str | None:
         return "latest"
     named = parameters[0 if method == BLOCK else -1] if parameters else None
     return str(named) if named in _MOVING else None
+
+
+def block_of(call: Call) -> object:
+    """Return the number, hash or name of the newest block that a call reads, if it names one."""
+    method, parameters = call
+    named = parameters[0 if method == BLOCK else -1] if parameters else None
+    return named.get("toBlock") or named.get("blockHash") if isinstance(named, dict) else named
+
+
+def no_tip() -> Answer:
+    """Return the answer that replaces a tip which only one provider suggests.
+
+    Unlike the rest of an offer, a tip is paid in full, so that provider could empty a wallet.
+    """
+    return {"jsonrpc": "2.0", "id": 1, "result": "0x0"}
 
 
 def is_estimate(call: Call) -> bool:

@@ -1,15 +1,25 @@
 """Answers calls with what two providers agree on. A third is asked only if they do not."""
 
 import time
+from collections import deque
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from types import MappingProxyType
 from typing import Final
 
-from quorumbook.contracts.json_rpc import Answer, Call, NodeError
-from quorumbook.contracts.providers.answers import BLOCK, DEPTHS, depth_of, is_estimate
+from quorumbook.contracts.json_rpc import Answer, Call, NodeError, lacks_block
+from quorumbook.contracts.providers.answers import (
+    BLOCK,
+    DEPTHS,
+    TIP,
+    block_of,
+    depth_of,
+    is_estimate,
+    no_tip,
+    quantity,
+)
 from quorumbook.contracts.providers.differences import report_differences
-from quorumbook.contracts.providers.lag import LagCheck
+from quorumbook.contracts.providers.lag import SPREAD_BLOCKS, LagCheck, excuse_lag
 from quorumbook.contracts.providers.member import Ask, Asking, Member
 from quorumbook.contracts.providers.tally import Tally
 
@@ -26,12 +36,17 @@ OLD_SECONDS: Final[Mapping[str, int]] = MappingProxyType(
 )
 """Chains in use have newer blocks than that, by depth."""
 _LOWEST_SECONDS: Final = 300
+_HASHES_KEPT: Final = 16
 _NEAR_BLOCKS: Final = 8
 _NEAR_SECONDS: Final = 2
 
 
 class NoAgreementError(NodeError):
     """No two providers give the same answer."""
+
+
+class LaggingError(NoAgreementError):
+    """Only one provider has the newest block so far."""
 
 
 @dataclass
@@ -46,6 +61,15 @@ class Heads:
     A liar could otherwise confirm each new block, and then refuse to answer about it while the
     third provider lags.
     """
+    hashes: deque[str] = field(default_factory=lambda: deque(maxlen=_HASHES_KEPT))
+    """Of the last agreed `latest` blocks."""
+
+    def is_new(self, block: object) -> bool:
+        """Return whether an honest provider may still lack the block with this number or hash."""
+        number, newest = quantity(block), self.newest.get("latest")
+        if number is None or newest is None:
+            return False
+        return abs(newest - number) <= SPREAD_BLOCKS or block in tuple(self.hashes)
 
 
 class Comparison:
@@ -116,7 +140,10 @@ class Comparison:
             raise _no_agreement(retracted[0])
         for tally in tallies:
             for member, answer in tally.errors.items() if tally.agreed() else ():
-                member.rest(f"answers: {answer['error']['message']}")
+                if lacks_block(answer) or self._known.is_new(block_of(tally.call)):
+                    yield from excuse_lag(member, tally.call, self._ask)
+                else:
+                    member.rest(f"answers: {answer['error']['message']}")
 
     def _check_lag(self, tally: Tally) -> Asking[None]:
         safe_block = max(self._known.newest.get(one, -1) for one in ("safe", "finalized"))
@@ -127,6 +154,8 @@ class Comparison:
         method, answers = tally.call[0], list(tally.answers.values())
         if agreed := tally.agreed():
             return agreed
+        if method == TIP and not tally.estimates()[1:]:
+            return no_tip()
         if estimates := tally.estimates():  # Too little gas fails, and too high a price is lost.
             return estimates[-1 if method == "eth_estimateGas" else 0]
         if answers and (tally.errors or answers[1:]):
@@ -152,6 +181,8 @@ class Comparison:
             self._drop_stale(tally, depth)
             self._heads[depth] = head = yield from self._common_block(tally)
             self._known.newest[depth] = _number(head)
+            if depth == "latest":
+                self._known.hashes.append(head["result"]["hash"])
         return self._heads[depth]
 
     def _are_current(self, blocks: Sequence[Answer], depth: str) -> bool:
@@ -231,5 +262,8 @@ def _is_old(block: Answer, depth: str) -> bool:
 def _no_agreement(tally: Tally) -> NoAgreementError:
     names = " and ".join(member.health.name for member in tally.answers)
     if len(tally.answers) > 1:
-        return NoAgreementError(f"{names} differ about {tally.call[0]}")
+        is_lag = tally.call[0] == BLOCK and not tally.contradicted()
+        return (LaggingError if is_lag else NoAgreementError)(
+            f"{names} differ about {tally.call[0]}"
+        )
     return NoAgreementError(names and f"two providers must agree, and only {names} answers")

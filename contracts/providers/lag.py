@@ -3,15 +3,29 @@
 This raises alarms only, and changes no answer. In doubt it raises none.
 """
 
+import time
 from typing import Any, Final
 
 from quorumbook.contracts.json_rpc import Call
-from quorumbook.contracts.providers.answers import BLOCK, depth_of
+from quorumbook.contracts.providers.answers import BLOCK, comparable, depth_of, is_failure
 from quorumbook.contracts.providers.member import Ask, Asking, Member
 from quorumbook.contracts.providers.tally import Tally
 
 SPREAD_BLOCKS: Final = 120
 """The nodes behind one URL may be so far apart: 30 seconds on Arbitrum."""
+CATCH_UP_SECONDS: Final = 60.0
+"""A provider that only lags has a block after this time."""
+
+
+def excuse_lag(member: Member, call: Call, ask: Ask) -> Asking[None]:
+    """Do not count a failed call about a new block, unless an earlier one still fails."""
+    earlier, failed_at = member.missed = member.missed or (call, time.monotonic())
+    if time.monotonic() < failed_at + CATCH_UP_SECONDS:
+        return
+    member.missed = call, time.monotonic()
+    for answer in (yield from ask(member, [earlier])) or ():
+        if is_failure(answer := comparable(earlier[0], answer)):
+            member.rest(f"answers: {answer['error']['message']}")
 
 
 class LagCheck:

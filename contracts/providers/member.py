@@ -36,6 +36,8 @@ class Member:
         self._has_failed = False
         self.is_slow_to_fail = False
         """Whether its last request got no answer, and the caller had to wait for that."""
+        self.missed: tuple[Call, float] | None = None
+        """A call whose failure was put down to lag, and the time of that failure."""
         self._rpc: Final = JsonRpc(url)
         self._chain_id: int | None = None
 

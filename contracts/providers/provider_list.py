@@ -8,15 +8,38 @@ from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.config.chain_providers import independent, must_agree, provider_urls
-from quorumbook.contracts.json_rpc import Answer, BusyError, Call, DeniedError, NodeError
-from quorumbook.contracts.providers.answers import BLOCK, SEND, depth_of, is_failure, quantity
-from quorumbook.contracts.providers.comparison import OLD_SECONDS, Comparison, Heads, is_head
+from quorumbook.contracts.json_rpc import (
+    Answer,
+    BusyError,
+    Call,
+    DeniedError,
+    NodeError,
+    lacks_block,
+)
+from quorumbook.contracts.providers.answers import (
+    BLOCK,
+    SEND,
+    TIP,
+    depth_of,
+    is_failure,
+    no_tip,
+    quantity,
+)
+from quorumbook.contracts.providers.comparison import (
+    OLD_SECONDS,
+    Comparison,
+    Heads,
+    LaggingError,
+    is_head,
+)
 from quorumbook.contracts.providers.health import Health
 from quorumbook.contracts.providers.member import Asking, Member, is_passing
 
 _PAUSE_SECONDS: Final = 0.25
 _RETRY_SECONDS: Final = 8.0
 """A request that has taken so long is not repeated."""
+_LAG_TRIES: Final = 5
+"""For a block that the answering nodes lack. The pauses in between add up to 2.5 seconds."""
 _SENT_BEFORE: Final = ("already", "nonce too low", "nonce is too low", "oldnonce")
 
 
@@ -61,14 +84,21 @@ class ProviderList:
                         one.is_slow_to_fail = False
                 failure = attempt.failure(error)
                 is_lasting = isinstance(failure, BusyError | DeniedError)
-                if is_lasting or tried >= self._tries or time.monotonic() > end:
+                tries = _LAG_TRIES if isinstance(error, LaggingError) else self._tries
+                if is_lasting or tried >= tries or time.monotonic() > end:
                     raise failure from None
                 continue
-            if tried >= self._tries or time.monotonic() > end or not any(map(is_passing, answers)):
+            if tried >= self._tries_for(answers) or time.monotonic() > end:
                 break
         if calls and calls[0][0] == "eth_chainId" and not self._chain_id:
             self._chain_id = quantity(answers[0].get("result")) or 0
         return answers
+
+    def _tries_for(self, answers: Sequence[Answer]) -> int:
+        """Return how often a request with these answers is made."""
+        if self._tries > 1 and any(map(lacks_block, answers)):
+            return _LAG_TRIES
+        return self._tries if any(map(is_passing, answers)) else 1
 
     def _answers(
         self, attempt: "_Attempt", calls: Sequence[Call], *, needs_two: bool
@@ -79,7 +109,8 @@ class ProviderList:
         if methods == [SEND]:
             return [(yield from _broadcast(self._in_order(), attempt, calls[0]))]
         if not is_compared:
-            return (yield from _first_usable(self._in_order(), attempt, calls))
+            answers = yield from _first_usable(self._in_order(), attempt, calls)
+            return [no_tip() if methods[at] == TIP else one for at, one in enumerate(answers)]
         if self._heads.newest and any(is_head(one) and depth_of(one) == "latest" for one in calls):
             self._turn += 1  # This spreads the calls, and shows a failed provider early.
         comparison = Comparison(self._in_order(), attempt.ask, self._heads, needs_two=needs_two)

@@ -3,7 +3,13 @@
 from typing import Final
 
 from quorumbook.contracts.json_rpc import Answer, Call
-from quorumbook.contracts.providers.answers import comparable, is_estimate, is_failure, is_revert
+from quorumbook.contracts.providers.answers import (
+    TIP,
+    comparable,
+    is_estimate,
+    is_failure,
+    is_revert,
+)
 from quorumbook.contracts.providers.member import Member
 
 _REVERT: Final = "revert"
@@ -44,7 +50,8 @@ class Tally:
         found = self.estimates()
         if len(found) > 1:
             is_close = _size(found[1]) * 100 <= _size(found[0]) * _CLOSE_PERCENT
-            return found[1] if is_close or found[2:] else None
+            if is_close or found[2:]:  # Two providers must suggest at least the tip that is paid.
+                return found[-2 if self.call[0] == TIP else 1]
         return None
 
     def estimates(self) -> list[Answer]:

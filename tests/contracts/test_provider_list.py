@@ -5,6 +5,7 @@ import time
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from itertools import cycle
+from random import Random
 from typing import Any
 
 import pytest
@@ -349,3 +350,55 @@ def test_stopped_spare_does_not_hold_back_a_chain_with_slow_blocks() -> None:
     first.now += 3_600  # It stays current, however long the test takes.
     spare.now -= 120
     assert int(nodes.ask(LATEST, needs_two=False)["number"], 16) == HEAD
+
+
+@pytest.mark.parametrize(
+    ("tips", "paid"),
+    [
+        ([90], 0),
+        ([90, 90], 0),
+        ([90, None, None], 0),
+        ([90, 5, None], 5),
+        ([99, 95, 0], 95),
+        ([90, 0, 0], 0),
+    ],
+)
+def test_tip_needs_two_compared_providers(tips: list[int | None], paid: int) -> None:
+    nodes = Nodes(
+        *(
+            Node(fails=DOWN) if one is None else Node(eth_maxPriorityFeePerGas=hex(one))
+            for one in tips
+        )
+    )
+    assert nodes.ask(("eth_maxPriorityFeePerGas", []), needs_two=False) == hex(paid)
+
+
+def test_nodes_a_few_blocks_apart_behind_each_address_are_no_failure(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    each, random, seconds = [Node(), Node(), Node()], Random(1), 0
+    nodes, answered = Nodes(*each), 0
+    monkeypatch.setattr(time, "monotonic", lambda: seconds)
+
+    def choose_node(_: object) -> None:
+        for one in each:
+            one.head = HEAD + 4 * (seconds + int(nodes.paused)) - random.choice((0, 1, 2, 4, 8))
+
+    for one in each:
+        one.before = choose_node
+    while (seconds := seconds + 2) <= 600:
+        with suppress(NodeError):
+            block = nodes.ask(LATEST)["number"]
+            answered += isinstance(nodes.ask(("eth_call", [{"to": "0x01"}, block])), str)
+        assert not any(one.failure or one.differs for one in nodes.providers.health)
+    assert answered == 300
+
+
+def test_provider_that_never_gets_a_block_counts_as_failing(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    nodes = Nodes(Node(eth_call=refused(-1, "header not found")), Node(), Node())
+    for seconds, failure in ((0, ""), (30, ""), (61, "answers: header not found")):
+        monkeypatch.setattr(time, "monotonic", lambda now=seconds: now)
+        nodes.ask(AT_HEAD)
+        assert nodes.providers.health[0].failure == failure

@@ -231,8 +231,9 @@ class Relayer:
         except (BudgetUsedError, InsufficientGasFundsError):
             self.status.relays_left = 0
             return _NO_GAS
+        earlier = self._sender.hashes - set(sent.values())
         for transaction, succeeded in self._collect(vault, *sent).items():
-            if transaction in sent.values():
+            if transaction not in earlier:  # It is this one, or its copy with a higher fee.
                 job.has_reverted = not succeeded
                 job.progress = Progress("sent", transaction=transaction if succeeded else None)
         return None

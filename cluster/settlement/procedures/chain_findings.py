@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
+from quorumbook.cluster.chain import provider_needs
 from quorumbook.cluster.chain.conditions import read_conditions
 from quorumbook.cluster.chain.gas_reserve import GasReserve
 from quorumbook.cluster.chain.steps import run
@@ -77,6 +78,14 @@ def check_each(urls: Sequence[str], vault: str) -> Iterator[Finding]:
     for name, own in hashes.items():
         if len(hashes) > 1 and list(hashes.values()).count(own) == 1:
             yield Finding(_PROVIDERS, "error", f"{name} has a block that no other has", advice)
+
+
+def check_needs(lists: Sequence[Sequence[str]]) -> Iterator[Finding]:
+    """Name each provider that lacks what programs need. `lists` has each program's providers."""
+    lacking = provider_needs.shortcomings(list(dict.fromkeys(url for one in lists for url in one)))
+    for url, text in lacking.items():
+        works = all(provider_needs.are_enough(one, lacking) for one in lists if url in one)
+        yield Finding(_PROVIDERS, "warning" if works else "error", text, provider_needs.ADVICE)
 
 
 def check_payments(

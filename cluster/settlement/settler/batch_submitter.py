@@ -80,6 +80,7 @@ class BatchSubmitter:
         self._posted = 0  # the last batch that the chain has shown
         self._queued = 0  # a batch that was already sealed when the one before it settled
         self._continues = 0  # the batch after one that this settler's transaction has settled
+        self._awaited: bytes | None = None  # the transaction of `_last`, until it has a receipt
         self._threshold = 1
         self._publishing = _Publishing()
         self.has_more = False
@@ -118,8 +119,17 @@ class BatchSubmitter:
                 rest = self._turn_s - self.late.seconds % self._turn_s
                 self.has_more = await self._succeeds(transaction, rest)
             self._continues = sequence + 1 if self.has_more else 0
+            self._awaited = None if self.has_more else transaction
+        elif self._last == (sequence, slot):
+            await self._follow_transaction()
         if ready.dissent:
             raise DissentAlarm(sequence, ready.dissent)
+
+    async def _follow_transaction(self) -> None:
+        """Ask for the missing receipt, which also sends a dropped transaction again."""
+        with suppress(ChainError):  # If it lasts, the next time slot reports it.
+            if self._awaited and await self._chain.succeeded(self._awaited) is not None:
+                self._awaited = None
 
     async def _turn(self, batch: VerifiedBatch, slot: int) -> int:
         """Return how many settlers have had their time for a batch."""

@@ -139,8 +139,8 @@ class DevelopmentWallet:
             sent = await chain.run(sender.send(chain_id, [transaction]))
         except (ChainError, RefusedError) as error:
             raise invalid("params", f"the transaction cannot be sent: {error}") from error
-        await chain.run(sender.receipts(list(sent), _BLOCK_SECONDS))
-        (name,) = sent.values()
+        receipts = await chain.run(sender.receipts(list(sent), _BLOCK_SECONDS))
+        (name,) = [one.transaction for one in receipts] or sender.pending.values()
         return name
 
 

@@ -1,14 +1,18 @@
 """A provider in front of anvil, with the rules of Arbitrum's nodes and the limits of a plan."""
 
 import json
+import sys
+import threading
 import time
-from contextlib import closing
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, closing, contextmanager
 from http.client import HTTPConnection
 from typing import Any, Final
 
 from eth_account import Account
 from eth_account.typed_transactions.typed_transaction import TypedTransaction
 from hexbytes import HexBytes
+from web3 import Web3
 
 from quorumbook.cluster.chain.data_fee import NODE_INTERFACE
 from tests.support.arbitrum.chain import BLOCK_OFFSET
@@ -32,6 +36,9 @@ class ArbitrumProvider(Provider):
 
     def __init__(self, chain: str) -> None:
         super().__init__(self._result, self._refusal)
+        self._request = threading.local()
+        self.final_block: int | None = None
+        """While it is set, no later block becomes safe or final."""
         self.repair(chain)
 
     def repair(self, chain: str) -> None:
@@ -40,8 +47,18 @@ class ArbitrumProvider(Provider):
         self.last_block: int | None = None
         self.outage: CannedResponse | None = None
         self.accepts_any_signature = False
+        self.drops = 0
+        """So many of the next transactions get their hash as the answer, and are dropped."""
+        self.lags: Sequence[int] = ()
+        """By how many blocks each node behind this address lags. They take requests in turn."""
+        self.kept_states: int | None = None
+        """The number of recent blocks whose state it has; None for an archive node."""
+        self.tip = 0
 
     def _refusal(self, calls: list[dict[str, Any]]) -> CannedResponse | None:
+        self._request.last_block = self.last_block
+        if lags := self.lags:
+            self._request.last_block = self._number("latest") - lags[len(self.requests) % len(lags)]
         too_many = CannedResponse(json.dumps(refused(-32600, "batch too large")))
         return self.outage or (too_many if len(calls) > _CALLS_MAX else None)
 
@@ -50,7 +67,7 @@ class ArbitrumProvider(Provider):
         if method == "eth_sendRawTransaction":
             return self._sequence(first)
         if method == "eth_maxPriorityFeePerGas":
-            return "0x0"
+            return hex(self.tip)
         if method == "eth_blockNumber":
             return self._result("eth_getBlockByNumber", ["latest", False])["number"]
         if method == "eth_call" and first.get("to") == NODE_INTERFACE:
@@ -65,6 +82,8 @@ class ArbitrumProvider(Provider):
             block = parameters[_BLOCK_AT[method]] = self._block(parameters[_BLOCK_AT[method]])
             if self._lacks(block):
                 return refused(-32000, "header not found") if _BLOCK_AT[method] else None
+            if _BLOCK_AT[method] and self._is_pruned(block):
+                return refused(-32000, "missing trie node: state is not available")
         found = _renumbered(self._ask(method, *parameters))
         if method == "eth_getBlockByNumber" and parameters[0] == "0x0" and first.startswith("0x"):
             found["number"] = first  # Anvil's first block stands for all up to the offset.
@@ -73,33 +92,54 @@ class ArbitrumProvider(Provider):
 
     def _block(self, named: Any) -> Any:
         """Return anvil's name for a block."""
+        if named in ("safe", "finalized") and self.final_block is not None:
+            return hex(self.final_block)
         if named in ("latest", "safe", "finalized"):
-            return (
-                named if self.last_block is None else hex(self.last_block - 8 * (named != "latest"))
+            if (last := self._request.last_block) is None:
+                return named
+            return hex(
+                max(0, last - self._number("latest") + self._number(named))
+                if named != "latest"
+                else last
             )
         named = named["blockHash"] if isinstance(named, dict) else named
         return named if len(named) == 66 else hex(max(0, int(named, 16) - BLOCK_OFFSET))
 
     def _lacks(self, block: str) -> bool:
-        if (last := self.last_block) is None or not block.startswith("0x"):
+        if (last := self._request.last_block) is None or not block.startswith("0x"):
             return False
-        number = (
-            self._ask("eth_getBlockByHash", block, False)["number"] if len(block) == 66 else block
-        )
-        return int(number, 16) > last
+        return bool((self._number(block) if len(block) == 66 else int(block, 16)) > last)
+
+    def _is_pruned(self, block: str) -> bool:
+        kept = self.kept_states
+        return kept is not None and self._number(block) <= self._number("latest") - kept
+
+    def _number(self, block: str) -> int:
+        method = "eth_getBlockByHash" if len(block) == 66 else "eth_getBlockByNumber"
+        found = self._ask(method, block, False)
+        return int(found["number"], 16) if found else sys.maxsize
 
     def _sequence(self, raw: str) -> Any:
-        """There is no pool: an early nonce waits a second, and the answer comes with the block."""
+        """Answer with the hash, also for a transaction that the sequencer then drops.
+
+        There is no pool. It drops a fee below the base fee, and an early nonce after a second.
+        """
         if len(raw) // 2 > _BYTES_MAX:
             return refused(-32000, "oversized data")
+        name = Web3.keccak(HexBytes(raw)).to_0x_hex()
+        if self.drops:
+            self.drops -= 1
+            return name
         sender, end = Account.recover_transaction(raw), time.monotonic() + 1
-        nonce = TypedTransaction.from_bytes(HexBytes(raw)).as_dict()["nonce"]
-        while nonce > int(self._ask("eth_getTransactionCount", sender, "latest"), 16):
+        fields = TypedTransaction.from_bytes(HexBytes(raw)).as_dict()
+        while fields["nonce"] > int(self._ask("eth_getTransactionCount", sender, "latest"), 16):
             if time.monotonic() > end:
-                return refused(-32000, "nonce too high")
+                return name
             time.sleep(0.02)
-        found = self._ask("eth_sendRawTransactionSync", raw)
-        return found.get("transactionHash", found)
+        block = self._ask("eth_getBlockByNumber", "latest", False)
+        if fields["maxFeePerGas"] < int(block["baseFeePerGas"], 16):
+            return name
+        return self._ask("eth_sendRawTransaction", raw)
 
     def _ask(self, method: str, *parameters: Any) -> Any:
         call = {"jsonrpc": "2.0", "id": 1, "method": method, "params": parameters}
@@ -124,3 +164,18 @@ def _renumbered(value: Any) -> Any:
         else _renumbered(one)
         for name, one in value.items()
     }
+
+
+@contextmanager
+def three_providers(chain: str) -> Iterator[list[ArbitrumProvider]]:
+    """Run three honest providers of the chain at a URL."""
+    providers = [ArbitrumProvider(chain) for _ in range(3)]
+    with ExitStack() as ending:
+        for one in providers:
+            ending.enter_context(one.running())
+        yield providers
+
+
+def urls_of(providers: Sequence[Provider]) -> str:
+    """Return a list of providers as settings have it."""
+    return " ".join(one.url for one in providers)

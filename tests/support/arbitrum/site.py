@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -13,7 +13,7 @@ from quorumbook.cluster.app import app
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.arbitrum.chain import Arbitrum, Safe, running_arbitrum
-from tests.support.arbitrum.provider import ArbitrumProvider
+from tests.support.arbitrum.provider import ArbitrumProvider, three_providers
 from tests.support.terminal import Terminal
 
 
@@ -47,11 +47,12 @@ class Site:
 
 
 @contextmanager
-def running_site(folder: Path) -> Iterator[Site]:
+def running_site(folder: Path, block_ms: int = 500) -> Iterator[Site]:
     """Run the chain and its providers, which are in QUORUMBOOK_RPC meanwhile."""
-    with running_arbitrum() as chain, ExitStack() as ending, pytest.MonkeyPatch.context() as patch:
-        providers = [ArbitrumProvider(chain.url) for _ in range(3)]
-        for one in providers:
-            ending.enter_context(one.running())
+    with (
+        running_arbitrum(block_ms=block_ms) as chain,
+        three_providers(chain.url) as providers,
+        pytest.MonkeyPatch.context() as patch,
+    ):
         patch.setenv("QUORUMBOOK_RPC", " ".join(one.url for one in providers))
         yield Site(chain, providers, folder)

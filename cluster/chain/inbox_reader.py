@@ -1,0 +1,80 @@
+"""Reads the end of the vault's inbox, which the chain may still change."""
+
+from typing import Any, Final, NamedTuple
+
+from eth_typing import ChecksumAddress
+
+from quorumbook.cluster.chain.rpc_nodes import RpcNodes, View, call, output_of
+from quorumbook.cluster.chain.steps import Steps
+from quorumbook.cluster.chain.vault_chain import Depth, Entry
+from quorumbook.cluster.chain.vault_history import VaultHistory
+from quorumbook.cluster.chain.vault_interface import vault_interface
+
+FAST_BLOCKS: Final = 20
+"""A fast deposit is credited when so many blocks follow it: five seconds on Arbitrum."""
+
+
+class InboxHash(NamedTuple):
+    """The hash of an entry in one block. It is all zeros if the inbox is shorter."""
+
+    hash: bytes
+    block: int
+    seconds: int
+    """The block's time."""
+
+
+class InboxReader:
+    """Every call may raise ChainError.
+
+    The methods that begin with `peek` cost one call, and may believe one provider. Their answers
+    only decide whether the others are called, which need two providers if the list compares.
+    """
+
+    def __init__(self, nodes: RpcNodes, vault: ChecksumAddress, history: VaultHistory) -> None:
+        """Read the inbox of `vault`."""
+        self._nodes: Final = nodes
+        self._vault: Final = vault
+        self._history: Final = history
+        self.place: Final = nodes.chain_id, bytes.fromhex(vault[2:])
+        """The chain's ID and the vault's address."""
+        self.compares: Final = nodes.providers.compares
+
+    async def peek_progress(self) -> tuple[int, int]:
+        """Return the vault's last batch and its number of entries, in the newest block."""
+        sequence, _, _, count = await self._nodes.run(self._peek("progress"))
+        return sequence, count
+
+    async def peek_hash(self, index: int) -> bytes:
+        """Return the hash of an entry in the newest block."""
+        return bytes(await self._nodes.run(self._peek("inboxHash", index)))
+
+    def _peek(self, function: str, *arguments: object) -> Steps[Any]:
+        (answer,) = yield [call(self._vault, "latest", function, *arguments)]
+        return vault_interface().result(function, output_of(answer))[0]
+
+    async def hash_at(self, depth: Depth, index: int) -> InboxHash:
+        """Return the hash of an entry in the newest block of a depth."""
+
+        async def work(view: View) -> InboxHash:
+            ((found,),) = await view.read(self._vault, ("inboxHash", index))
+            return InboxHash(found, view.block["number"], view.block["timestamp"])
+
+        return await self._nodes.ask(depth, work, needs_two=True)
+
+    async def deep_entries(self, first: int, last: int) -> list[Entry]:
+        """Return the entries from the first on that are at least FAST_BLOCKS deep."""
+
+        async def work(view: View) -> list[Entry]:
+            block = await view.web3.eth.get_block(max(0, view.block["number"] - FAST_BLOCKS))
+            deep = view._replace(block=block)
+            return await self._history.entries(deep, first, last, are_new=True)
+
+        return await self._nodes.ask("latest", work, needs_two=True)
+
+    async def unposted_seconds(self) -> int:
+        """Return how much older the newest block on Ethereum is than the sequencer's newest."""
+
+        async def work(view: View) -> int:
+            return view.block["timestamp"] - (await view.web3.eth.get_block("safe"))["timestamp"]
+
+        return await self._nodes.ask("latest", work, needs_two=True)
