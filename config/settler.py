@@ -10,6 +10,7 @@ from quorumbook.config.loading import ConfigError, convert, read
 from quorumbook.config.schema import Milliseconds, Name, Port
 
 Address = Annotated[str, Meta(pattern="^0x[0-9a-fA-F]{40}$")]
+Deposits = Literal["final", "fast"]
 
 FEE_MAX: Final = 100_000_000_000
 """A hundred gwei: gas on Arbitrum has cost 35 on its busiest days, and twice that is offered."""
@@ -18,6 +19,7 @@ LOGS_RANGE: Final = 10_000
 EVERY_MS: Final = 5_000
 ANNOUNCEMENTS: Final = "announced-keys.txt"
 BATCHES: Final = "batches"
+STOPPER_KEY: Final = "../keys/stopper.key"
 BACKUP_WAIT_MINUTES: Final = 360
 """Of new deployments. An exit freezes the vault after three days."""
 
@@ -43,6 +45,8 @@ class ChainConfig(Struct, frozen=True, forbid_unknown_fields=True):
     """Blocks in one question for events. A node that refuses so many is asked for fewer."""
     agree: bool = False
     """Whether two `urls` must agree on a deposit. Of three or more, two always must."""
+    deposits: Deposits = "final"
+    """With `fast`, a deposit counts after 20 blocks, and the chain can still remove it."""
 
 
 class SettlerConfig(Struct, frozen=True, forbid_unknown_fields=True):
@@ -71,6 +75,8 @@ class SettlerConfig(Struct, frozen=True, forbid_unknown_fields=True):
     """With version 3 of the vault: the folder for batches, from which they are sent again."""
     backup_wait_minutes: Annotated[int, Meta(ge=0, le=720)] = 0
     """How long in a day batches may wait for the backups of this machine; 0 for no wait."""
+    stopper: Name = STOPPER_KEY
+    """The key with which it halts the exchange when the chain has removed a credited deposit."""
 
 
 def load_settler(file: Path) -> SettlerConfig:
@@ -81,7 +87,8 @@ def load_settler(file: Path) -> SettlerConfig:
     said = read(file)
     said.setdefault("announcements", ANNOUNCEMENTS)
     said.setdefault("batches", BATCHES)
-    for name in ("node", "key", "ledger", "announcements", "batches"):
+    said.setdefault("stopper", STOPPER_KEY)
+    for name in ("node", "key", "ledger", "announcements", "batches", "stopper"):
         if isinstance(said.get(name), str):
             said[name] = str((file.parent / said[name]).resolve())
     for name in ("signer", "next_signer", "sender"):

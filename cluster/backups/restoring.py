@@ -132,6 +132,21 @@ def replay_confirmed(
     return reached
 
 
+def replay_confirmed_to(
+    store: Store, scratch: Path, tell: Tell, warn: Tell, confirmed: ConfirmedLog, index: int
+) -> Reached:
+    """Return the state at an earlier entry of the confirmed log. Raises StoreError."""
+    last = last_confirmed(store, scratch, tell, warn, confirmed).log_index
+    if index > last:
+        raise StoreError(f"the replicas confirm the log in {store.address} only up to index {last}")
+    reached = replay_to(store, scratch, tell, warn, index=index, time_ns=None, confirmed=confirmed)
+    # This replay may have begun at an older snapshot, so it needs statements of its own.
+    refuse_contradicted(store, scratch, tell, warn, confirmed, reached.state)
+    if not confirmed.has_witnesses(index):
+        raise StoreError(f"no two replicas confirm index {index} in {store.address}")
+    return reached
+
+
 def last_confirmed(
     store: Store, scratch: Path, tell: Tell, warn: Tell, confirmed: ConfirmedLog
 ) -> Point:

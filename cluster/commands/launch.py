@@ -21,6 +21,11 @@ from quorumbook.cluster.commands.reporting.result import Result, prints_result
 @safe_option
 @click.option("--replace", metavar="HOST", help="Replace this lost machine, at the same address.")
 @click.option("--anew", is_flag=True, help="Begin again. The earlier invitations stop counting.")
+@click.option(
+    "--to-index",
+    type=click.IntRange(1),
+    help="With --safe: undo all after this log index, which `settlement repair` names.",
+)
 @fingerprint_option
 @data_option
 @prints_result
@@ -30,6 +35,7 @@ def command(
     safe: Path | None,
     replace: str | None,
     anew: bool,
+    to_index: int | None = None,
     fingerprint: str | None,
     data: Path,
 ) -> Result:
@@ -46,7 +52,11 @@ def command(
 
     if safe and replace is not None:
         raise click.UsageError("--safe restores all machines, and --replace one: choose one")
+    if to_index is not None and not safe:
+        raise click.UsageError("--to-index needs --safe")
     with failures_explained():
         host = "" if replace is None else checked_host(replace)
     operator = operator_here(data, safe, fingerprint)
-    return operators_result(follow(launch(file, operator, replace=host, anew=anew)))
+    return operators_result(
+        follow(launch(file, operator, replace=host, anew=anew, to_index=to_index))
+    )

@@ -8,6 +8,7 @@ import click
 from click.core import ParameterSource
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.deposits_option import deposits_option
 from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.commands.options.kind_option import kind_option
 from quorumbook.cluster.commands.options.play_options import play_option, url_option
@@ -110,6 +111,7 @@ _LOOK_EVERY_SECONDS = 0.25
     help="With a development chain and version 3: time until a withdrawal can be claimed, in "
     "seconds or like 1h.  [default: 600]",
 )
+@deposits_option
 @click.option(
     "--web", is_flag=True, help="Also run the web API and the trading page, with --history."
 )
@@ -184,6 +186,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     signers: tuple[str, ...],
     vault_version: int | None,
     withdrawal_delay: int | None,
+    deposits: str | None = None,
     detach: bool,
     data: Path,
     as_json: bool,
@@ -201,7 +204,9 @@ def command(  # noqa: PLR0913 - each option is an argument
     """
     plan = Plan(int(nodes), base_port, profile, client_tls=client_tls, rules=rules)
     chain = chain if _is_given("chain") else ""
-    settlement = SettlementOptions(chain, vault, signers, vault_version or 0, withdrawal_delay)
+    settlement = SettlementOptions(
+        chain, vault, signers, vault_version or 0, withdrawal_delay, deposits or ""
+    )
     with failures_explained():
         end_on_sigterm()
         if holds_cluster(data):

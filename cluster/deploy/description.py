@@ -95,6 +95,8 @@ def _check_combination(whole: Description) -> None:
             f"{kind or '--play'} runs without a chain: leave out --chain, QUORUMBOOK_CHAIN, "
             "--vault, --signer, --claimer, --protect and --signed-commands"
         )
+    if vault.deposits == "fast" and not whole.backups:
+        raise ContradictionError("--deposits fast needs --backups, to undo a removed deposit")
     option = kind or ("--signed-commands" if whole.signed_commands else "--protect")
     least = SIGNING_RULES if whole.signed_commands else RULES
     if whole.protect and vault.chain == NONE:

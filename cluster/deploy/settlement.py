@@ -47,12 +47,14 @@ from quorumbook.cluster.settlement.bound_vault import (
     BoundVault,
     bound_vault,
     chain_failures_explained,
+    settlers_providers,
     vault_file,
 )
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.play_money import require_no_play_money
-from quorumbook.config import Endpoint
-from quorumbook.config.chain_providers import provider_urls
+from quorumbook.cluster.venue.roles import RULES
+from quorumbook.config import Endpoint, fast_deposits
+from quorumbook.config.chain_providers import independent, provider_urls
 from quorumbook.config.settler import EVERY_MS
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
@@ -83,6 +85,8 @@ class SettlementOptions(NamedTuple):
     """Of a vault that is deployed here; 0 for the default of the cluster's rules."""
     withdrawal_delay: int | None = None
     """Of a vault of version 3 that is deployed here, in seconds."""
+    deposits: str = ""
+    """`final` or `fast`; empty for what the cluster has, or `final`."""
 
 
 def begin(deployment: Deployment, wish: SettlementOptions) -> None:
@@ -96,6 +100,11 @@ def begin(deployment: Deployment, wish: SettlementOptions) -> None:
         _check_deployment(wish, kind)
     if known is None and kind is None and wish.chain != NONE:
         _check(deployment, wish)
+    if known is not None and wish.deposits not in {"", known.deposits}:
+        raise DeploymentError(
+            f"this exchange began with {known.deposits} deposits. To change that, see "
+            "docs/exchange/fast-deposits.md, and leave --deposits out"
+        )
     if kind and running(deployment.root / "chain") is None:
         if kind == ANVIL:
             _require_anvil()
@@ -118,6 +127,8 @@ def complete(deployment: Deployment, wish: SettlementOptions) -> BoundVault | No
     kind = _development_chain(vault, wish)
     if kind:
         _await_chain(deployment, kind)
+    if vault is not None and not kind:
+        _check_providers(settlers_providers(deployment.root)[0] or vault.url, is_new=False)
     if vault is None:
         if not kind:
             wish = wish._replace(vault=_vault_address(wish))
@@ -131,6 +142,8 @@ def complete(deployment: Deployment, wish: SettlementOptions) -> BoundVault | No
     keys = [_prepare_settler(deployment, number, vault) for number in numbers]
     bound = vault
     trade(deployment.root, lambda client: _bind(client, bound, keys))
+    if not kind:
+        trade(deployment.root, lambda client: _grant_stopper(client, deployment))
     if kind:  # Only now: a chain without a vault is deleted after a failure.
         want(deployment.root, CHAIN)
     for number in numbers:
@@ -245,6 +258,11 @@ def _check_deployment(wish: SettlementOptions, kind: str | None) -> None:
             "--vault-version and --withdrawal-delay need --chain dev or anvil. On another chain, "
             "they are options of `quorumbook settlement deploy`"
         )
+    if wish.deposits and (kind or wish.chain == NONE):
+        raise DeploymentError(
+            "--deposits needs --vault, and the URLs of providers as --chain. On a development "
+            "chain, deposits always take seconds"
+        )
     if wish.withdrawal_delay is not None and wish.version and not _sets_delay(wish.version):
         raise DeploymentError("--withdrawal-delay needs --vault-version 3")
 
@@ -279,13 +297,31 @@ def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
 
     with chain_failures_explained():
         chain_id, fee_owner = wallet.look_at_vault(wish.chain, wish.vault)
+    _check_providers(wish.chain, is_new=True)
+    obstacle = fast_deposits.obstacle(chain_id, len(independent(provider_urls(wish.chain))))
+    if wish.deposits == "fast" and obstacle:
+        raise DeploymentError(obstacle)
     for number, signer in zip(deployment.voters, wish.signers, strict=True):
         key = Path(signer.removeprefix(_FILE)).resolve()
         folder = _settler_folder(deployment, number)
         for name in ("signer.key", "gas.key"):
             (folder / name).unlink(missing_ok=True)
             (folder / name).symlink_to(key)
-    return BoundVault(wish.chain, chain_id, wish.vault, fee_owner)
+    return BoundVault(
+        wish.chain, chain_id, wish.vault, fee_owner, deposits=wish.deposits or "final"
+    )
+
+
+def _check_providers(providers: str, *, is_new: bool) -> None:
+    """Name the providers that lack something. An exchange that has money starts all the same."""
+    from quorumbook.cluster.chain import provider_needs
+
+    urls = provider_urls(providers)
+    lacking = provider_needs.shortcomings(urls)
+    if is_new and not provider_needs.are_enough(urls, lacking):
+        raise DeploymentError(f"{'; '.join(lacking.values())}. In --chain, {provider_needs.ADVICE}")
+    for text in lacking.values():
+        print_lines(f"warning: {text}", err=True)
 
 
 def _settler_folder(deployment: Deployment, number: int) -> Path:
@@ -304,6 +340,8 @@ def _prepare_settler(deployment: Deployment, number: int, vault: BoundVault) -> 
         values["every_ms"] = every_ms
         urls = provider_urls(vault.url)
         place = {"urls": urls, "agree": True, "chain_id": vault.chain_id, "vault": vault.vault}
+        if vault.deposits == "fast":
+            place["deposits"] = vault.deposits
         text = settings_text("up", "vault-deployment.md", values, {"depth": depth, **place})
         replace(file, text.encode())
     return ensure_key(folder / "settler.key")
@@ -339,8 +377,21 @@ async def _bind(client: Client, vault: BoundVault, keys: list[SigningKey]) -> No
         if vault.usdc:
             await client.admin.configure(Limit.BATCH_SECONDS, BATCH_SECONDS)
     for key in keys:
-        try:
-            await client.admin.grant_key(Role.REPLICA, bytes(key.verify_key))
-        except RejectedError as error:
-            if error.code is not Code.KEY_EXISTS:
-                raise
+        await _grant(client, Role.REPLICA, key)
+
+
+async def _grant_stopper(client: Client, deployment: Deployment) -> None:
+    """Give the settlers a key that can halt the exchange, unless that would take a vote."""
+    rules = (await client.queries.status()).rules_version
+    if rules >= RULES and not (await client.queries.protection()).operators:
+        file = deployment.key_file("stopper")
+        make_folder(file.parent)
+        await _grant(client, Role.STOPPER, ensure_key(file))
+
+
+async def _grant(client: Client, role: Role, key: SigningKey) -> None:
+    try:
+        await client.admin.grant_key(role, bytes(key.verify_key))
+    except RejectedError as error:
+        if error.code is not Code.KEY_EXISTS:
+            raise

@@ -142,4 +142,6 @@ def _written(deployment: Deployment) -> str:
     vault, chain = bound_vault(deployment.root), {}
     if vault is not None:
         chain = {"url": vault.url, "usdc": vault.usdc, "is_development": bool(vault.usdc)}
+        if vault.deposits == "fast":
+            chain["deposits"] = vault.deposits
     return settings_text("up --web", "web-process.md", values, chain)

@@ -31,21 +31,29 @@ GAS_KEY: Final = "gas.key"
 
 
 def launch(
-    file: Path, operator: Operator, *, replace: str = "", anew: bool = False
+    file: Path,
+    operator: Operator,
+    *,
+    replace: str = "",
+    anew: bool = False,
+    to_index: int | None = None,
 ) -> Waits[Agreement]:
     """Go on until the exchange runs. With the person's safe, restore it.
 
-    `replace` is the host of one lost machine. `anew` ends the earlier invitations. Raises
-    DeploymentError, OSError.
+    `replace` is the host of one lost machine. `anew` ends the earlier invitations. A restore
+    ends at `to_index`, if that is given. Raises DeploymentError, OSError.
     """
     with locked(operator.data):
-        return (yield from _Leading(file, operator, replace, anew=anew).run())
+        return (yield from _Leading(file, operator, replace, anew=anew, to_index=to_index).run())
 
 
 class _Leading:
-    def __init__(self, path: Path, operator: Operator, host: str, *, anew: bool) -> None:
+    def __init__(
+        self, path: Path, operator: Operator, host: str, *, anew: bool, to_index: int | None
+    ) -> None:
         """Check all that can be checked before anybody is invited."""
         self._operator, self._data, self._person = operator, operator.data, operator.person
+        self._to_index = to_index
         text = read_text(path)
         self._file = file = parse_exchange(text, str(path))
         self._person.check_release(file.release)
@@ -73,11 +81,13 @@ class _Leading:
         if saved is None:
             return None
         was = saved.agreement.proposal
-        if (was.text, was.markets, was.replaced, was.is_new) == (
+        to_index = was.restore.to_index if was.restore else None
+        if (was.text, was.markets, was.replaced, was.is_new, to_index) == (
             text,
             markets,
             host,
             not self._old,
+            self._to_index,
         ):
             if was.restore and self._old:  # It may be the safe of this restore, for the next.
                 if self._old.agreement.proposal.store == was.store:
@@ -96,7 +106,9 @@ class _Leading:
             operator_folder.require_no_exchange(self._data)
         if self._old is None:
             self._vault.check_terms()
-        agreement = proposing.propose(text, markets, self._name, self._operator, self._old, host)
+        agreement = proposing.propose(
+            text, markets, self._name, self._operator, self._old, host, self._to_index
+        )
         review.check_proposal(agreement, self._old)
         # Only decoding checks the patterns, and the others would refuse it without a reason.
         return messages.decode(messages.encode(agreement), Agreement, "the proposal")

@@ -30,13 +30,15 @@ _Url = Annotated[str, Meta(pattern=r"\A(https?://[A-Za-z0-9_.:/\[\]-]{1,300})?\Z
 Purpose = Literal["approved", "checked"]
 
 
-class Restore(Struct, frozen=True):
+class Restore(Struct, frozen=True, omit_defaults=True):
     """The backups that a restore reads."""
 
     store: _Path
     replicas: bytes
     """replicas.txt of the lost exchange. Its keys must confirm the point."""
     point: RestorePoint
+    to_index: int | None = None
+    """If the operators go back further than to the last confirmed entry."""
 
     def __post_init__(self) -> None:
         """Limit the point's texts here: its own type also reads released files."""

@@ -56,7 +56,13 @@ def markets_beside(path: Path, file: ExchangeFile, old: Safe | None) -> dict[str
 
 
 def propose(
-    text: str, markets: dict[str, bytes], name: str, operator: Operator, old: Safe | None, host: str
+    text: str,
+    markets: dict[str, bytes],
+    name: str,
+    operator: Operator,
+    old: Safe | None,
+    host: str,
+    to_index: int | None = None,
 ) -> Agreement:
     """Propose a launch; with `old` a restore; with `host` too, that machine's replacement."""
     data, file = operator.data, parse_exchange(text, "the public file")
@@ -81,7 +87,7 @@ def propose(
     if old is None:
         return Agreement(proposal)
     before = old.agreement
-    restore = None if host else _find_point(operator, old, file)
+    restore = None if host else _find_point(operator, old, file, to_index)
     proposal = structs.replace(
         proposal,
         genesis=before.proposal.genesis,
@@ -109,14 +115,14 @@ def _make_secrets(data: Path, file: ExchangeFile) -> None:
     backup_key.write_key(data / backup_key.FILE, whole)
 
 
-def _find_point(operator: Operator, old: Safe, file: ExchangeFile) -> Restore:
+def _find_point(operator: Operator, old: Safe, file: ExchangeFile, to_index: int | None) -> Restore:
     person, replicas = operator.person, old.read(replica_keys.FILE)
     address = old_store(file.backups, old)
     key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin).for_reading()
     backup_key.write_key(operator.data / _OLD_BACKUP_KEY, key)
     store = restored_data.open_backups(address, key.line, person.environment)
     try:
-        point = restored_data.confirmed_point(store, replicas, operator.data, person)
+        point = restored_data.confirmed_point(store, replicas, operator.data, person, to_index)
     except (StoreError, FileNotFoundError) as error:
         if advice := missing_prefix(file.backups, old):
             raise StoreError(f"{error}; {advice}") from error
@@ -126,7 +132,7 @@ def _find_point(operator: Operator, old: Safe, file: ExchangeFile) -> Restore:
             f"{error}. If {old.agreement.proposal.title} that wrote {old.origin} was never done, "
             "the operators need their files from before it"
         ) from error
-    return Restore(address, replicas, point)
+    return Restore(address, replicas, point, to_index)
 
 
 def _check_replaceable(data: Path, host: str) -> None:

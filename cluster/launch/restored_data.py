@@ -28,17 +28,25 @@ def open_backups(address: str, key: str, variables: Mapping[str, str]) -> Store:
     return Store(open_files(address, variables), parse_key(key, "the safe"))
 
 
-def _replay(store: Store, replicas: bytes, scratch: Path, person: Person) -> restoring.Reached:
+def _replay(
+    store: Store, replicas: bytes, scratch: Path, person: Person, index: int | None
+) -> restoring.Reached:
     keys, last = decode_replica_keys(replicas), restores.restore_in(replicas)
     confirmed = ConfirmedLog(store, keys, person.warn, last)
     with Progress() as progress:
+        if index is not None:
+            return restoring.replay_confirmed_to(
+                store, scratch, progress, person.warn, confirmed, index
+            )
         return restoring.replay_confirmed(store, scratch, progress, person.warn, confirmed)
 
 
-def confirmed_point(store: Store, replicas: bytes, folder: Path, person: Person) -> RestorePoint:
-    """Return the last point that the replicas have confirmed. Raises StoreError."""
+def confirmed_point(
+    store: Store, replicas: bytes, folder: Path, person: Person, index: int | None = None
+) -> RestorePoint:
+    """Return the last confirmed point, or the earlier one at `index`. Raises StoreError."""
     with scratch_in(folder) as scratch:
-        reached = _replay(store, replicas, scratch, person)
+        reached = _replay(store, replicas, scratch, person, index)
         return restoring.point_of(store, reached, halted=True, is_verified=True)
 
 
@@ -46,7 +54,7 @@ def restore_node(store: Store, restore: Restore, node: Path, folder: Path, perso
     """Give a new node's folder the approved state. Raises DeploymentError."""
     point = restore.point
     with scratch_in(folder, "backups") as scratch:
-        state = _replay(store, restore.replicas, scratch, person).state
+        state = _replay(store, restore.replicas, scratch, person, restore.to_index).state
         found = (state.digests().index, state.stamp_ns, state.chain_digest.hex())
         if found != (point.log_index, point.stamp_ns, point.chain_digest):
             raise RefusedError(

@@ -16,6 +16,7 @@ from quorumbook.cluster.launch.voting import active_keys
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
 from quorumbook.cluster.output.times import at_text
+from quorumbook.config.fast_deposits import RISK
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.domain.terms import Role
 
@@ -177,6 +178,13 @@ def main_terms(proposal: Proposal) -> list[str]:
         lines += _values({name: file[name] for name in _TERMS})
         lines.append(
             f"Check all {len(file['operators'])} operators, the guardian and the fee owner."
+        )
+    if proposal.file.vault.deposits == "fast":
+        lines.append(f"Deposits are fast: {RISK}.")
+    if proposal.restore and proposal.restore.to_index is not None:
+        lines.append(
+            f"CONFIRMED COMMANDS ARE UNDONE, all after index {proposal.restore.to_index}. Agree "
+            "only if `quorumbook settlement repair` has named that index to you."
         )
     if proposal.restore:
         point = proposal.restore.point

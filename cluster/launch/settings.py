@@ -141,7 +141,9 @@ def _placement(scratch: Path, agreement: Agreement, secrets: Secrets, local: Loc
     proposal = agreement.proposal
     file = proposal.file
     hosts, providers = file.hosts, local.providers or (_NO_PROVIDER,)
-    vault = Vault(agreement.vault or _NO_VAULT, file.vault.chain_id, providers)
+    vault = Vault(
+        agreement.vault or _NO_VAULT, file.vault.chain_id, providers, file.vault.deposits == "fast"
+    )
     backups = {"QUORUMBOOK_BACKUPS": proposal.store, **bucket_variables(proposal.store, secrets)}
     placement = Placement(
         url=file.url,

@@ -56,7 +56,9 @@ def from_folders(data: Path, machines: Path) -> ExchangeFile:
         profile=read(settings).get("profile", "production"),
         operators={},
         hosts=_hosts_in(machines),
-        vault=VaultTerms(guardian="", fee_owner=""),
+        vault=VaultTerms(
+            guardian="", fee_owner="", deposits=read(web).get("chain", {}).get("deposits", "")
+        ),
     )
 
 

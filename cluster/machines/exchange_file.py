@@ -21,7 +21,7 @@ from quorumbook.cluster.machines import exchange_fields as fields
 from quorumbook.cluster.machines.placement import is_address
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.parsing.toml_lines import key_lines
-from quorumbook.config import profile_names
+from quorumbook.config import fast_deposits, profile_names
 from quorumbook.config.text_files import TextFileError, printable, read_text, toml_fault
 from quorumbook.node.domain.limits import LIMIT_RANGES, Limit
 
@@ -77,6 +77,8 @@ class VaultTerms(msgspec.Struct, frozen=True, kw_only=True):
     """How many chain providers each machine and operator must have."""
     address: str = ""
     """Only an exchange that has written its own file names its vault."""
+    deposits: str = ""
+    """`fast`, or empty for `final`. Older releases can read a file without it."""
 
 
 class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
@@ -137,6 +139,7 @@ _READERS: Final[Mapping[str, _Readers]] = {
         "withdrawal_delay": fields.seconds(0, _MOST_DELAY),
         "providers": fields.number(1, 9),
         "address": fields.optional(fields.address),
+        "deposits": fields.choice(fast_deposits.CHOICES),
     },
     "limits": {
         limit.name.lower(): (fields.seconds if limit.name.endswith("SECONDS") else fields.number)(
@@ -243,6 +246,8 @@ def _completed(top: dict[str, Any], tables: dict[str, dict[str, Any]]) -> Exchan
     for name in ("recorder", "prometheus"):
         hosts[name] = hosts.get(name) or hosts["database"]
     vault.setdefault("threshold", len(hosts["nodes"]) // 2 + 1)
+    if vault.get("deposits") == "final":
+        del vault["deposits"]
     return ExchangeFile(
         **top,
         operators=tables["operators"],
@@ -292,6 +297,8 @@ def _of_vault(exchange: ExchangeFile) -> Iterator[_Mistake]:
         yield "vault.chain_id", f"chain {vault.chain_id} needs `usdc`. Arbitrum One is 42161"
     elif vault.usdc not in {"", token}:
         yield "vault.usdc", f"Circle's USDC is {token} on this chain"
+    if vault.deposits and (obstacle := fast_deposits.obstacle(vault.chain_id, vault.providers)):
+        yield "vault.deposits", obstacle
     if vault.chain_id in DEVELOPMENT_CHAINS:
         return
     if vault.withdrawal_delay < _LEAST_DELAY:

@@ -25,6 +25,7 @@ class Vault:
     chain_id: int
     urls: tuple[str, ...]
     """Nodes of its chain. They may contain a provider's key."""
+    has_fast_deposits: bool = False
 
 
 @dataclass(frozen=True, slots=True)

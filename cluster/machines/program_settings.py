@@ -31,6 +31,8 @@ def web_settings(
     }
     vault = placement.vault
     chain: dict[str, object] = {"url": " ".join(vault.urls), "agree": True} if vault else {}
+    if vault and vault.has_fast_deposits:
+        chain["deposits"] = "fast"
     if CLAIMER in placement.others:
         chain["claimed_from"] = float(LEAST)
         chain["relayer"] = str(placement.address(CLAIMER, placement.others[CLAIMER]))
@@ -41,6 +43,8 @@ def settler_settings(number: int, metrics_port: int, vault: Vault) -> str:
     """Return settler.toml, for a signer that runs as `quorumbook-signer`."""
     values = settler_values(number, "unix:/run/quorumbook-signer/socket", metrics_port)
     chain = {"urls": vault.urls, "agree": True, "chain_id": vault.chain_id, "vault": vault.address}
+    if vault.has_fast_deposits:
+        chain["deposits"] = "fast"
     return settings_text("create", "vault-deployment.md", values, chain)
 
 

@@ -237,6 +237,39 @@ class OtherHistoryAlarm(Alarm):
         )
 
 
+class RemovedEntryAlarm(Alarm):
+    """The chain no longer has an entry that the exchange has credited."""
+
+    name = OtherHistoryAlarm.name
+    withholds = True
+
+    def __init__(self, index: int, *, is_confirmed: bool) -> None:
+        advice = (
+            "Two providers agree on that, so the exchange must stay halted"
+            if is_confirmed
+            else "Only one provider was asked. If another agrees, run `quorumbook pause halted`"
+        )
+        super().__init__(
+            f"the chain has removed or changed the inbox up to entry {index}, which the exchange "
+            f"has credited. {advice}. `quorumbook settlement repair` names the next steps"
+        )
+        self.is_confirmed = is_confirmed
+
+
+class CannotHaltAlarm(Alarm):
+    """The settler has no working key with which it could halt the exchange."""
+
+    name = "cannot_halt"
+    is_certain = True
+
+    def __init__(self, reason: str) -> None:
+        super().__init__(
+            f"this settler cannot halt the exchange: {reason}. Give its machine a stopper's key. "
+            "Until then it reports only final deposits, and after other_history you must run "
+            "`quorumbook pause halted` yourself"
+        )
+
+
 class WrongVaultAlarm(Alarm):
     """The venue's money is in another vault than the one that is watched."""
 

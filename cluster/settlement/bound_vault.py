@@ -34,6 +34,8 @@ class BoundVault(msgspec.Struct, frozen=True):
     """Which one that is: `dev` or `anvil`."""
     version: int = 0
     """Of the contract, if it is known."""
+    deposits: str = "final"
+    """What the settings of new settlers and web processes get."""
 
 
 def bound_vault(root: Path) -> BoundVault | None:

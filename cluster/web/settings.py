@@ -9,9 +9,10 @@ from msgspec import Meta, Struct, field
 
 from quorumbook.cluster.web.countries import read_place
 from quorumbook.cluster.web.site.settings import SiteSettings, load_site, site_of
-from quorumbook.config import ConfigError, Endpoint
+from quorumbook.config import ConfigError, Endpoint, fast_deposits
 from quorumbook.config.chain_providers import provider_urls
 from quorumbook.config.loading import convert, read
+from quorumbook.config.settler import Deposits
 
 _LOOPBACK: Final = ("127.0.0.1", "[::1]", "localhost")
 _PRIVATE_NETWORKS: Final = (
@@ -40,15 +41,19 @@ class ChainSettings(Struct, frozen=True, forbid_unknown_fields=True):
     relayer: str = ""
     """Where a claimer with `--relay` answers, as host:port. It pays the gas of users' wallets."""
     deposit_seconds: Annotated[int, Meta(ge=0, le=1 << 20)] | None = None
-    """How long the page says that a deposit takes. It depends on the settlers' `depth`."""
+    """How long the page says that a deposit takes. By default, `deposits` decides."""
     agree: bool = False
     """Whether two providers must agree on a login. Of three or more, two always must."""
+    deposits: Deposits = "final"
+    """What the settlers have. With `fast`, the page tells users that trades can be undone."""
 
     @property
     def deposit_wait(self) -> int:
-        """Return `deposit_seconds`, or the usual time until a block is finalized."""
+        """Return `deposit_seconds`, or the usual time until a deposit is credited."""
         if self.deposit_seconds is not None:
             return self.deposit_seconds
+        if self.deposits == "fast":
+            return fast_deposits.USUAL_SECONDS
         return 0 if self.is_development else _FINALIZED_SECONDS
 
     @property

@@ -331,6 +331,14 @@ groups:
           summary: "A deposit has waited for over an hour"
           runbook_url: docs/on-call/runbook.md#deposits-are-not-credited
 
+      - alert: QuorumbookFastDepositsSuspended
+        expr: quorumbook_settler_fast_deposits_suspended == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "A settler waits for final deposits, although they should be fast"
+          runbook_url: docs/on-call/runbook.md#deposits-are-not-credited
+
       - alert: QuorumbookProvidersDiffer
         expr: quorumbook_chain_provider_differs == 1
         labels: { severity: critical }

@@ -16,6 +16,7 @@ from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.groups import GROUP_COUNT, GROUP_STAMP
 from quorumbook.node.engine.records.timer import FAILOVER_PAUSE_END, FINALITY
+from quorumbook.node.engine.records.vault import Vault
 from quorumbook.node.engine.risk.trading_pauses import (
     VENUE,
     cancel_on_pause,
@@ -116,6 +117,11 @@ class PastState:
     def has_vault(self) -> bool:
         """Return whether the venue is bound to a vault."""
         return self._venue.state.vault is not None
+
+    @property
+    def vault(self) -> Vault | None:
+        """Return the venue's record of its vault, which later entries change."""
+        return self._venue.state.vault
 
     def halt(self, now_ns: int) -> None:
         """Halt the venue for a new cluster; no entry of the old log may follow.

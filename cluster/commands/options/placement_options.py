@@ -10,6 +10,7 @@ from typing import Any, Final, TypeVar
 import click
 
 from quorumbook.cluster.backups.s3_settings import S3Settings
+from quorumbook.cluster.commands.options.deposits_option import deposits_option
 from quorumbook.cluster.deploy.description import Description
 from quorumbook.cluster.deploy.kinds import Kind
 from quorumbook.cluster.deploy.programs import PROGRAMS, ProgramKind
@@ -27,7 +28,8 @@ from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.play_money import DEFAULT_CURRENCY
-from quorumbook.config.chain_providers import provider_urls
+from quorumbook.config import fast_deposits
+from quorumbook.config.chain_providers import independent, provider_urls
 from quorumbook.config.settler import is_http_address
 from quorumbook.contracts.addresses import checksummed, parse_address
 
@@ -53,6 +55,7 @@ _OPTIONS: Final = (
     click.option("--publish", is_flag=True, help="Publish events to NATS at QUORUMBOOK_NATS."),
     click.option("--vault", help="Address of the vault, for settlers. Set QUORUMBOOK_RPC, too."),
     click.option("--chain-id", type=click.IntRange(1, 2**63 - 1), help="ID of the vault's chain."),
+    deposits_option,
     *(
         click.option(f"--{one.option}", help=f"Host of the {one.title}. Default: none runs.")
         for one in PROGRAMS
@@ -114,6 +117,7 @@ class PlacementOptions:
     others: Mapping[ProgramKind, str] = field(default_factory=dict)
     encrypt_backups: bool = False
     own_keys: bool = False
+    deposits: str | None = None
 
     @classmethod
     def typed(cls, options: dict[str, Any]) -> "PlacementOptions":
@@ -150,6 +154,10 @@ class PlacementOptions:
             if is_given and (self.compose or self.url is None):
                 reason = "does not go with --compose" if self.compose else "needs --url"
                 raise DeploymentError(f"{option} {reason}")
+        if self.vault is None:
+            self._refuse(("deposits",), "needs --vault")
+        if self.deposits == "fast" and not self.backups:
+            raise DeploymentError("--deposits fast needs --backups, to undo a removed deposit")
         for kind in self.others:
             if "{vault}" in kind.variables and self.vault is None:
                 raise DeploymentError(f"--{kind.option} needs --vault")
@@ -230,7 +238,10 @@ class PlacementOptions:
         urls = provider_urls(_variable("QUORUMBOOK_RPC", "--vault"))
         if not all(map(is_http_address, urls)):  # They may contain keys, and are not repeated.
             raise DeploymentError("QUORUMBOOK_RPC must have addresses with http:// or https://")
-        return Vault(checksummed(parse_address(self.vault)), self.chain_id, urls)
+        is_fast = self.deposits == "fast"
+        if is_fast and (obstacle := fast_deposits.obstacle(self.chain_id, len(independent(urls)))):
+            raise DeploymentError(obstacle)
+        return Vault(checksummed(parse_address(self.vault)), self.chain_id, urls, is_fast)
 
     def _with_backups(self, placement: Placement) -> Placement:
         """Add all that lets this shell reach the bucket."""

@@ -1,6 +1,7 @@
 """Telling the venue what this replica's own chain nodes show: entries and settled batches."""
 
 import asyncio
+from collections.abc import Awaitable, Callable
 from typing import Final
 
 import msgspec
@@ -63,6 +64,11 @@ class ChainWatcher:
         self.progress = (0, 0, 0)
         """The vault's last batch at the three depths, as seen by this settler."""
 
+    @property
+    def has_checked_vault(self) -> bool:
+        """Whether the vault is known to be that of the venue."""
+        return self._contract is not None
+
     async def step(self) -> None:
         """Report all news. Raises Alarm, ChainError, ClientError."""
         state = await self._exchange.state()
@@ -90,7 +96,7 @@ class ChainWatcher:
         await self._check_cut(state, seen["latest"].sequence)
         await self._parts.check_settled(state, seen)
         await self._tell_progress(state, last, seen)
-        await self._tell_entries(state, seen[self._depth].inbox_count)
+        await self.report_entries(state, seen[self._depth].inbox_count, self._chain.entries)
         if seen["latest"].frozen:
             raise FrozenAlarm
         if left.get(seen["latest"]) not in {None, Payload()}:
@@ -197,7 +203,17 @@ class ChainWatcher:
             await self._exchange.report_progress(*progress)
             self._told_progress = progress
 
-    async def _tell_entries(self, state: VaultRecord | None, count: int) -> None:
+    def has_unreported(self, state: VaultRecord, count: int) -> bool:
+        """Return whether the venue would take a report that was not sent recently."""
+        last = min(count, state.inbox_cursor + INBOX_AHEAD)
+        return last > state.inbox_cursor and last not in self._told
+
+    async def report_entries(
+        self,
+        state: VaultRecord | None,
+        count: int,
+        read: Callable[[int, int], Awaitable[list[Entry]]],
+    ) -> None:
         """Report the entries that the venue has not processed, as fast as a majority does.
 
         Entries cost only gas, and exiting owners, who may freeze the vault, can be waiting after
@@ -212,7 +228,8 @@ class ChainWatcher:
             if not entries:
                 # Read again each time: the chain may have changed, or another node may answer.
                 last = min(count, first + ENTRIES_AT_ONCE - 1)
-                entries = await self._chain.entries(first, last)
+                if not (entries := await read(first, last)):
+                    return
                 _check_history(state, entries)
             if not self._told:
                 self._told = {

@@ -140,7 +140,7 @@ class SettlerMetrics(Collector):
             "The most that is offered for a unit of gas (fee_max)",
             value=self._gas_price.most,
         )
-        checks = self._settler.checks
+        checks, fast = self._settler.checks, self._settler.fast
         for name, text, value in (
             ("balance_eth", "ETH of the sender", checks.balance_eth if checks else math.nan),
             (
@@ -152,6 +152,11 @@ class SettlerMetrics(Collector):
                 "deposit_waiting_seconds",
                 "How long the oldest deposit or other entry has waited to be credited",
                 self._settler.watcher.entry_seconds,
+            ),
+            (
+                "fast_deposits_suspended",
+                "1 while deposits should be fast, and wait until they are final instead",
+                fast is not None and not fast.is_active,
             ),
         ):
             yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
+from functools import partial
 from pathlib import Path
 
 import structlog
@@ -19,9 +20,10 @@ from quorumbook.cluster.settlement.settler.metrics import GasPrice, SettlerMetri
 from quorumbook.cluster.settlement.settler.replica_keys_copy import keep_replica_keys
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
+from quorumbook.cluster.settlement.settler.stopper import Stopper
 from quorumbook.cluster.settlement.settler.venue_client import SdkVenueClient
 from quorumbook.cluster.settlement.signers.key_signers import open_signer, private_key
-from quorumbook.config import ConfigError, SettlerConfig, load_node
+from quorumbook.config import ConfigError, NodeConfig, SettlerConfig, fast_deposits, load_node
 from quorumbook.config.settler import EVERY_MS
 from quorumbook.contracts.addresses import AddressError, parse_address
 from quorumbook.node.domain.identifiers import CLUSTER_ID_SIZE
@@ -37,6 +39,7 @@ async def run(config: SettlerConfig) -> None:
     node = load_node(Path(config.node))
     signers = [await open_signer(one) for one in (config.signer, config.next_signer) if one]
     async with opened(config) as (chain, exchange):
+        _check_deposits(config, chain)
         ledger = Path(config.ledger) if config.ledger else None
         pace = PollIntervals(every_s=config.every_ms / 1_000)
         if config.every_ms == EVERY_MS:  # Other values keep the timing that was chosen with them.
@@ -56,6 +59,8 @@ async def run(config: SettlerConfig) -> None:
             resources=resources,
             backups=BackupWait(Path(node.data).parent, wait_s) if wait_s else None,
             checks=ChainChecks(chain),
+            stopper=Stopper(partial(_stoppers_client, node, Path(config.stopper))),
+            deposits=config.chain.deposits,
         )
         price = GasPrice(lambda: chain.gas_price, config.chain.fee_max)
         metrics = SettlerMetrics(settler, _cluster_id(Path(node.data)), price)
@@ -77,6 +82,22 @@ async def run(config: SettlerConfig) -> None:
         _log.info("settler_stopped", node=node.number)
 
 
+def _check_deposits(config: SettlerConfig, chain: Web3Chain) -> None:
+    compared = len(chain.providers) if chain.inbox.compares else 1
+    obstacle = fast_deposits.obstacle(config.chain.chain_id, compared)
+    if config.chain.deposits == "fast" and obstacle:
+        raise ConfigError("chain.deposits", obstacle)
+
+
+def _stoppers_client(node: NodeConfig, key: Path) -> Client:
+    members = [member.client for member in current_members(node)]
+    return Client(KnownNodes(members), load_key(key), tls=_authorities(node))
+
+
+def _authorities(node: NodeConfig) -> Path | None:
+    return Path(node.data) / FOLDER / AUTHORITIES if node.tls.clients else None
+
+
 @asynccontextmanager
 async def opened(config: SettlerConfig) -> AsyncIterator[tuple[Web3Chain, SdkVenueClient]]:
     """Open the chain and the venue for a settler, and close both at the end."""
@@ -84,7 +105,7 @@ async def opened(config: SettlerConfig) -> AsyncIterator[tuple[Web3Chain, SdkVen
     everyone = KnownNodes([member.client for member in current_members(node)])
     own = [(node.own.host, node.own.client_port)]
     async with AsyncExitStack() as ending:
-        tls = Path(node.data) / FOLDER / AUTHORITIES if node.tls.clients else None
+        tls = _authorities(node)
         exchange = SdkVenueClient(lambda: Client(everyone, key, tls=tls), Client(own, key, tls=tls))
         ending.push_async_callback(exchange.close)
         chain = open_chain(config)

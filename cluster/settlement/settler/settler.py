@@ -1,9 +1,10 @@
 """The settler: what one replica sees, signs and sends, over and over."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Sequence
+from functools import partial
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 import structlog
@@ -11,19 +12,26 @@ import structlog
 from quorumbook.client.errors import ClientError
 from quorumbook.cluster.chain.recent_chain import RecentChain
 from quorumbook.cluster.chain.vault_chain import Chain, ChainError, Depth, GasTooExpensiveError
-from quorumbook.cluster.settlement.alarms import Alarm, NoSignerAlarm
+from quorumbook.cluster.settlement.alarms import Alarm, NoSignerAlarm, RemovedEntryAlarm
 from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
 from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
 from quorumbook.cluster.settlement.settler.batch_signer import BatchSigner
 from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter
 from quorumbook.cluster.settlement.settler.chain_checks import ChainChecks
 from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
+from quorumbook.cluster.settlement.settler.credit_check import CreditCheck
+from quorumbook.cluster.settlement.settler.fast_deposits import LOOK_S, FastDeposits
 from quorumbook.cluster.settlement.settler.proof_check import ProofCheck
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
+from quorumbook.cluster.settlement.settler.stopper import Stopper
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.cluster.settlement.signers.remote_signer import RemoteSigner
 from quorumbook.cluster.settlement.signers.signers import Signer, SignerError
+from quorumbook.config.settler import Deposits
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.chain.inbox_reader import InboxReader
 
 _log = structlog.get_logger()
 
@@ -32,6 +40,12 @@ _NODE_S: Final = 1.0
 """Time between two requests to the settler's own node, where requests are free."""
 _SIGNER_S: Final = 5.0
 """Time between two health checks of a signer that has a process of its own."""
+_ASKING_DUTIES: Final = (
+    *("watch", "sign", "send", "prove", "keys", "signer", "payments"),
+    *("credits", "halt", "stopper", "deposits"),
+)
+_URGENT_DUTIES: Final = frozenset({"credits", "halt"})
+"""Failures do not slow these, because all trades until a halt will be undone."""
 _PAYMENT_LOOKS: Final = 30
 """Factor by which looks at gas and USDC are rarer than those at the vault."""
 
@@ -56,7 +70,7 @@ class Settler:
     missing. It saves a batch before it signs it, so it may be killed at any time.
     """
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 - each optional task has an argument
         self,
         chain: Chain,
         exchange: VenueClient,
@@ -69,21 +83,32 @@ class Settler:
         resources: Resources | None = None,
         backups: BackupWait | None = None,
         checks: ChainChecks | None = None,
+        stopper: Stopper | None = None,
+        deposits: Deposits = "final",
     ) -> None:
         """Sign with the one of `keys` that the vault accepts now.
 
         Report entries once they are `depth`. `ledger` is a file that may be lost: it makes the next
         start faster. `announcements` is the file with the proposals of signers that are expected.
         Version 3 of the vault uses `resources` in place of `ledger`. With `backups`, a batch is
-        signed once they have it.
+        signed once they have it. `stopper` halts the exchange if the chain removes a credited
+        deposit. Without it, `deposits` are never fast.
         """
         self._pace: Final = pace or PollIntervals()
+        inbox: InboxReader | None = getattr(chain, "inbox", None)  # Simulated chains have none.
         chain = self._chain = RecentChain(chain)
         self.verifier: Final = AnyVerifier(chain, exchange, ledger, resources)
         self.signer: Final = BatchSigner(chain, exchange, self.verifier, keys, backups)
         self._backups: Final = backups
         self.checks: Final = checks
         self.watcher: Final = ChainWatcher(chain, exchange, self.verifier, depth)
+        self._stopper: Final = stopper
+        self._credits: Final = CreditCheck(inbox, exchange) if inbox else None
+        self.fast: Final = (
+            FastDeposits(inbox, exchange, self.watcher, stopper)
+            if inbox and stopper and deposits == "fast"
+            else None
+        )
         addresses = [key.address for key in keys]
         self.submitter: Final = BatchSubmitter(
             chain, exchange, self.verifier, addresses, self._pace.turn_s
@@ -97,9 +122,7 @@ class Settler:
         """Whether a check for proposed signers has passed. Other tasks may need no chain."""
         self.unanswered: Final[set[str]] = set()
         """The tasks whose last attempt got no answer from node, chain or signer."""
-        self.troubles: Final[dict[str, int]] = dict.fromkeys(
-            ("watch", "sign", "send", "prove", "keys", "signer", "payments"), 0
-        )
+        self.troubles: Final[dict[str, int]] = dict.fromkeys(_ASKING_DUTIES, 0)
         """How often a duty got no answer."""
         self.too_expensive: Final[dict[str, str]] = {}
         """The tasks whose last attempt sent nothing because of `fee_max`, with the prices."""
@@ -126,6 +149,25 @@ class Settler:
                 group.create_task(self._repeat("payments", self.checks.check_payments, rarely))
             if self._remote_signers:
                 group.create_task(self._repeat("signer", self._check_signers, _SIGNER_S))
+            for duty in self._deposit_duties():
+                group.create_task(self._repeat(*duty))
+
+    def _deposit_duties(self) -> Iterator[tuple[str, Callable[[], Awaitable[None]], float]]:
+        """Yield the tasks for deposits that are not final, with their intervals."""
+        look_s = min(self._pace.every_s, LOOK_S) if self.fast else self._pace.every_s
+        if self._credits:
+            yield "credits", self._credits.step, max(look_s, _NODE_S)
+        if self._stopper:
+            yield "halt", partial(self._halt, self._stopper), _NODE_S
+        if self._stopper and self.fast:
+            yield "stopper", self._stopper.check, self._pace.every_s_max
+            yield "deposits", self.fast.step, look_s
+
+    async def _halt(self, stopper: Stopper) -> None:
+        """Keep the exchange halted while two providers agree that a credited deposit is gone."""
+        alarm = self.alarms.get("credits")
+        if isinstance(alarm, RemovedEntryAlarm) and alarm.is_confirmed:
+            await stopper.halt()
 
     async def _check_signers(self) -> None:
         """Notice a failed signer before a batch needs it. It has no network, and so no port."""
@@ -153,7 +195,12 @@ class Settler:
             done = await self._try(duty, step)
             # A settler that waits for its key's turn must still verify each batch in time.
             keeps_pace = done or isinstance(self.alarms.get(duty), NoSignerAlarm)
-            pause = usual if keeps_pace else min(2 * pause, self._pace.every_s_max)
+            if keeps_pace or duty in _URGENT_DUTIES:
+                pause = usual
+            else:
+                pause = min(2 * pause, self._pace.every_s_max)
+            if duty == "deposits" and self.fast and self.fast.is_waiting:
+                pause = usual / 2
             # An alarm about one replica's signature must not slow batches that have a quorum.
             await asyncio.sleep(0 if duty == "send" and self.submitter.has_more else pause)
             if duty == "watch" and done:

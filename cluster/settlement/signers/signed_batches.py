@@ -3,18 +3,27 @@
 import os
 import shutil
 import sqlite3
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
 from quorumbook.cluster.local import secret_files
 from quorumbook.cluster.settlement.signers.remote_signer import Request
-from quorumbook.cluster.settlement.signers.signers import SignerError
+from quorumbook.cluster.settlement.signers.signers import SignerError, Vault
 
 _LOCK_WAIT_S: Final = 5
 _FREE_BYTES: Final = 128 << 10
 """Room for a commit that splits pages, and for its journal. The check writes only one page."""
+
+
+class SignedBatch(NamedTuple):
+    """A batch in the record, with the last inbox entry that it has consumed."""
+
+    sequence: int
+    digest: bytes
+    inbox_cursor: int
+    inbox_hash: bytes
 
 
 class SignedBatches:
@@ -34,7 +43,7 @@ class SignedBatches:
         with self._opened() as database:
             last = "SELECT vault, max(sequence), digest FROM signed GROUP BY vault"
             self._newest: set[tuple[bytes, int, bytes]] = set(database.execute(last))
-            """Rows are only added, so an older copy of the record lacks one of these."""
+            """An older copy of the record has neither signed nor forgotten one of these."""
 
     def refusal(self, request: Request, digest: bytes) -> str:
         """Return why a batch must not be signed, or record it and return "".
@@ -51,8 +60,40 @@ class SignedBatches:
                 return refusal
         if database.total_changes > changes:
             self._newest.clear()
-        self._newest.add((_vault_of(request), request.header.sequence, digest))
+        self._newest.add((_key_of(request.vault), request.header.sequence, digest))
         return ""
+
+    def newest_first(self, vault: Vault) -> Iterator[SignedBatch]:
+        """Yield a vault's batches. Those that version 0.5 or older has signed are left out."""
+        before = float("inf")
+        while True:
+            with self._opened() as database:  # In pages, so that no lock stops the signer.
+                rows = database.execute(
+                    "SELECT sequence, digest, inbox_cursor, inbox_hash FROM signed JOIN inboxes "
+                    "USING (digest) WHERE vault = ? AND sequence < ? ORDER BY sequence DESC "
+                    "LIMIT 100",
+                    (_key_of(vault), before),
+                ).fetchall()
+            if not rows:
+                return
+            yield from map(SignedBatch._make, rows)
+            before = rows[-1][0]
+
+    def forget(self, vault: Vault, batches: Sequence[SignedBatch], block: bytes) -> None:
+        """Free the sequences of batches that the final `block` proves impossible.
+
+        The record keeps their digests, with the hash of that block. Raises SignerError.
+        """
+        with self._opened() as database, database:
+            database.execute("BEGIN IMMEDIATE")
+            for one in batches:
+                database.execute(
+                    "DELETE FROM signed WHERE vault = ? AND sequence = ? AND digest = ?",
+                    (_key_of(vault), one.sequence, one.digest),
+                )
+                database.execute(
+                    "UPDATE inboxes SET refuted_in = ? WHERE digest = ?", (block, one.digest)
+                )
 
     def trouble(self) -> str:
         """Return why the record cannot be written now; "" if it can."""
@@ -87,7 +128,7 @@ class SignedBatches:
         """Refuse an older copy or an empty record: it would allow a signed number again."""
         for vault, sequence, digest in sorted(self._newest, reverse=True):
             found = _signed(database, vault, sequence)
-            if found is None or found[0] != digest:
+            if (found is None or found[0] != digest) and not _is_forgotten(database, digest):
                 raise sqlite3.DatabaseError(
                     f"it has lost batch {sequence}, which was signed. Put the newest record back"
                 )
@@ -113,6 +154,11 @@ def _open(file: Path, wait_s: int) -> sqlite3.Connection:
             "CREATE TABLE IF NOT EXISTS signed (vault BLOB, sequence INTEGER, digest BLOB, "
             "previous BLOB, PRIMARY KEY (vault, sequence)) WITHOUT ROWID"
         )
+        # A table of its own, so that older versions can still write the first.
+        database.execute(
+            "CREATE TABLE IF NOT EXISTS inboxes (digest BLOB PRIMARY KEY, inbox_cursor INTEGER, "
+            "inbox_hash BLOB, refuted_in BLOB) WITHOUT ROWID"
+        )
         # A process that was killed may have deleted a journal and not synced the folder.
         secret_files.sync_folder(file.resolve().parent)
     except BaseException:
@@ -121,13 +167,20 @@ def _open(file: Path, wait_s: int) -> sqlite3.Connection:
     return database
 
 
-def _vault_of(request: Request) -> bytes:
-    return request.vault.chain_id.to_bytes(32, "big") + request.vault.address
+def _key_of(vault: Vault) -> bytes:
+    return vault.chain_id.to_bytes(32, "big") + vault.address
+
+
+def _is_forgotten(database: sqlite3.Connection, digest: bytes) -> bool:
+    query = "SELECT 1 FROM inboxes WHERE digest = ? AND refuted_in IS NOT NULL"
+    return database.execute(query, (digest,)).fetchone() is not None
 
 
 def _refusal(database: sqlite3.Connection, request: Request, digest: bytes) -> str:
-    vault = _vault_of(request)
+    vault = _key_of(request.vault)
     sequence, previous = request.header.sequence, request.header.previous
+    if _is_forgotten(database, digest):
+        return f"this batch {sequence} was forgotten, because the vault can never accept it"
     before = _signed(database, vault, sequence - 1)
     if before is not None and before[0] != previous:
         return f"batch {sequence} does not follow the batch {sequence - 1} that was signed"
@@ -138,6 +191,8 @@ def _refusal(database: sqlite3.Connection, request: Request, digest: bytes) -> s
     if signed is None:
         row = vault, sequence, digest, previous
         database.execute("INSERT INTO signed VALUES (?, ?, ?, ?)", row)
+        inbox = digest, request.header.inbox_cursor, request.header.inbox_hash
+        database.execute("INSERT OR IGNORE INTO inboxes VALUES (?, ?, ?, NULL)", inbox)
     elif signed[0] != digest:
         return f"another batch {sequence} was signed"
     return ""

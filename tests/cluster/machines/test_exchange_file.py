@@ -6,6 +6,8 @@ import pytest
 
 from quorumbook.cluster.machines import exchange_file
 from quorumbook.cluster.machines.exchange_file import exchange_text, parse_exchange, read_exchange
+from quorumbook.cluster.machines.placement import Vault
+from quorumbook.cluster.machines.program_settings import settler_settings
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.contracts import deploy
 from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC
@@ -23,6 +25,14 @@ def test_defaults_are_safe() -> None:
 def test_written_file_reads_the_same() -> None:
     found = parse_exchange(f'markets = "märkte\\\\😀.csv"\n{EXAMPLE}[limits]\nrate_refill = 0', "x")
     assert parse_exchange(exchange_text(found), "x") == found
+
+
+def test_deposits_are_fast_only_by_choice() -> None:
+    assert parse_exchange(f'{EXAMPLE}deposits = "final"', "x") == parse_exchange(EXAMPLE, "x")
+    assert 'deposits = "fast"' in exchange_text(parse_exchange(f'{EXAMPLE}deposits = "Fast"', "x"))
+    for is_fast in (False, True):
+        text = settler_settings(1, 7_413, Vault(GUARDIAN, 42_161, ("https://a.example",), is_fast))
+        assert ('deposits = "fast"' in text) == is_fast
 
 
 def test_chains_are_those_of_the_deployment() -> None:
@@ -67,6 +77,8 @@ def test_every_editor_saves_the_same_exchange(tmp_path: Path, encoding: str, end
         ("", "threshold = 4", "line 16, vault.threshold: .*majority"),
         ("", "least_cap = true", "line 16, vault.least_cap: write a whole number"),
         ("", "withdrawal_delay = 10", "line 16, vault.withdrawal_delay: .*600"),
+        ("", 'deposits = "safe"', "line 16, vault.deposits: write one of final, fast"),
+        ("", 'deposits = "fast"\nchain_id = 1', "line 16, vault.deposits: .*only for Arbitrum"),
         ("", "providers = 1", "line 16, vault.providers: two providers"),
         ("", "chain_id = 42611", "line 16, vault.chain_id: .*42161"),
         ("", f'usdc = "{GUARDIAN}"', "line 16, vault.usdc: Circle's"),

@@ -156,6 +156,9 @@ CASES: Final[dict[str, Case]] = {
         f"quorumbook_settler_gas_price_max_wei{{{_SETTLER}}}": gauge(1e11, 1e11),
     },
     "QuorumbookGasLow": {f"quorumbook_settler_gas_days_left{{{_SETTLER}}}": gauge(5, 2)},
+    "QuorumbookFastDepositsSuspended": {
+        f"quorumbook_settler_fast_deposits_suspended{{{_SETTLER}}}": gauge(0, 1)
+    },
     "QuorumbookDepositsStuck": {
         f"quorumbook_settler_deposit_waiting_seconds{{{_SETTLER}}}": gauge(1_200, 4_000)
     },
