@@ -21,6 +21,7 @@ from quorumbook.cluster.catalogue import (
     key_wallets,
     member_tables,
     moderation_tables,
+    name_skeletons,
     play_tables,
     public_accounts,
     reward_tables,
@@ -28,7 +29,13 @@ from quorumbook.cluster.catalogue import (
 from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
 
 PICTURES: Final = "web_pictures"
-_NEVER_COPIED: Final = (member_tables.LINKS, "web_logins", "web_requests", "web_changes")
+_NEVER_COPIED: Final = (
+    name_skeletons.TABLE,
+    member_tables.LINKS,
+    "web_logins",
+    "web_requests",
+    "web_changes",
+)
 """People log in again, so no login that has ended can return. Requests expire in minutes.
 The log of changes comes last, because deleting the others adds to it."""
 _LEADERBOARD: Final = "web_leaderboard"
@@ -128,6 +135,8 @@ def load_tables(file: Path, database: Database, *, only: str = "") -> None:
                 )
                 for rows in _rows_of(source, table, columns):
                     target.execute_many(statement, rows)
+            if _LEADERBOARD in tables and target.has_table(name_skeletons.TABLE):
+                name_skeletons.index_all_names(target)
             if not only and target.has_table(moderation_tables.REQUESTS):
                 # The copy's may have run since. The database's own may be ahead of the log.
                 moderation_tables.note_restore(target)

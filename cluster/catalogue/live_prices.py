@@ -6,6 +6,7 @@ It decides nothing and is soon replaced, so backups leave it out.
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.catalogue.recent_prices import note_price
 
 SCHEMA: Final = "web_live_prices"
 _TABLE: Final = "web_live_prices"
@@ -39,5 +40,6 @@ def read_live_prices(transaction: Transaction) -> dict[str, LivePrice] | None:
 
 
 def write_live_price(transaction: Transaction, price: LivePrice) -> None:
-    """Replace the price of a series."""
+    """Replace the price of a series, and add it to the chart."""
     transaction.upsert(_TABLE, LivePrice._fields, [price], key=("series",))
+    note_price(transaction, price.series, price.at_ns, price.value)

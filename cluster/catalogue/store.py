@@ -21,7 +21,9 @@ from quorumbook.cluster.catalogue import (
     live_prices,
     member_tables,
     moderation_tables,
+    name_skeletons,
     public_accounts,
+    recent_prices,
     reward_tables,
 )
 
@@ -40,6 +42,8 @@ _OTHER_SCHEMAS: Final = (
     key_wallets,
     moderation_tables,
     member_tables,
+    name_skeletons,
+    recent_prices,
 )
 """Modules with tables and migrations of their own, which an older program does not look at."""
 

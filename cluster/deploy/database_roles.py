@@ -29,7 +29,7 @@ GRANTS: Final = (
     ("^history_", "SELECT", ("web", "publisher", "granter", "payer", OPERATOR)),
     ("^web_(?!logins$|requests$)", "SELECT", ("backup", OPERATOR)),
     ("^web_catalogue$", "SELECT, INSERT, UPDATE", ("scheduler", "resolver", "granter", OPERATOR)),
-    ("^web_live_prices$", "SELECT, INSERT, UPDATE", ("resolver",)),
+    ("^web_(live|recent)_prices$", "SELECT, INSERT, UPDATE", ("resolver",)),
     ("^web_pictures$", "SELECT, INSERT", ("scheduler", OPERATOR)),
     ("^web_(play_settings|play_seasons|member_states)$", "SELECT", ("granter",)),
     ("^web_(member_refunds|reward_excluded)$", "SELECT, INSERT", ("granter",)),

@@ -25,7 +25,8 @@ from quorumbook.node.domain.groups import NEWEST_RULES
 WITH_MIGRATIONS: Final = {
     "client.history": "revenue schema source totals",
     "cluster.catalogue": "change_log heartbeats key_wallets live_prices member_tables "
-    "moderation_tables play_tables public_accounts reward_tables store",
+    "moderation_tables name_skeletons play_tables public_accounts "
+    "recent_prices reward_tables store",
     "cluster.history": "expiry",
 }
 """Modules by package. A test finds any that is missing."""

@@ -3,12 +3,15 @@
 A name belongs to a wallet's address: after a restore, account numbers may be given to others.
 """
 
+import re
 import unicodedata
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Transaction
+from quorumbook.cluster.catalogue import name_skeletons
 from quorumbook.cluster.catalogue.member_tables import state_of
 from quorumbook.cluster.parsing.joiners import without_joiners
+from quorumbook.cluster.parsing.look_alikes import skeleton
 from quorumbook.cluster.web.http.problems import Problem, invalid
 
 NAME_CHARACTERS_MAX: Final = 24
@@ -16,6 +19,8 @@ CHANGES_KEPT: Final = 1_000
 _CHANGES: Final = "web_leaderboard_changes"
 _INVISIBLE: Final = frozenset("\u034f\u115f\u1160\u2800\u3164\uffa0")
 """Unicode counts these as printable."""
+_RESERVED: Final = re.compile(r"^thefounder$|(^|\()account[\dlO]+(\)|$)", re.IGNORECASE)
+"""The skeletons of what the page calls people without a name. There, 1 is l and 0 is O."""
 
 Change = tuple[int, bytes]
 """A rising number, and the wallet whose name has changed."""
@@ -42,12 +47,19 @@ def write_name(transaction: Transaction, address: bytes, written: str) -> str:
     if len(name) > NAME_CHARACTERS_MAX or not any(one.isalnum() for one in name):
         message = f"a name has up to {NAME_CHARACTERS_MAX} characters, with a letter or a digit"
         raise invalid("name", message)
+    if any(_RESERVED.search(skeleton(one)) for one in (name, name.casefold())):
+        raise invalid("name", "this looks like the founder or like an account's number")
     transaction.lock("web_leaderboard")
     if state_of(transaction, address) != "active":
         raise name_refused()
     query = "SELECT 1 FROM web_leaderboard WHERE name_key = ? AND address <> ?"
     if transaction.row(query, (name_key(name), address)):
         raise Problem(409, "name_taken", "somebody else has this name", field="name")
+    if name_skeletons.is_look_alike(transaction, address, name):
+        raise Problem(
+            409, "name_taken", "this name looks too much like somebody else's", field="name"
+        )
+    name_skeletons.index_names(transaction, [(address, name)])
     transaction.execute("DELETE FROM web_leaderboard WHERE address = ?", (address,))
     transaction.execute(
         "INSERT INTO web_leaderboard VALUES (?, ?, ?)", (address, name, name_key(name))
@@ -67,6 +79,7 @@ def remove_name(transaction: Transaction, address: bytes, name: str) -> None:
     query = "SELECT address FROM web_leaderboard WHERE address = ? OR name_key = ?"
     for (found,) in transaction.rows(query, (address, name_key(name))):
         transaction.execute("DELETE FROM web_leaderboard WHERE address = ?", (found,))
+        name_skeletons.forget_name(transaction, found)
         note_change(transaction, found)
 
 
