@@ -69,7 +69,7 @@ def _cut(transaction: Transaction, seasons: Sequence[Season]) -> int:
     transaction.execute(
         "INSERT INTO web_play_results SELECT CAST(? AS BIGINT), a.address, SUM(t.profit), "  # noqa: S608 - a name from the program
         f"SUM(t.volume) FROM {results_table(transaction)} t "
-        "JOIN history_accounts a ON a.account = t.account WHERE a.owner = 0 GROUP BY a.address",
+        "JOIN history_accounts a ON a.account = t.account GROUP BY a.address",
         (now,),
     )
     note_saved_totals(transaction, now)

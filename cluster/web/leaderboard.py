@@ -116,9 +116,11 @@ def counted(
     """Return the results without refunded markets, and no names of banned members."""
     refunded = refunded_totals(transaction, [*addresses.values()])
     inactive, results = inactive_members(transaction, [*addresses.values()]), {}
+    # Agents have the name of their owner.
+    hidden = {one.name for account, one in traders.items() if addresses[account] in inactive}
     for account, one in traders.items():
         profit, volume = refunded.get(addresses[account], (0, 0))
-        name = "" if addresses[account] in inactive else one.name
+        name = "" if one.name in hidden else one.name
         results[account] = Trader(name, one.profit - profit, one.volume - volume)
     return results
 

@@ -8,6 +8,7 @@ from sortedcontainers import SortedList
 from quorumbook.client.history import History
 from quorumbook.client.history.records import Standing
 from quorumbook.client.history.totals import TotalsMark
+from quorumbook.cluster.catalogue.agent_accounts import agents_among, agents_of
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.leader_names import NO_CHANGE, all_names, changed_names
 
@@ -69,10 +70,8 @@ class Ranking:
         found = await self._store.read(all_names)
         names, waiting = self._by_account(found.names)
         # The mark comes first: what changes between the two questions is read again.
-        changed, standings = await self._ask(
-            lambda history: (history.changed_standings(None), history.standings([*names]))
-        )
-        traders = await self._adjust(_traders(names, standings))
+        changed = await self._ask(lambda history: history.changed_standings(None))
+        traders = await self._results(names)
         self._traders = {account: one for account, one in traders.items() if one.name}
         for sort in _SORTS:
             self._places[sort] = SortedList(_place(sort, *one) for one in self._traders.items())
@@ -87,12 +86,28 @@ class Ranking:
         changed = await self._ask(lambda history: history.changed_standings(self._mark))
         if changed.standings is None:
             return False
-        standings = await self._ask(lambda history: history.standings([*named])) if named else []
-        listed = [one for one in changed.standings if one.account in self._traders]
-        names = {one.account: self._traders[one.account].name for one in listed} | named
-        self._change(await self._adjust(_traders(names, [*listed, *standings])))
+        moved = [one.account for one in changed.standings]
+        moved += [one.owner for one in await self._store.read(lambda one: agents_among(one, moved))]
+        names = {one: self._traders[one].name for one in moved if one in self._traders} | named
+        self._change(await self._results(names))
         self._waiting, self._seen, self._mark = waiting, found.last, changed.mark
         return True
+
+    async def _results(self, names: dict[int, str]) -> dict[int, Trader]:
+        """Return the results of some owners, with those of their agents added."""
+        if not names:
+            return {}
+        agents = await self._store.read(lambda one: agents_of(one, [*names]))
+        accounts = names | {one.account: names[one.owner] for one in agents}
+        standings = await self._ask(lambda history: history.standings([*accounts]))
+        traders = await self._adjust(_traders(accounts, standings))
+        for one in agents:
+            owner, agent = traders[one.owner], traders.pop(one.account)
+            name = owner.name or agent.name  # Perhaps only the agent took part in a season.
+            traders[one.owner] = Trader(
+                name, owner.profit + agent.profit, owner.volume + agent.volume
+            )
+        return traders
 
     def _by_account(self, names: dict[bytes, str]) -> tuple[dict[int, str], dict[bytes, str]]:
         """Return the names by account, and those of wallets without one by address."""
@@ -129,6 +144,6 @@ def _move(places: SortedList, old: _Place | None, new: _Place | None) -> None:
 
 
 def _traders(names: dict[int, str], standings: Iterable[Standing]) -> dict[int, Trader]:
-    """Return a trader for each name. Of two results of an account, the later one counts."""
+    """Return a trader for each name."""
     results = {one.account: (one.profit, one.volume) for one in standings}
     return {one: Trader(name, *results.get(one, (0, 0))) for one, name in names.items()}

@@ -1,12 +1,14 @@
 """The list of members."""
 
 import re
+from collections import Counter
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.profits import read_standings
 from quorumbook.client.history.source import require_readable
+from quorumbook.cluster.catalogue.agent_accounts import AgentAccount, agents_of
 from quorumbook.cluster.catalogue.member_tables import MemberState
 from quorumbook.cluster.catalogue.moderation_tables import Role
 from quorumbook.cluster.catalogue.refunds import refunded_totals
@@ -34,7 +36,7 @@ _NAMED: Final = """
 
 
 class Member(NamedTuple):
-    """Amounts are in micro-units. `cash` includes what orders have set aside."""
+    """Amounts are in micro-units, and include agents. `cash` includes what orders have locked."""
 
     account: int
     address: bytes
@@ -58,14 +60,36 @@ def list_members(
         rows = _search(transaction, key, before, limit)
     else:
         rows = transaction.rows(_MEMBERS.format(chosen=""), (before, limit))
-    standings = read_standings(transaction, [row[0] for row in rows])
+    owners = [AgentAccount(row[0], row[0], bytes(row[1])) for row in rows]
+    agents = agents_of(transaction, [one.account for one in owners])
+    profits, with_agents = _profits(transaction, owners + agents), _cash(transaction, agents)
+    return [
+        Member._make(
+            (account, bytes(address), *rest, cash + with_agents[account], profits[account])
+        )
+        for account, address, *rest, cash in rows
+    ]
+
+
+def _profits(transaction: Transaction, accounts: list[AgentAccount]) -> Counter[int]:
+    """Return the realized profit by owner, without refunded markets."""
+    standings = read_standings(transaction, [one.account for one in accounts])
     profits = {one.account: one.profit for one in standings}
-    refunded = refunded_totals(transaction, [bytes(row[1]) for row in rows])
-    members = []
-    for account, address, *rest in rows:
-        profit = profits.get(account, 0) - refunded.get(bytes(address), (0, 0))[0]
-        members.append(Member._make((account, bytes(address), *rest, profit)))
-    return members
+    refunded = refunded_totals(transaction, [one.address for one in accounts])
+    found: Counter[int] = Counter()
+    for one in accounts:
+        found[one.owner] += profits.get(one.account, 0) - refunded.get(one.address, (0, 0))[0]
+    return found
+
+
+def _cash(transaction: Transaction, agents: list[AgentAccount]) -> Counter[int]:
+    """Return the cash of some agents, by owner."""
+    owners, found = {one.account: one.owner for one in agents}, Counter[int]()
+    for places, some in in_lists([*owners]):
+        query = f"SELECT account, cash FROM history_balances WHERE account IN ({places})"  # noqa: S608 - only placeholders
+        for account, cash in transaction.rows(query, tuple(some)):
+            found[owners[account]] += cash
+    return found
 
 
 def _search(transaction: Transaction, key: str, before: int, limit: int) -> list[Row]:
