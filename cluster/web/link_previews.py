@@ -21,7 +21,6 @@ from quorumbook.cluster.web.views.odds import odds_text
 SITE: Final = DEFAULT_NAME
 WAIT_SECONDS: Final = 2.0
 """The page must load while the cluster or the database is down."""
-_SHOWN_EVERYWHERE: Final = frozenset({"image/png", "image/jpeg", "image/gif"})
 _DESCRIPTION_MAX: Final = 200
 _MARKETS_MAX: Final = 64
 """A larger event has no odds in its preview: each visit of its page would pay for them."""
@@ -32,14 +31,13 @@ _QUESTION_MARKS: Final = ("?", "\uff1f", "\u061f")
 async def preview_tags(services: Services, path: str, site: Appearance | None = None) -> str:
     """Return the title and the tags for a path. Addresses begin with the first of `urls`."""
     site = site or Appearance(services.settings.site)
-    about, picture, odds = About("", site.name), site.preview, ""
+    about, odds = About("", site.name), ""
     with suppress(ClientError, TimeoutError):
         async with asyncio.timeout(WAIT_SECONDS):
             if event := await _event(services, path):
                 about = _about(services, event)
                 odds = await _odds(services, event)
-            if about.picture and await _is_shown_everywhere(services, about.picture):
-                picture = about.picture
+    picture = about.picture or site.preview
     origin = origin_of(services.settings.url)
     title, description = about.title, about.description or site.description
     if currency := services.owners.play_currency:
@@ -117,9 +115,3 @@ async def _odds(services: Services, event: int) -> str:
         if len(refunded) == len(markets):
             return "Cancelled. All bets were refunded."
     return odds_text(markets)
-
-
-async def _is_shown_everywhere(services: Services, address: str) -> bool:
-    """Return False for WebP, which some chats leave out."""
-    found = await services.catalogue.picture(address.rpartition("/")[2])
-    return found is not None and found[0] in _SHOWN_EVERYWHERE

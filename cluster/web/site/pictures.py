@@ -71,7 +71,8 @@ def small_picture(content: bytes) -> bytes:
         raise ValueError("this is not a PNG, JPEG, GIF or WebP picture") from error
     picture.thumbnail(_OF_EVENT)
     picture.info.clear()
-    return _encoded(picture, "WEBP")
+    # Some chats leave WebP out of the preview of a link.
+    return _encoded(picture.convert("RGB"), "JPEG") if _is_opaque(picture) else _encoded(picture)
 
 
 def _read(path: str, setting: str) -> Image.Image:
