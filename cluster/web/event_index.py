@@ -36,6 +36,8 @@ class Row(NamedTuple):
     stage: str
     category: str
     period: SeriesPeriod | None
+    starts_ns: int = 0
+    """When a match begins; 0 for other events."""
 
 
 class EventIndex:
@@ -111,7 +113,13 @@ class EventIndex:
         """Return the row of an event that the process holds, archived or not."""
         number = event.number
         about = self._catalogue.about(Kind.EVENT, number, event.name)
-        return Row(number, self.volume(number), self.stage(number), about.category, about.series)
+        starts_ns = 0
+        if markets := self._markets.of_event.get(number):
+            first = self._markets.markets[markets[0]]
+            starts_ns = self._catalogue.about(Kind.MARKET, markets[0], first.name).game_start_ns
+        return Row(
+            number, self.volume(number), self.stage(number), about.category, about.series, starts_ns
+        )
 
     def text(self, number: int) -> str:
         """Return what a search looks in, case-folded. It is made at the first search."""
@@ -143,6 +151,8 @@ class EventIndex:
                 self._outdated.add(number)
         elif market := self._markets.markets.get(number):
             self._texts.pop(market.event, None)
+            if market.event in self._by_number:
+                self._outdated.add(market.event)
 
     def _refresh(self) -> None:
         """Make the rows of the events that have changed; in a small exchange, all."""

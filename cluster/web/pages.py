@@ -55,6 +55,12 @@ class Pages:
         """Read all files: there are few, and they do not change while the server runs."""
         self._services = services
         self._appearance = Appearance(services.settings.site)
+        self._tags, self._headers = self._appearance.tags, _BRIEFLY
+        if port := services.settings.demo_port:  # Only the browser talks to the demo.
+            demo = f"http://127.0.0.1:{port}"
+            self._tags += f'<meta name="demo" content="{demo}" />'
+            policy = POLICY.replace("connect-src 'self'", f"connect-src 'self' {demo}")
+            self._headers = {**_BRIEFLY, "Content-Security-Policy": policy}
         built = {
             str(file.relative_to(folder)): file.read_bytes()
             for file in folder.rglob("*")
@@ -93,10 +99,10 @@ class Pages:
             except Problem as problem:
                 return _come_again(problem)
         tags = await preview_tags(services, path, self._appearance)
-        page = index.plain.replace(_ICON, self._appearance.tags.encode())
+        page = index.plain.replace(_ICON, self._tags.encode())
         page = page.replace(_TITLE, tags.encode())
         if _PAGES.fullmatch(path):
-            return file_response(Content(page), "text/html", _BRIEFLY, asked)
+            return file_response(Content(page), "text/html", self._headers, asked)
         # The page tells people that the path is wrong, and the status tells programs.
         return Response(page, 404, _NEVER, "text/html")
 

@@ -183,6 +183,8 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     rates: RateSettings = RateSettings()
     access: AccessSettings = AccessSettings()
     site: SiteSettings = field(default_factory=SiteSettings)
+    demo_port: Annotated[int, Meta(ge=0, le=65_535)] = 0
+    """Set by `quorumbook demo` while it runs: the local port at which it reports on the nodes."""
 
     @property
     def own(self) -> Endpoint:

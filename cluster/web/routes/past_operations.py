@@ -153,6 +153,7 @@ class Activity(msgspec.Struct, frozen=True):
     shares: str | None
     fee: str | None
     amount: str
+    order_id: str | None = None
 
 
 @operations.get("/v1/markets/{market}/candles")
@@ -311,4 +312,5 @@ def _activity(one: StatementEntry) -> Activity:
         shares_text(one.lots) if one.lots else None,
         money_text(one.fee) if one.fee else None,
         money_text(one.amount),
+        order_id=str(one.order_id) if one.kind == EntryType.FILL else None,
     )

@@ -8,7 +8,7 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.catalogue.play_tables import read_settings
-from quorumbook.cluster.catalogue.refunds import refunds_of, refunds_since
+from quorumbook.cluster.catalogue.refunds import refunded_totals, refunds_of, refunds_since
 from quorumbook.cluster.catalogue.seasons import all_seasons
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.services import Services
@@ -60,7 +60,7 @@ class RefundsQuery(msgspec.Struct, frozen=True):
 
 
 class Refund(msgspec.Struct, frozen=True):
-    """The caller's loss, which is returned. Below 0, a gain: it is taken back from free cash."""
+    """The caller's loss, which is returned. Below 0, a gain: it is taken back from the cash."""
 
     market: int
     amount: str
@@ -85,9 +85,10 @@ class OwnRefund(Refund, frozen=True):
 
 
 class OwnRefunds(msgspec.Struct, frozen=True):
-    """The newest refund is first."""
+    """The newest refund is first. `total` is the sum of all refunds of the account."""
 
     data: list[OwnRefund]
+    total: str = "0"
 
 
 @operations.get("/v1/play")
@@ -143,7 +144,9 @@ async def list_own_refunds(call: Call, query: OwnRefundsQuery) -> OwnRefunds:
     found = await services.play.read(
         lambda one: refunds_since(one, address, query.since, _OWN_REFUNDS)
     )
-    return OwnRefunds([OwnRefund(market, money_text(amount), at) for market, amount, at in found])
+    totals = await services.play.read(lambda one: refunded_totals(one, [address]))
+    refunds = [OwnRefund(market, money_text(amount), at) for market, amount, at in found]
+    return OwnRefunds(refunds, money_text(-totals.get(address, (0, 0))[0]))
 
 
 async def require_play_money(services: Services) -> str:

@@ -1,9 +1,10 @@
 """Operations that everybody may call: events, markets, prices."""
 
+import time
 from bisect import bisect_left
 from collections.abc import Iterable
 from functools import partial
-from heapq import merge
+from heapq import merge, nlargest
 from itertools import groupby, islice, takewhile
 from typing import Annotated, Final, Literal
 
@@ -59,6 +60,9 @@ PERIODS_SKIPPED: Final = 50_000
 """Archived periods of series that one request with `periods=current` passes over."""
 SERIES_FIRST: Final = 4
 """So many series lead a list by volume: the period that has just begun has traded little."""
+MATCHES_FIRST: Final = 4
+"""So many matches in play stand beside them."""
+_MATCH_NS: Final = 4 * 3_600 * 10**9
 _NUMBER_MAX: Final = (1 << 31) - 1
 _OVER: Final = frozenset({MarketState.RESOLVED, MarketState.VOIDED})
 
@@ -173,7 +177,19 @@ def _listed(services: Services, query: EventsQuery) -> list[Row]:
         return index.rows()
     series = [index.current(periods) for periods in index.series().values()]
     others = [*series[SERIES_FIRST:], *(row for row in index.rows() if row.period is None)]
-    return [*series[:SERIES_FIRST], *sorted(others, key=lambda row: -row.volume)]
+    matches = _in_play(others)
+    first = [*series[:1], *matches[:1], *series[1:SERIES_FIRST], *matches[1:]]
+    return first + sorted(
+        (row for row in others if row not in matches), key=lambda row: -row.volume
+    )
+
+
+def _in_play(rows: Iterable[Row]) -> list[Row]:
+    """Return the open matches that have begun most recently."""
+    now_ns = time.time_ns()
+    begun = (row for row in rows if now_ns - _MATCH_NS < row.starts_ns <= now_ns)
+    trading = (row for row in begun if row.stage == "open" and row.period is None)
+    return nlargest(MATCHES_FIRST, trading, key=lambda row: row.starts_ns)
 
 
 async def _matching(services: Services, rows: Iterable[Row], query: EventsQuery) -> list[int]:

@@ -5,13 +5,17 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
+from quorumbook.cluster.catalogue.recent_prices import prices_between
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.http.problems import not_found
+from quorumbook.cluster.web.routes.past_operations import Time
 from quorumbook.cluster.web.routes.public import show_event
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Call, Operations
 from quorumbook.cluster.web.venue.market_lists import SETTLED_STATES
+from quorumbook.cluster.web.views.about import MS
 from quorumbook.cluster.web.views.amounts import price_text
+from quorumbook.cluster.web.views.choices import row_of
 from quorumbook.cluster.web.views.market_views import EventView
 
 operations: Final = Operations("Markets")
@@ -40,6 +44,34 @@ class SeriesView(msgspec.Struct, frozen=True):
     current: EventView
     past: list[PastPeriod]
     """The newest first."""
+
+
+class SourcePricesQuery(msgspec.Struct, frozen=True, rename={"since": "from", "until": "to"}):
+    """The times of the first and the last value that are wanted."""
+
+    since: Time = 0
+    until: Time = 1 << 42
+
+
+class SourcePrices(msgspec.Struct, frozen=True):
+    """Up to 750 values of a source, the oldest first."""
+
+    data: list[Annotated[tuple[int | str, ...], row_of("Time, value", "integer", "string")]]
+
+
+@operations.get("/v1/series/{name}/prices")
+async def list_source_prices(call: Call, query: SourcePricesQuery) -> SourcePrices:
+    """List the recent values of a series' source, such as the price of a coin.
+
+    They are for charts, and decide no result. Older values are further apart.
+    """
+    services, name = call.services, call.path["name"]
+    if not await current_period(services, name):
+        raise not_found("series")
+    rows = await services.store.read(
+        lambda one: prices_between(one, name, query.since * MS, query.until * MS)
+    )
+    return SourcePrices([(at_ns // MS, value) for at_ns, value in rows])
 
 
 @operations.get("/v1/series/{name}")

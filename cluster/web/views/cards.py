@@ -36,7 +36,10 @@ class CardMarket(msgspec.Struct, frozen=True):
 
 
 class Card(msgspec.Struct, frozen=True):
-    """An event without its texts. `markets` has the two likeliest of its `market_count`."""
+    """An event without its texts. `markets` has the two likeliest of its `market_count`.
+
+    For a match that can end in a draw, `match_markets` has home, draw and away, in this order.
+    """
 
     id: int
     name: str
@@ -48,6 +51,7 @@ class Card(msgspec.Struct, frozen=True):
     series: SeriesPeriod | None
     market_count: int
     markets: list[CardMarket]
+    match_markets: tuple[CardMarket, ...] = ()
 
 
 def card_of(event: EventView) -> Card:
@@ -64,4 +68,14 @@ def card_of(event: EventView) -> Card:
         series=event.series,
         market_count=len(event.markets),
         markets=msgspec.convert(likeliest, list[CardMarket], from_attributes=True),
+        match_markets=msgspec.convert(
+            event.markets if _is_match(event) else (), tuple[CardMarket, ...], from_attributes=True
+        ),
     )
+
+
+def _is_match(event: EventView) -> bool:
+    match [one.name for one in event.markets]:
+        case [home, "Draw", away]:
+            return event.kind != "independent" and event.name.startswith(f"{home} v {away}")
+    return False
