@@ -20,6 +20,10 @@ RESTORED: Final = "a backup was restored: check whether this has happened, and a
 REFUND_FROM: Final = "refund_from"
 """In the progress of a refund that has begun: the first account of its next page; 0 for none."""
 REFUND_START: Final[Mapping[str, Any]] = {REFUND_FROM: 1, "due": [], "kept": 0}
+RIGHTS_ENDED: Final = "the moderator's rights ended before this was done"
+DECISIONS: Final = ("resolve", "correct", "cancel")
+"""The actions that propose a result."""
+_LATEST_NS: Final = (1 << 63) - 1
 Role = Literal["founder", "moderator", "member"]
 """A founder is a moderator who may also appoint others."""
 State = Literal["waiting", "done", "failed"]
@@ -128,17 +132,50 @@ def waiting_requests(transaction: Transaction) -> list[Request]:
 
 def last_requests(transaction: Transaction, limit: int, subject: str = "") -> list[Request]:
     """Return the newest requests, of all subjects or of one."""
-    if subject:
-        return _requests(
-            transaction, "subject = ? ORDER BY asked_ns DESC LIMIT ?", (subject, limit)
-        )
-    return _requests(transaction, "TRUE ORDER BY asked_ns DESC LIMIT ?", (limit,))
+    return page_of_requests(transaction, limit, subjects=[subject] if subject else ())
+
+
+def page_of_requests(
+    transaction: Transaction,
+    limit: int,
+    before_ns: int | None = None,
+    *,
+    subjects: Sequence[str] = (),
+    action: str = "",
+) -> list[Request]:
+    """Return the newest requests before a time. Subjects and an action narrow the choice."""
+    conditions = ["asked_ns < ?"]
+    values: list[object] = [_LATEST_NS if before_ns is None else min(before_ns, _LATEST_NS)]
+    if subjects:
+        conditions.append(f"subject IN ({', '.join('?' * len(subjects))})")
+        values += subjects
+    if action:
+        conditions.append("action = ?")
+        values.append(action)
+    condition = f"{' AND '.join(conditions)} ORDER BY asked_ns DESC LIMIT ?"
+    return _requests(transaction, condition, (*values, limit))
+
+
+def requests_by(transaction: Transaction, who: bytes, action: str, after_ns: int) -> list[Request]:
+    """Return one moderator's requests for an action after a time, without those that failed."""
+    condition = "action = ? AND asked_ns > ? AND asked_by = ? AND state <> 'failed'"
+    return _requests(transaction, condition, (action, after_ns, who))
 
 
 def requests_about(transaction: Transaction, subject: str, action: str) -> list[Request]:
     """Return all requests for an action on a subject."""
     found = _requests(transaction, "subject = ? ORDER BY asked_ns", (subject,))
     return [one for one in found if one.action == action]
+
+
+def last_hiding_ns(transaction: Transaction, subject: str) -> int:
+    """Return when a moderator last hid the earlier texts of a question; 0 if nobody has."""
+    condition = (
+        "subject = ? AND state <> 'failed' AND arguments LIKE ? ORDER BY asked_ns DESC LIMIT 1"
+    )
+    # No text can look like this field, because JSON escapes the quotation marks in texts.
+    found = _requests(transaction, condition, (subject, '%"hide_earlier":true%'))
+    return found[0].asked_ns if found else 0
 
 
 def requests_after(

@@ -1,16 +1,19 @@
 """What moderators ask for about questions. The web process writes it, and the granter reads it."""
 
 import re
+from collections.abc import Iterable
 from typing import Annotated, Final
 
 import msgspec
 from msgspec import Meta
 
 from quorumbook.client.record_types.records import EventRecord
+from quorumbook.cluster.catalogue.moderation_tables import Request
 from quorumbook.cluster.parsing.titles import TITLE_CHARACTERS_MAX
 from quorumbook.node.domain.identifiers import NAME_SIZE
 
 ANSWERS_MAX: Final = 20
+CHALLENGE_SECONDS_MAX: Final = 30 * 86_400
 _NAME: Final = re.compile(r"question #\S*-[0-9a-f]{12}")
 Title = Annotated[str, Meta(max_length=TITLE_CHARACTERS_MAX)]
 Text = Annotated[str, Meta(max_length=20_000)]
@@ -37,7 +40,7 @@ class NewQuestion(msgspec.Struct, forbid_unknown_fields=True):
     closes_at: Time = 0
     chance: Annotated[int, Meta(ge=2, le=98)] = 50
     liquidity: Annotated[int, Meta(ge=10, le=10_000_000)] = 2_000
-    challenge_seconds: Annotated[int, Meta(ge=1, le=30 * 86_400)] = 300
+    challenge_seconds: Annotated[int, Meta(ge=1, le=CHALLENGE_SECONDS_MAX)] = 300
 
 
 class AnswerTitle(msgspec.Struct, forbid_unknown_fields=True):
@@ -65,20 +68,27 @@ class QuestionEdit(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class QuestionPart(msgspec.Struct, forbid_unknown_fields=True):
-    """`market` is needed if an event has several markets and is not exclusive."""
+    """`market` is needed if an event has several markets and is not exclusive.
+
+    `seen_at` is the `asked_at` of the question's newest action that you have seen. If you give it,
+    a later action of another moderator rejects this one (`changed_meanwhile`).
+    """
 
     market: Number = 0
+    seen_at: Time | None = None
 
 
 class QuestionResult(msgspec.Struct, forbid_unknown_fields=True):
     """The market whose YES wins, or 0 for NO. Members see the `evidence`.
 
-    `market` is needed if an event has several markets and is not exclusive.
+    `market` is needed if an event has several markets and is not exclusive. With `seen_at`, a
+    later action of another moderator rejects this one (`changed_meanwhile`).
     """
 
     winner: Number
     evidence: Text = ""
     market: Number = 0
+    seen_at: Time | None = None
 
 
 def event_name(title: str, request_id: str) -> str:
@@ -102,3 +112,20 @@ def subject_of(event: EventRecord, market: int = 0) -> str:
     """Return the subject of requests about an event, or about one of its parts."""
     part = f" market {market}" if market and has_parts(event) else ""
     return f"event {event.number}{part}"
+
+
+def texts_subject(event: int) -> str:
+    """Return the subject of edits. It is separate, so that they do not wait for a cancellation."""
+    return f"event {event} texts"
+
+
+def all_subjects(event: EventRecord, markets: Iterable[int]) -> list[str]:
+    """Return every subject that a request about an event can have."""
+    return [texts_subject(event.number), *{subject_of(event, one) for one in (0, *markets)}]
+
+
+def is_about(request: Request, event: EventRecord) -> bool:
+    """Return False if the request is about an earlier event whose number a restore has freed."""
+    if request.action == "ask":
+        return event.name.endswith(request.id[:12])
+    return request.arguments.get("name") == event.name

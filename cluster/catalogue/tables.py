@@ -184,15 +184,20 @@ def write_entry(
 
 
 def _changes(before: Entry, after: Entry, name: str) -> str:
-    """Return the texts that differ from those when trading began, with their last change."""
+    """Return the record of the texts that were edited since trading began.
+
+    A text that was changed back stays in the record, because somebody may have traded meanwhile.
+    """
     changes = orjson.loads(before.get("changes") or "{}")
+    # Orders name the last edit that they have seen, so its time must rise even if the clock falls.
+    now_ns = max([time.time_ns(), *(one["at_ns"] + 10**6 for one in changes.values())])
     for field in _BINDING:
         usual = name if field == "title" else ""
         old, new = before.get(field) or usual, after[field] or usual
         if old != new:
-            original = changes.pop(field, {"before": old})["before"]
-            if (original or usual) != new:
-                changes[field] = {"before": original, "at_ns": time.time_ns()}
+            earlier = changes.pop(field, None)
+            texts = {"before": earlier["before"], "previous": old} if earlier else {"before": old}
+            changes[field] = {**texts, "at_ns": now_ns}
     return orjson.dumps(changes).decode() if changes else ""
 
 
@@ -202,7 +207,10 @@ def hide_earlier_texts(
     """Delete what an entry's changed texts said at first. They still count as changed."""
     transaction.lock("web_catalogue")
     if written := own_entry(transaction, kind, number, subjects).get("changes"):
-        hidden = {field: one | {"before": HIDDEN} for field, one in orjson.loads(written).items()}
+        hidden = {
+            field: {"before": HIDDEN, "at_ns": one["at_ns"]}
+            for field, one in orjson.loads(written).items()
+        }
         changes = {"changes": orjson.dumps(hidden).decode()}
         write_entry(transaction, kind, number, changes, subjects, is_original=True)
 

@@ -11,7 +11,12 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Transaction, open_database
 from quorumbook.cluster.catalogue import play_tables
-from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request, find_request
+from quorumbook.cluster.catalogue.moderation_tables import (
+    FOUNDER,
+    Request,
+    find_request,
+    requests_about,
+)
 from quorumbook.cluster.catalogue.store import Store, now_ms
 from quorumbook.cluster.commands.options.amounts import Amount
 from quorumbook.cluster.commands.options.data_folder import data_option
@@ -81,6 +86,7 @@ def await_granter(data: Path, request: Request, done: str) -> tuple[str, str]:
         raise click.ClickException(request.reason)
     why = request.reason or "`quorumbook status` shows whether the granter runs"
     waits = f"this is saved and will run by itself, so do not repeat it; it still waits: {why}"
+    done = done or request.progress.get("summary", "")
     return request.state, done if request.state == "done" else waits
 
 
@@ -152,6 +158,33 @@ def give(member: str, amount: int, *, data: Path) -> Result:
     return _change(data, member, "give", f"got {money(amount)}", amount)
 
 
+@click.command("take-back", short_help="take back a member's last gift")
+@click.argument("member")
+@web_settings_option
+@data_option
+@prints_result
+def take_back(member: str, *, data: Path) -> Result:
+    """Take back the newest gift that MEMBER still has. Repeat it for earlier gifts.
+
+    The member's orders are cancelled if the free cash is not enough. Shares are not sold.
+
+    Example: quorumbook play take-back Alice
+    """
+    target = _target(data, member)
+    with play_transaction(data) as (_, transaction):
+        gifts = [
+            one
+            for one in requests_about(transaction, f"account {target.account}", "give")
+            if one.arguments["address"] == target.address.hex()
+            and changes.left_of_gift(transaction, one)
+        ]
+        if not gifts:
+            raise click.ClickException(f"account {target.account} has no gift to take back")
+        request = changes.take_gift_back(transaction, FOUNDER, gifts[-1].id)
+    state, text = await_granter(data, request, "")
+    return Result({"account": target.account, "state": state}, text)
+
+
 @click.command("forget", short_help="delete a member's name and logins for good")
 @click.argument("member")
 @yes_option
@@ -220,7 +253,7 @@ def founder(*, data: Path) -> Result:
     return _link(data, path, expires_at)
 
 
-COMMANDS: Final = (founder, members, moderator, give, ban, recover, forget)
+COMMANDS: Final = (founder, members, moderator, give, take_back, ban, recover, forget)
 
 
 def _link(data: Path, path: str, expires_at: int) -> Result:

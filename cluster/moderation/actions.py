@@ -14,5 +14,6 @@ ACTIONS: Final[Mapping[str, Action]] = {
     "resolve": deciding.resolve,
     "correct": deciding.resolve,
     "cancel": deciding.cancel,
+    "suspend": deciding.suspend,
     **MEMBER_ACTIONS,
 }

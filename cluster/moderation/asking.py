@@ -2,6 +2,7 @@
 
 import time
 from functools import partial
+from typing import Any
 
 import msgspec
 
@@ -19,6 +20,7 @@ from quorumbook.cluster.markets import listing
 from quorumbook.cluster.markets.model import EventPlan, MarketPlan, Terms, Texts
 from quorumbook.cluster.moderation.jobs import Job, RequestError
 from quorumbook.cluster.moderation.question import Question, question_of, read_question
+from quorumbook.cluster.moderation.stakes import note_stake
 from quorumbook.cluster.parsing.titles import log_name, name_key
 from quorumbook.cluster.parsing.typed_names import plain_name
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC, NANOSECONDS_PER_SECOND, PRICE_SCALE
@@ -78,11 +80,32 @@ async def edit(job: Job) -> None:
         raise RequestError("two answers are the same")
     if asked.hide_earlier and not is_question(question.event.name):
         raise RequestError("only a question that was asked on this page can hide its first texts")
+    stake = await note_stake(job, question)
+    if "changes" not in job.request.progress:  # A repeated run would find nothing changed.
+        await job.save(changes=await _differences(job, question, asked))
     if asked.closes_at is not None:
         await _move_close(job, question, asked.closes_at * 10**6)
     await job.store.write(partial(_write_texts, question=question, asked=asked))
     hidden = ", and hid its earlier texts" if asked.hide_earlier else ""
-    await job.save(summary=f'edited "{asked.title or question.title}"{hidden}')
+    await job.save(summary=f'edited "{asked.title or question.title}"{hidden}{stake}')
+
+
+async def _differences(job: Job, question: Question, asked: QuestionEdit) -> list[dict[str, Any]]:
+    """Return each field that an edit changes, with its text before and after."""
+    event = question.entry_of(question.event) | {"title": question.title_of(question.event)}
+    answers = {one.number: question.title_of(one) for one in question.markets}
+    found = [
+        (name, event.get(name, ""), text.strip())
+        for name, text in msgspec.structs.asdict(asked).items()
+        if isinstance(text, str)
+    ]
+    new_answers = {one.market: one.title for one in asked.answers}
+    found += [("answer", answers[market], title) for market, title in new_answers.items()]
+    if asked.closes_at is not None and question.trading:
+        times = await job.client.queries.market_times(question.trading[0].number)
+        closes_at = times.closes_at_ns // 10**6 if times else 0
+        found.append(("closes_at", str(closes_at or ""), str(asked.closes_at or "")))
+    return [{"field": name, "before": old, "after": new} for name, old, new in found if old != new]
 
 
 def _write_texts(transaction: Transaction, question: Question, asked: QuestionEdit) -> None:

@@ -1,6 +1,8 @@
 """Closes, resolves, corrects and cancels questions. Each step may be repeated."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from functools import partial
 from typing import Final
 
 import msgspec
@@ -8,6 +10,7 @@ import msgspec
 from quorumbook.client import RejectedError
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.catalogue.cancellation import CANCELLED
+from quorumbook.cluster.catalogue.moderation_tables import REFUND_FROM, RIGHTS_ENDED, find_request
 from quorumbook.cluster.catalogue.questions import QuestionResult
 from quorumbook.cluster.catalogue.refunds import refunds_of
 from quorumbook.cluster.catalogue.tables import write_evidence
@@ -15,7 +18,8 @@ from quorumbook.cluster.markets.model import evidence_hash
 from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
 from quorumbook.cluster.moderation.question import Question, question_of
 from quorumbook.cluster.moderation.refunding import refund
-from quorumbook.cluster.output.console import shares, usdc
+from quorumbook.cluster.moderation.stakes import accounts_of_person, note_stake
+from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.venue.results import Step, proposed_price, steps_for, take
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
@@ -35,8 +39,8 @@ _PASSING: Final = frozenset(
 async def close(job: Job) -> None:
     """End betting for good."""
     question = await question_of(job)
-    await _close(job, question)
-    await job.save(summary=f'closed "{question.title}"')
+    stake = await _close_with_stake(job, question)
+    await job.save(summary=f'closed "{question.title}"{stake}')
 
 
 async def resolve(job: Job) -> None:
@@ -56,8 +60,7 @@ async def resolve(job: Job) -> None:
         raise RequestError("this question has no result to correct")
     if not is_correction and any(prices[market] != price for market, price in before.items()):
         raise RequestError("another result is proposed already: correct it if it is wrong")
-    await _close(job, question)
-    stake = await _own_stake(job, question)
+    stake = await _close_with_stake(job, question)
     steps = await steps_for(job.client, unsettled, exclusive=bool(question.event.exclusive))
     await _take(job, question, steps, asked.evidence.strip())
     verb = "corrected" if is_correction else "resolved"
@@ -67,7 +70,7 @@ async def resolve(job: Job) -> None:
 async def cancel(job: Job) -> None:
     """Pay a question out at its last prices unless it is paid, and then refund it."""
     question, is_new = await question_of(job), "title" not in job.request.progress
-    stake = await _own_stake(job, question) if is_new else job.request.progress["stake"]
+    stake = await _close_with_stake(job, question) if is_new else job.request.progress["stake"]
     pending = [await job.client.queries.resolution(one.number) for one in question.unsettled]
     # A proposal that was disputed since would never be paid.
     if is_new or not all(one and one.stage == ResolutionStage.PROPOSED for one in pending):
@@ -78,9 +81,51 @@ async def cancel(job: Job) -> None:
         await job.save(title=question.title, stake=stake, summary=summary)
     markets = [one.number for one in question.markets]
     await refund(job, markets)
-    own = await job.store.read(lambda one: refunds_of(one, job.request.asked_by, markets))
-    if (returned := sum(own.values())) > 0:
-        await job.save(summary=f"{summary}, and got a loss of {usdc(returned)} back")
+    if (returned := await _own_refund(job, markets)) > 0:
+        summary = f"{job.request.progress['summary']}, and got a loss of {usdc(returned)} back"
+        if "returned" not in job.request.progress:
+            await job.save(summary=summary, returned=returned)
+
+
+async def suspend(job: Job) -> None:
+    """Dispute the unpaid result of a moderator who has lost their rights. Another one decides."""
+    question = await question_of(job)
+    find = partial(find_request, request_id=job.request.arguments["decision"])
+    decision = await job.store.read(find)
+    proposed = set(decision.progress.get("proposed", ())) if decision else set()
+    if decision is None or not proposed:
+        raise RequestError("no result was proposed")
+    # A cancellation that has paid a market at its last price must go on to the refund.
+    if REFUND_FROM in decision.progress or proposed - {one.number for one in question.unsettled}:
+        raise RequestError(_FINAL)
+    with _retrying_transient_rejections():
+        for market in sorted(proposed):
+            found = await job.client.queries.resolution(market)
+            if found and found.stage == ResolutionStage.PROPOSED:
+                await job.client.resolving.dispute(market, bytes(EVIDENCE_SIZE))
+    if decision.state == "waiting":
+        ended = decision._replace(state="failed", reason=RIGHTS_ENDED)
+        await Job(job.client, job.store, decision).update(ended)
+    stake = await note_stake(job, question)
+    await job.save(summary=f'stopped the result of "{question.title}"{stake}')
+
+
+async def _own_refund(job: Job, markets: list[int]) -> int:
+    """Return what a refund has returned to its moderator and to their agents."""
+    who, queries, total = job.request.asked_by, job.client.queries, 0
+    owner = await queries.account_at(who) if who else None
+    for number in await accounts_of_person(job.client, owner.number) if owner else ():
+        if account := await queries.account(number):
+            read = partial(refunds_of, address=account.address, markets=markets)
+            total += sum((await job.store.read(read)).values())
+    return total
+
+
+async def _close_with_stake(job: Job, question: Question) -> str:
+    """End betting, and return what the moderator holds, including a bet of the last moment."""
+    await note_stake(job, question)  # It also marks the request as begun.
+    await _close(job, question)
+    return await note_stake(job, question)
 
 
 async def _propose_last_prices(job: Job, question: Question) -> None:
@@ -133,27 +178,20 @@ async def _take(job: Job, question: Question, steps: list[Step], evidence: str) 
 
     if evidence:
         await job.store.write(keep_evidence)
-    try:
+    proposed = sorted({*job.request.progress.get("proposed", ()), *(one.market for one in steps)})
+    await job.save(proposed=proposed)
+    with _retrying_transient_rejections():
         for step in steps:
             await take(job.client, step, digest)
+    pending = [await job.client.queries.resolution(one) for one in proposed]
+    await job.save(final_at_ns=max((one.final_at_ns for one in pending if one), default=0))
+
+
+@contextmanager
+def _retrying_transient_rejections() -> Iterator[None]:
+    try:
+        yield
     except RejectedError as error:
         if error.code in _PASSING:
             raise NotYetError(error.explanation) from error
         raise
-
-
-async def _own_stake(job: Job, question: Question) -> str:
-    """Return the shares of the moderator who decides, for the record."""
-    who, queries = job.request.asked_by, job.client.queries
-    account = await queries.account_at(who) if who else None
-    of = {one.number: f" of {question.title_of(one)}" for one in question.markets}
-    held = [
-        f"{shares(lots)} {side}{of[one.market] if len(of) > 1 else ''}"
-        for one in (await queries.positions(account.number) if account else ())
-        for side, lots in (
-            ("YES", one.yes_free + one.yes_locked),
-            ("NO", one.no_free + one.no_locked),
-        )
-        if lots and one.market in of
-    ]
-    return f", while holding {' and '.join(held)}" if held else ""

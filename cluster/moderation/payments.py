@@ -7,6 +7,7 @@ paid. Only one request pays at a time, so none takes another's payment for its o
 import asyncio
 from collections.abc import Mapping
 from functools import partial
+from itertools import product
 from typing import Final
 
 from quorumbook.client import Client, RejectedError
@@ -15,6 +16,7 @@ from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.source import read_source, require_readable
 from quorumbook.cluster.catalogue.moderation_tables import REFUND_FROM, waiting_requests
 from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
+from quorumbook.cluster.moderation.stakes import accounts_of_person
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.protocol.messages import EXECUTIONS
 
@@ -46,8 +48,12 @@ async def plan(job: Job, due: Mapping[int, int], **progress: int) -> None:
 
 
 def listed(due: Mapping[int, int]) -> list[list[int]]:
-    """Return amounts as a request saves them."""
-    return [[account, amount] for account, amount in sorted(due.items()) if amount]
+    """Return amounts as a request saves them.
+
+    Credits come first, so that the returned loss of an agent can cover the gain of its owner.
+    """
+    ordered = sorted(due.items(), key=lambda one: (one[1] < 0, one[0]))
+    return [[account, amount] for account, amount in ordered if amount]
 
 
 async def position(job: Job) -> dict[str, int]:
@@ -99,16 +105,58 @@ async def _request_cash(client: Client, account: int, most: int) -> int:
     """Request a withdrawal of up to `most`, and return its amount."""
     if any(await client.queries.withdrawal_terms()):  # A gain may be below the usual minimum.
         await client.admin.set_withdrawal_terms(minimum=0, fee=0, per_day=0)
-    record = await client.queries.account(account)
-    amount = min(most, record.cash_free) if record else 0
     try:
-        if amount:
+        if amount := min(most, await _free_cash(client, account, most)):
             await client.accounts.request_withdrawal(amount, account=account)
     except RejectedError as error:
         if error.code not in _OUT_OF_REACH:
             raise
         return 0
     return amount
+
+
+async def _free_cash(client: Client, account: int, wanted: int) -> int:
+    """Bring an account's free cash up to `wanted` as far as possible, and return it.
+
+    It takes the free cash of the person's other accounts first. Only then does it cancel orders.
+    """
+    cash = await _cash_of(client, account)
+    accounts = await accounts_of_person(client, account) if cash < wanted else []
+    for cancels, source in product((False, True), accounts):
+        if cancels:
+            await _cancel_orders(client, source)
+        if source != account:
+            await _transfer(client, source, account, wanted - cash)
+        if (cash := await _cash_of(client, account)) >= wanted:
+            break
+    return cash
+
+
+async def _cash_of(client: Client, account: int) -> int:
+    record = await client.queries.account(account)
+    return record.cash_free if record else 0
+
+
+async def _cancel_orders(client: Client, account: int) -> None:
+    """Cancel the orders of an account that has locked cash, and wait briefly for that cash."""
+    for look in range(_LOOKS):
+        record = await client.queries.account(account)
+        if not (record and record.orders and record.cash_locked):
+            return
+        await client.orders.cancel_all(account=account)
+        await asyncio.sleep(_LOOK_SECONDS if look else 0)
+
+
+async def _transfer(client: Client, source: int, target: int, most: int) -> None:
+    if not (amount := min(most, await _cash_of(client, source))):
+        return
+    owner = min(await accounts_of_person(client, source))  # It is older than its subaccounts.
+    last = max(one.last_transfer for one in await client.queries.subaccounts(owner))
+    try:
+        await client.accounts.transfer(target, amount, last + 1, account=source)
+    except RejectedError as error:
+        if error.code not in _OUT_OF_REACH:
+            raise
 
 
 async def _confirm_one(client: Client, account: int, after: int) -> None:

@@ -24,7 +24,7 @@ PAGE: Final = 1_000
 
 
 async def refund(job: Job, markets: Sequence[int]) -> None:
-    """Return each member's loss in some markets, and take gains back as far as free cash reaches.
+    """Return each member's loss in some markets, and take gains back as far as cash reaches.
 
     A market is refunded once, whichever requests ask. Raises NotYetError until all is paid.
     """

@@ -21,7 +21,7 @@ from quorumbook.cluster.web.forkast.routes import forkast_routes
 from quorumbook.cluster.web.health import health_routes
 from quorumbook.cluster.web.http.problems import ProblemAnswer
 from quorumbook.cluster.web.http.shared_answers import Content
-from quorumbook.cluster.web.moderation import members, questions, requests, webhook
+from quorumbook.cluster.web.moderation import members, public_record, questions, requests, webhook
 from quorumbook.cluster.web.openapi import make_document, with_play_money
 from quorumbook.cluster.web.pages import Pages, file_response
 from quorumbook.cluster.web.polymarket.routes import clob_routes
@@ -66,7 +66,7 @@ _TOPICS: Final = (
     *(orders, order_checks, queue_positions, order_groups, shares),
     *(public, past_operations, past_orders, statement, account, approvals, money, relays),
     *(privacy, session, series, leaderboard, play, devices, rewards),
-    *(requests, questions, members, webhook),
+    *(requests, questions, members, webhook, public_record),
     *(access, breaks, catalogue_editing, development_wallet, operator, revenue, system),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]

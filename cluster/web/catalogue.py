@@ -3,7 +3,7 @@
 import asyncio
 import re
 import unicodedata
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import suppress
 from functools import lru_cache
 from typing import Final, NamedTuple, TypeVar
@@ -82,11 +82,15 @@ def _keys(numbers: _Numbers) -> set[Key]:
     return {(kind, number) for kind, some in numbers.items() for number in some}
 
 
+def _text_changes(entry: Entry, name: str) -> Iterator[TextChange]:
+    for field, one in orjson.loads(entry["changes"] or "{}").items():
+        usual = name if field == "title" else ""
+        first, now = one["before"] or usual, entry.get(field) or usual
+        yield TextChange(field, first, one["at_ns"] // MS, one.get("previous"), first == now)
+
+
 def _about(entry: Entry, number: int, name: str, *, may_hide: bool = False) -> About:
-    changes = tuple(
-        TextChange(field, one["before"] or (name if field == "title" else ""), one["at_ns"] // MS)
-        for field, one in orjson.loads(entry["changes"] or "{}").items()
-    )
+    changes = tuple(_text_changes(entry, name))
     title, picture = entry["title"] or name, entry["picture"]
     first_title = next((one.before for one in changes if one.field == "title"), title)
     if may_hide and first_title == HIDDEN:
@@ -171,6 +175,10 @@ class Catalogue:
             await asyncio.wait([self._reading], timeout=self._awaited_until - now)
             if self._sizes == self._sizes_now():
                 return
+
+    def expire(self) -> None:
+        """Make the next call of `fresh` read the changes, however recent the last reading is."""
+        self._read_at = float("-inf")
 
     def _sizes_now(self) -> tuple[int, int, int, int]:
         """Return what changes when the process holds another event or market."""

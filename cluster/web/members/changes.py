@@ -9,6 +9,8 @@ from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request, rol
 from quorumbook.cluster.catalogue.seasons import begin_season
 from quorumbook.cluster.web.http.problems import Problem, invalid
 from quorumbook.cluster.web.leader_names import note_change, remove_name
+from quorumbook.cluster.web.members.allowances import is_founder, require_gift_allowed
+from quorumbook.cluster.web.members.dismissal import end_unfinished_work, require_rights
 from quorumbook.cluster.web.members.links import add_link, end_access, end_founders_links
 from quorumbook.cluster.web.views.amounts import money_text
 
@@ -45,6 +47,10 @@ def change_member(
     _require_right(transaction, by, change, member.address)
     if (change == "give") != (amount > 0) or amount > GIFT_MAX:
         raise invalid("amount", "only a gift has an amount: above 0, and at most 1,000,000")
+    if change == "give":
+        require_gift_allowed(transaction, by, member.account, amount)
+    if change in {"dismiss", "ban", "forget"}:
+        end_unfinished_work(transaction, by, *member)
     _apply(transaction, change, member.address)
     return moderation_tables.add_request(
         transaction,
@@ -54,6 +60,41 @@ def change_member(
         arguments,
         request_id=request_id,
         state="done" if change in _WITHOUT_GRANTER else "waiting",
+    )
+
+
+def left_of_gift(transaction: Transaction, gift: Request) -> int:
+    """Return how much of a paid gift is neither taken back, nor being taken back."""
+    if (gift.action, gift.state) != ("give", "done"):
+        return 0
+    left: int = gift.arguments["amount"]
+    for one in moderation_tables.requests_about(transaction, gift.subject, "take_back"):
+        if one.arguments["gift"] == gift.id and one.state != "failed":
+            left = one.progress["kept"] if one.state == "done" else 0
+    return left
+
+
+def take_gift_back(
+    transaction: Transaction, by: bytes, gift_id: str, request_id: str = ""
+) -> Request:
+    """Ask the granter to take back what is left of a gift, once for each id. Raises Problem."""
+    transaction.lock(SCHEMA)
+    if earlier := moderation_tables.find_request(transaction, request_id):
+        if earlier.arguments.get("gift") != gift_id:
+            raise Problem(422, "idempotency_key_reused", "this key was used for another request")
+        return earlier
+    gift = moderation_tables.find_request(transaction, transaction.storable(gift_id))
+    if gift is None or gift.action != "give":
+        raise Problem(404, "not_found", "there is no such gift")
+    address = gift.arguments["address"]
+    _require_right(transaction, by, "give", bytes.fromhex(address))
+    if is_founder(transaction, gift.asked_by) and not is_founder(transaction, by):
+        raise Problem(403, "founder_required", "only the founder may take back a founder's gift")
+    if not (amount := left_of_gift(transaction, gift)):
+        raise Problem(409, "nothing_to_take_back", "this gift is not paid, or was taken back")
+    arguments = {"address": address, "amount": amount, "gift": gift.id}
+    return moderation_tables.add_request(
+        transaction, by, "take_back", gift.subject, arguments, request_id=request_id
     )
 
 
@@ -106,6 +147,7 @@ def _require_member(transaction: Transaction, member: Target) -> None:
 def _require_right(transaction: Transaction, by: bytes, change: Change, address: bytes) -> None:
     if by == FOUNDER:
         return
+    require_rights(transaction, by)
     role = role_of(transaction, address)
     if role_of(transaction, by) != "founder" and (change not in _OF_MODERATORS or role != "member"):
         raise Problem(403, "founder_required", "only the founder may do this")

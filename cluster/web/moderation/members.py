@@ -14,7 +14,9 @@ from quorumbook.cluster.catalogue.store import now_ms
 from quorumbook.cluster.web.http.lists import Page, PageQuery, paginate
 from quorumbook.cluster.web.http.problems import invalid
 from quorumbook.cluster.web.members import changes, listing
+from quorumbook.cluster.web.members.allowances import require_invitation_allowed
 from quorumbook.cluster.web.members.changes import Change, Target
+from quorumbook.cluster.web.members.dismissal import invitation_label, require_rights
 from quorumbook.cluster.web.moderation.requests import (
     ModerationRequest,
     outcome_of,
@@ -43,7 +45,7 @@ class MembersQuery(PageQuery, frozen=True):
 
 
 class MemberView(msgspec.Struct, frozen=True):
-    """A member. `cash` includes what orders have set aside, and `profit` is realized."""
+    """A member with their agents. `cash` includes what orders have locked; `profit` is realized."""
 
     account: int
     name: str | None
@@ -111,7 +113,8 @@ async def list_trading_partners(call: Call, query: MembersQuery) -> TradingPartn
 async def change_member(call: Call, body: MemberChange) -> ModerationRequest:
     """Ban a member, give play money, or appoint a moderator.
 
-    Only a founder may `appoint`, `dismiss` and `forget`, or do anything to a moderator.
+    Only a founder may `appoint`, `dismiss` and `forget`, or do anything to a moderator. In 30 days,
+    a moderator may give five grants in all, and a member may get one grant from moderators.
     """
     services, by = call.services, await require_moderator(call)
     member, request_id = await _target(call), request_id_of(call, by)
@@ -126,6 +129,16 @@ async def change_member(call: Call, body: MemberChange) -> ModerationRequest:
     )
     await services.leaderboard.forget()
     await services.permissions.refresh()
+    return await outcome_of(call, request.id)
+
+
+@operations.post("/v1/moderation/requests/{id}/take-back")
+async def take_gift_back(call: Call) -> ModerationRequest:
+    """Take a gift back. The member's orders are cancelled if the free cash is not enough."""
+    by = await require_moderator(call)
+    request = await call.services.play.write(
+        lambda one: changes.take_gift_back(one, by, call.path["id"], request_id_of(call, by))
+    )
     return await outcome_of(call, request.id)
 
 
@@ -146,8 +159,10 @@ async def create_invitation(call: Call) -> NewLink:
     by, expires_at = await require_moderator(call), now_ms() + _INVITATION_MS
 
     def add(transaction: Transaction) -> str:
+        require_rights(transaction, by)
+        require_invitation_allowed(transaction, by)
         add_request(transaction, by, "invite", "", {}, state="done")
-        label = f"from account {call.caller.account}" if by else "from the founder"
+        label = invitation_label(call.caller.account) if by else "from the founder"
         return add_invitation(transaction, label, 1, expires_at)
 
     return NewLink(f"/?invitation={await call.services.play.write(add)}", expires_at)

@@ -15,11 +15,18 @@ from quorumbook.cluster.catalogue.questions import (
     QuestionResult,
     has_parts,
     subject_of,
+    texts_subject,
 )
-from quorumbook.cluster.catalogue.tables import Kind, write_picture
+from quorumbook.cluster.catalogue.tables import write_picture
 from quorumbook.cluster.parsing.titles import name_key
-from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
-from quorumbook.cluster.web.moderation.requests import ModerationRequest, require_moderator, submit
+from quorumbook.cluster.web.http.problems import Problem, invalid
+from quorumbook.cluster.web.members.allowances import require_liquidity_allowed
+from quorumbook.cluster.web.moderation.requests import (
+    ModerationRequest,
+    find_event,
+    require_moderator,
+    submit,
+)
 from quorumbook.cluster.web.serving.operations import Call, Operations
 from quorumbook.cluster.web.site.pictures import small_picture
 
@@ -43,8 +50,9 @@ class StoredPicture(msgspec.Struct, frozen=True):
 @operations.post("/v1/moderation/questions")
 async def ask_question(call: Call, body: NewQuestion) -> ModerationRequest:
     """Ask a question. Once it is done, its `subject` names the new event."""
-    await require_moderator(call)
+    by = await require_moderator(call)
     await _check(call, body, body.answers)
+    await call.services.play.read(lambda one: require_liquidity_allowed(one, by, body.liquidity))
     if len(body.answers) == 1:
         raise invalid("answers", "give at least two answers, or none for yes or no")
     if body.answers and body.chance != NewQuestion("").chance:
@@ -54,7 +62,7 @@ async def ask_question(call: Call, body: NewQuestion) -> ModerationRequest:
 
 @operations.post(f"{_ONE}/edit")
 async def edit_question(call: Call, body: QuestionEdit) -> ModerationRequest:
-    """Change a question's texts, picture or closing time. Members see the first texts, too."""
+    """Change a question's texts, picture or closing time. Its history shows the change."""
     await require_moderator(call)
     await _check(call, body, [one.title for one in body.answers])
     return await _submit(call, "edit", body)
@@ -100,10 +108,8 @@ async def _submit(
 ) -> ModerationRequest:
     await require_moderator(call)
     services = call.services
-    event = services.markets.events.get(await services.find(Kind.EVENT, str(call.path["event"])))
-    if event is None:
-        raise not_found("question")
-    subject = f"{subject_of(event)} texts"  # So an edit does not wait for a cancellation.
+    event = await find_event(services, str(call.path["event"]))
+    subject = texts_subject(event.number)
     if not isinstance(body, QuestionEdit):
         if has_parts(event) and not body.market:
             raise invalid("market", "each market of this event has its own result: name one")
@@ -111,8 +117,10 @@ async def _submit(
     cancels = await services.store.read(partial(requests_about, subject=subject, action="cancel"))
     if action != "cancel" and any(one.state == "waiting" for one in cancels):
         raise Problem(409, "question_cancelled", "this question is cancelled")
-    arguments = {"event": event.number, "name": event.name, "body": msgspec.to_builtins(body)}
-    return await submit(call, action, subject, arguments)
+    fields = msgspec.to_builtins(body)
+    seen_at = fields.pop("seen_at", None)
+    arguments = {"event": event.number, "name": event.name, "body": fields}
+    return await submit(call, action, subject, arguments, seen_at)
 
 
 async def _check(call: Call, body: NewQuestion | QuestionEdit, answers: list[str]) -> None:

@@ -4,17 +4,24 @@ import asyncio
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import partial
-from typing import Annotated, Any, Final
+from typing import Annotated, Any, Final, Literal
 
 import msgspec
 from blake3 import blake3
 from msgspec import Meta
 
 from quorumbook.client.history.database import DatabaseError, Transaction
+from quorumbook.client.record_types.records import EventRecord
 from quorumbook.cluster.catalogue import moderation_tables as tables
+from quorumbook.cluster.catalogue.member_tables import state_of
 from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request, Role, State
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, not_found
+from quorumbook.cluster.catalogue.questions import Number, all_subjects, texts_subject
+from quorumbook.cluster.catalogue.tables import Kind
+from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, invalid, not_found
+from quorumbook.cluster.web.members.changes import left_of_gift
+from quorumbook.cluster.web.members.dismissal import require_rights
 from quorumbook.cluster.web.routes.play import require_play_money
+from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.trading.acting import is_stopped
 
@@ -30,8 +37,19 @@ class OwnRole(msgspec.Struct, frozen=True):
     role: Role
 
 
+class EditedField(msgspec.Struct, frozen=True):
+    """What an edit has changed. `closes_at` is in milliseconds. A hidden text is null."""
+
+    field: Literal["title", "answer", "description", "category", "picture", "closes_at"]
+    before: str | None
+    after: str | None
+
+
 class ModerationRequest(msgspec.Struct, frozen=True):
-    """An action of a moderator. `reason` says why it has failed, or what it waits for."""
+    """An action of a moderator. `reason` says why it has failed, or what it waits for.
+
+    `member` names the member whom it is about, if any. `is_own` says whether the caller did it.
+    """
 
     id: str
     asked_at: int
@@ -41,18 +59,27 @@ class ModerationRequest(msgspec.Struct, frozen=True):
     state: State
     reason: str
     summary: str
+    member: str | None = None
+    changes: tuple[EditedField, ...] = ()
+    can_take_back: bool = False
+    is_own: bool = False
 
 
 class ModerationRequests(msgspec.Struct, frozen=True):
-    """The newest actions, the newest first."""
+    """A page of actions, the newest first. `next_cursor` is null on the last page."""
 
     data: list[ModerationRequest]
+    next_cursor: str | None = None
 
 
 class SubjectQuery(msgspec.Struct):
-    """Only the actions about this, such as `event 7`."""
+    """Which page. A `subject` such as `account 8`, an `event` or an `action` narrows the list."""
 
     subject: Annotated[str, Meta(pattern="^[a-z0-9 ]{0,60}$")] = ""
+    event: Number = 0
+    action: Annotated[str, Meta(pattern="^[a-z_]{0,30}$")] = ""
+    cursor: Annotated[int, Meta(ge=0)] | None = None
+    limit: Annotated[int, Meta(ge=1, le=_SHOWN)] = _SHOWN
 
 
 @operations.get("/v1/moderation", Access.READ)
@@ -69,16 +96,25 @@ async def get_own_role(call: Call) -> OwnRole:
 
 @operations.get("/v1/moderation/requests", Access.TRADE)
 async def list_moderation_requests(call: Call, query: SubjectQuery) -> ModerationRequests:
-    """List who did what: the last 100 actions."""
+    """List who did what, the newest first."""
     await require_moderator(call)
+    services, subjects = call.services, [query.subject] if query.subject else []
+    if query.event:
+        if subjects:
+            raise invalid("event", "give an event or a subject, not both")
+        event = await find_event(services, str(query.event))
+        subjects = all_subjects(event, services.markets.of_event[event.number])
 
-    def read(transaction: Transaction) -> list[ModerationRequest]:
-        found = tables.last_requests(transaction, _SHOWN, query.subject)
-        if query.subject:
-            found = [one for one in found if not _is_of_lost_event(call, one)]
-        return [_view(call, transaction, one) for one in found]
+    def read(transaction: Transaction) -> ModerationRequests:
+        found = tables.page_of_requests(
+            transaction, query.limit + 1, query.cursor, subjects=subjects, action=query.action
+        )
+        page = found[: query.limit]
+        shown = [one for one in page if not (subjects and _is_of_lost_event(call, one))]
+        cursor = str(page[-1].asked_ns) if len(found) > len(page) else None
+        return ModerationRequests([_view(call, transaction, one) for one in shown], cursor)
 
-    return ModerationRequests(await call.services.store.read(read))
+    return await services.store.read(read)
 
 
 @operations.get("/v1/moderation/requests/{id}", Access.TRADE)
@@ -86,6 +122,35 @@ async def get_moderation_request(call: Call) -> ModerationRequest:
     """Get an action, to learn whether it still waits."""
     await require_moderator(call)
     return await _read(call, call.path["id"])
+
+
+async def find_event(services: Services, name: str) -> EventRecord:
+    """Return the event with a number or a slug. Raises Problem."""
+    event = services.markets.events.get(await services.find(Kind.EVENT, name))
+    if event is None:
+        raise not_found("question")
+    return event
+
+
+def person_name(
+    services: Services,
+    transaction: Transaction,
+    address: bytes,
+    *,
+    is_short: bool = False,
+    names_banned: bool = False,
+) -> str:
+    """Return "Mona (account 8)", or in short "Mona". The number stays when the name changes.
+
+    A ban hides the name from members. `names_banned` shows it, for moderators.
+    """
+    if address == FOUNDER:
+        return "the founder"
+    account = f"account {services.owners.last_account_of(address)}"
+    row = transaction.row("SELECT name FROM web_leaderboard WHERE address = ?", (address,))
+    if row is None or not (names_banned or state_of(transaction, address) == "active"):
+        return account
+    return str(row[0]) if is_short else f"{row[0]} ({account})"
 
 
 async def require_moderator(call: Call) -> bytes:
@@ -103,16 +168,21 @@ async def require_founder(call: Call) -> bytes:
 
 
 async def submit(
-    call: Call, action: str, subject: str, arguments: Mapping[str, Any]
+    call: Call, action: str, subject: str, arguments: Mapping[str, Any], seen_at: int | None = None
 ) -> ModerationRequest:
     """Store a moderator's request once for each idempotency key, and wait a little for its end.
 
-    Raises Problem if the caller is no moderator, or if the request fails in that time.
+    Raises Problem if the caller is no moderator, if a colleague has acted on the question after
+    `seen_at`, or if the request fails in that time.
     """
     who = await require_moderator(call)
     request_id = request_id_of(call, who)
 
     def add(transaction: Transaction) -> str:
+        require_rights(transaction, who)
+        if seen_at is not None and not tables.find_request(transaction, request_id):
+            subjects = [subject, texts_subject(arguments["event"])]
+            _require_nothing_newer(call, transaction, subjects, seen_at)
         one = tables.add_request(
             transaction, who, action, subject, arguments, request_id=request_id
         )
@@ -122,6 +192,17 @@ async def submit(
         return one.id
 
     return await outcome_of(call, await call.services.store.write(add))
+
+
+def _require_nothing_newer(
+    call: Call, transaction: Transaction, subjects: list[str], seen_at: int
+) -> None:
+    for one in tables.page_of_requests(transaction, _SHOWN, subjects=subjects):
+        is_news = one.asked_ns // 10**6 > seen_at and not _is_of_lost_event(call, one)
+        if is_news and one.state != "failed" and one.asked_by != (call.caller.address or FOUNDER):
+            news = _view(call, transaction, one)
+            what = news.summary or f"asked to {one.action} this question"
+            raise Problem(409, "changed_meanwhile", f"meanwhile, {news.asked_by} {what}")
 
 
 def request_id_of(call: Call, who: bytes) -> str:
@@ -156,6 +237,7 @@ async def _read(call: Call, request_id: str) -> ModerationRequest:
 
     found, markets = await call.services.store.read(read), call.services.markets
     if found.summary and found.subject.startswith("event "):
+        call.services.catalogue.expire()
         # No ticker reports a changed proposal or closing time.
         for market in markets.of_event.get(int(found.subject.split()[1]), ()):
             markets.invalidate(market)
@@ -169,14 +251,24 @@ def _is_of_lost_event(call: Call, one: Request) -> bool:
 
 
 def _view(call: Call, transaction: Transaction, one: Request) -> ModerationRequest:
-    who = "the founder"
-    if one.asked_by != FOUNDER:
-        who = f"account {call.services.owners.last_account_of(one.asked_by)}"
-        query = "SELECT name FROM web_leaderboard WHERE address = ?"
-        if row := transaction.row(query, (one.asked_by,)):
-            who = f"{row[0]} ({who})"
-    asked_at = one.asked_ns // 10**6
-    summary = (one.arguments | one.progress).get("summary", "")
+    name = partial(person_name, call.services, transaction, names_banned=True)
+    summary, member = (one.arguments | one.progress).get("summary", ""), None
+    if one.subject.startswith("account "):
+        address = bytes.fromhex(one.arguments.get("address", ""))
+        address = address or call.services.owners.last_address_of(int(one.subject.split()[1]))
+        member = name(address) if address else one.subject
+        summary = summary.replace(one.subject, member)
     return ModerationRequest(
-        one.id, asked_at, who, one.action, one.subject, one.state, one.reason, summary
+        one.id,
+        one.asked_ns // 10**6,
+        name(one.asked_by),
+        one.action,
+        one.subject,
+        one.state,
+        one.reason,
+        summary,
+        member,
+        changes=tuple(EditedField(**change) for change in one.progress.get("changes", ())),
+        can_take_back=left_of_gift(transaction, one) > 0,
+        is_own=one.asked_by == (call.caller.address or FOUNDER),
     )

@@ -118,6 +118,7 @@ async def create_order(call: Call, body: OrderRequest) -> Placed:
         order,
         may_repeat=bool(call.idempotency_key),
         is_own_id=bool(body.client_order_id),
+        last_edit=body.last_edit,
     )
     return with_uuid(answer, body.client_order_id)
 
@@ -236,7 +237,13 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
         [bool(one.client_order_id) for one in body.orders],
         bool(call.idempotency_key),
     )
-    answers = await placing.place_orders(call, orders, own_ids, may_repeat=may_repeat)
+    answers = await placing.place_orders(
+        call,
+        orders,
+        own_ids,
+        may_repeat=may_repeat,
+        last_edits=[one.last_edit for one in body.orders],
+    )
     return BatchPlaced(
         [
             with_uuid(answer, one.client_order_id) if isinstance(answer, Placed) else answer

@@ -17,6 +17,7 @@ from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer, problem_of
 from quorumbook.cluster.web.retries import EarlierOrders
 from quorumbook.cluster.web.trading.acting import act, act_many, refusal_of
+from quorumbook.cluster.web.trading.edited_texts import refusal_after_edit
 from quorumbook.cluster.web.venue.account_feed import FILLS_SECONDS
 from quorumbook.cluster.web.views.delay_results import after_delay
 from quorumbook.cluster.web.views.meaning import Order, OrderTerms
@@ -36,16 +37,22 @@ TERMS: Final = (
 
 
 async def place_order(
-    call: Call, order: Order, *, may_repeat: bool, is_own_id: bool = False
+    call: Call,
+    order: Order,
+    *,
+    may_repeat: bool,
+    is_own_id: bool = False,
+    last_edit: int | None = None,
 ) -> Placed:
     """Place an order, and return what it came to. Raises ClientError, Problem.
 
     With `may_repeat` its client order id belongs to one request: if the order was placed before,
     the answer is that of the first time. `is_own_id` says that the client chose that id.
+    With `last_edit`, the order is rejected if its market's texts were edited after that time.
     """
     account = call.account
     earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
-    before = await _answer_without_sending(call, earlier, order, is_own_id=is_own_id)
+    before = await _answer_without_sending(call, earlier, order, last_edit, is_own_id=is_own_id)
     if before is not None:
         return before
     earlier.note_sent(order)
@@ -63,14 +70,21 @@ async def place_order(
 
 
 async def place_orders(
-    call: Call, orders: Sequence[NewOrder], are_own_ids: Sequence[bool], *, may_repeat: bool
+    call: Call,
+    orders: Sequence[NewOrder],
+    are_own_ids: Sequence[bool],
+    *,
+    may_repeat: bool,
+    last_edits: Sequence[int | None] = (),
 ) -> list[Placed | ProblemAnswer]:
     """Do the same for orders that are sent together, and return the answer to each."""
     account = call.account
     earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
     answers = [
-        await _or_problem(_answer_without_sending(call, earlier, order, is_own_id=is_own_id))
-        for order, is_own_id in zip(orders, are_own_ids, strict=True)
+        await _or_problem(_answer_without_sending(call, earlier, order, edit, is_own_id=is_own_id))
+        for order, is_own_id, edit in zip(
+            orders, are_own_ids, last_edits or [None] * len(orders), strict=True
+        )
     ]
     new = [order for order, answer in zip(orders, answers, strict=True) if answer is None]
     for order in new:
@@ -104,7 +118,7 @@ def _may_wait(orders: OrderEntry) -> bool:
 
 
 async def _answer_without_sending(
-    call: Call, earlier: EarlierOrders, order: Order, *, is_own_id: bool
+    call: Call, earlier: EarlierOrders, order: Order, last_edit: int | None, *, is_own_id: bool
 ) -> Placed | None:
     """Return the first answer to a retry; None for an order to send. Raises Problem."""
     before = await earlier.answer(order, is_own_id=is_own_id)
@@ -113,6 +127,8 @@ async def _answer_without_sending(
     refusal = order.lateness() if type(order) is OrderTerms and order.expiration else None
     if refusal is None and call.services.admission.has_rules:
         refusal = await refusal_of(call, order)
+    if refusal is None and last_edit is not None:
+        refusal = await refusal_after_edit(call.services, order.market, last_edit)
     if refusal is None:
         return None
     before = await earlier.answer_before_refusal(order, is_own_id=is_own_id)

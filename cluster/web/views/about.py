@@ -19,11 +19,17 @@ class SeriesPeriod(msgspec.Struct, frozen=True):
 
 
 class TextChange(msgspec.Struct, frozen=True):
-    """A text that is no longer what it was `before`, when trading began."""
+    """A text that was edited after trading began. `before` is what it said at first.
+
+    After several edits, `previous` is what it said before the last one. `restored` means that it
+    was changed back to the first text.
+    """
 
     field: Annotated[str, one_of(("title", "description", "rules", "source", "source_url"))]
     before: str
     changed_at: int
+    previous: str | None = None
+    restored: bool = False
 
 
 class Evidence(msgspec.Struct, frozen=True):
@@ -60,7 +66,7 @@ class About(msgspec.Struct, frozen=True):
 
 def with_correction(about: About, other: About) -> About:
     """Return the texts of an event or its market, with a correction of the title that both had."""
-    if any(one.field == "title" for one in about.changes):
+    if any(one.field == "title" and not one.restored for one in about.changes):
         return about
     if any(one.field == "title" and one.before == about.title for one in other.changes):
         return msgspec.structs.replace(about, title=other.title)

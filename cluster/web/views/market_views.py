@@ -325,7 +325,7 @@ def event_view(
 
 def _have_rules_changed(known: Known) -> bool:
     about, parent, terms = known.about, known.about_event, known.details.terms
-    if any(one.field == "rules" for one in (*about.changes, *parent.changes)):
+    if any(one.field == "rules" and not one.restored for one in (*about.changes, *parent.changes)):
         return True
     # The hash also shows a change that was made in the database itself.
     text = about.rules or parent.rules

@@ -104,6 +104,8 @@ class OrderRequest(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=Tru
 
     For a market order use `ioc` with the worst price that you accept. To buy for an amount of
     money, give `spend` in the place of `shares`: the most that the order may cost, fees included.
+    `last_edit` is the newest `changed_at` in the `text_changes` of the market and its event that
+    you have seen, or 0 for none. If you give it, a later edit rejects the order (`texts_changed`).
     """
 
     market: Number
@@ -118,6 +120,7 @@ class OrderRequest(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=Tru
     reduce_only: bool = False
     self_trade: SelfMatch = SelfMatch.CANCEL_RESTING
     group: Number | None = None
+    last_edit: Annotated[int, Meta(ge=0)] | None = None
 
     def terms(self, client_order_id: int | None = None) -> NewOrder:
         """Return the order for the exchange. Raises Problem.

@@ -161,7 +161,7 @@ def test_wrong_winner_is_corrected_and_then_cancelled(
     moderator.do("cancel", event)
     soon(lambda: all(0.2 < float(one or 0) < 0.5 for one in moderator.proposed(event)))
     assert moderator.do("correct", event, winner=red) == "this question is cancelled"
-    assert moderator.do("edit", event, title="Removed") == 'edited "Removed"'
+    assert moderator.do("edit", event, title="Removed").startswith('edited "Removed", while hold')
     root = exchange.terminal.data
     trade(root, lambda client: client.resolving.dispute(red, bytes(32)))
     soon(

@@ -84,7 +84,7 @@ def test_refund_that_a_backup_has_half_paid_pays_only_the_rest(
 
         load_tables(tmp_path / "backup", store.database)
 
-        assert finish(exchange, store, market) == 3
+        assert finish(exchange, store, market) == 4  # Two deposits, and a withdrawal in two steps.
     settle(lambda: {cash(one) for one in members} == {"1000"})
     (own,) = members[1]("GET", "/v1/play/refunds/me").json["data"]
     assert (own["market"], own["amount"]) == (market, "10")

@@ -272,7 +272,8 @@ def test_refund_of_a_paid_result_and_gifts_are_paid_once_through_kills(
     bet(market, spender, loser, 599)
     pay_yes(exchange, market)
     settle(lambda: cash(spender) == "1299.5" and leaders(loser)["Wrong"] == ("-300", "300"))
-    assert buy(spender, new_market(exchange), "yes", 2_300) == "ok"
+    for _ in range(2):  # Money that is spent on shares cannot be taken back.
+        bet(new_market(exchange), spender, exchange.user(), 1_150)
     season = exchange.terminal("play", "season", "After the mistake")["number"]
     gift = {"address": loser("GET", "/v1/session").json["address"][2:], "amount": 300_000_000}
 

@@ -142,4 +142,8 @@ def test_traders_see_what_has_changed_since_trading_began(
     expect(page.locator("#rules .text")).to_have_text("Any change")
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
     describe("--title", TITLE, "--rules", "A cut")
-    shown(venue, fed["id"], rules_changed=False, text_changes=[])
+    changes = shown(venue, fed["id"], rules_changed=False)["text_changes"]
+    assert {(one["previous"], one["restored"]) for one in changes} == {
+        (corrected, True),
+        ("Any change", True),
+    }

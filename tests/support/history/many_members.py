@@ -22,11 +22,13 @@ from quorumbook.client.history.records import EntryType, StatementEntry
 from quorumbook.client.history.schema import ENTRY_COLUMNS, PARTITIONED
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.catalogue import play_tables
+from quorumbook.cluster.catalogue.name_skeletons import is_look_alike
 from quorumbook.cluster.catalogue.refunds import refunds_of, refunds_since
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.history.binding import prepare
 from quorumbook.cluster.moderation.refunding import note_page
 from quorumbook.cluster.moderation.top_up import read_holdings
+from quorumbook.cluster.web.members.bettors import count_bettors
 from quorumbook.cluster.web.members.listing import list_members
 from quorumbook.cluster.web.members.partners import FILLS, find_partners
 from quorumbook.node.domain.events import FILLED_SIZE, ORDER_FILLED
@@ -39,6 +41,7 @@ _MARKET = MarketRecord._make([0] * len(MarketRecord._fields))._replace(number=1)
 _ROWS = {
     "web_play_users": "address, '', 1, 0",
     "web_leaderboard": "address, 'Name ' || account, 'name' || account",
+    "web_name_skeletons": "address, address, address",
     "history_balances": "account, 900000000, 1000000000",
     "history_positions": "account, 1, 100, 0, 500000, 0, 0, 0, 500000",
     "history_account_totals": "account, 0, 500000, 0, 0",
@@ -48,6 +51,8 @@ WORK: dict[str, Callable[[Transaction], Any]] = {
     "list": lambda one: list_members(one, limit=100),
     "search by name": lambda one: list_members(one, "Name 77", limit=100),
     "search without a match": lambda one: list_members(one, "a stranger", limit=100),
+    "bettors": lambda one: count_bettors(one, [1]),
+    "look-alike name": lambda one: is_look_alike(one, b"", "Name 77"),
     "partners": lambda one: find_partners(one, range(1, 101), 0),
     "refunded markets": lambda one: refunds_of(one, b"%020d" % 7, [2]),
     "own refunds": lambda one: refunds_since(one, b"%020d" % 7, 0, 50),

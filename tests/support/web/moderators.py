@@ -39,7 +39,7 @@ class Moderator:
 
     def __init__(self, exchange: PlayExchange, role: Role = "moderator") -> None:
         """Join, and get the role."""
-        wallet = Wallet(secrets.token_bytes(32))
+        self.wallet = wallet = Wallet(secrets.token_bytes(32))
         self.browser, self.address = exchange.user(wallet), bytes.fromhex(wallet.address[2:])
         with tables_of(exchange) as transaction:
             set_role(transaction, self.address, role)

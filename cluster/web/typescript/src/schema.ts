@@ -1156,6 +1156,26 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/series/{name}/prices': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /**
+     * List the recent values of a series' source, such as the price of a coin
+     * @description They are for charts, and decide no result. Older values are further apart.
+     */
+    get: operations['list_source_prices'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/series/{name}': {
     parameters: {
       query?: never;
@@ -1415,7 +1435,7 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** List who did what: the last 100 actions */
+    /** List who did what, the newest first */
     get: operations['list_moderation_requests'];
     put?: never;
     post?: never;
@@ -1468,7 +1488,7 @@ export interface paths {
     };
     get?: never;
     put?: never;
-    /** Change a question's texts, picture or closing time. Members see the first texts, too */
+    /** Change a question's texts, picture or closing time. Its history shows the change */
     post: operations['edit_question'];
     delete?: never;
     options?: never;
@@ -1606,9 +1626,27 @@ export interface paths {
     put?: never;
     /**
      * Ban a member, give play money, or appoint a moderator
-     * @description Only a founder may `appoint`, `dismiss` and `forget`, or do anything to a moderator.
+     * @description Only a founder may `appoint`, `dismiss` and `forget`, or do anything to a moderator. In 30 days,
+     *     a moderator may give five grants in all, and a member may get one grant from moderators.
      */
     post: operations['change_member'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/requests/{id}/take-back': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /** Take a gift back. The member's orders are cancelled if the free cash is not enough */
+    post: operations['take_gift_back'];
     delete?: never;
     options?: never;
     head?: never;
@@ -1680,6 +1718,60 @@ export interface paths {
     get: operations['get_webhook'];
     /** Post new questions and results to a channel. Only for a founder */
     put: operations['change_webhook'];
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/play/questions': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List who asked some questions, and how many members have bet on each */
+    get: operations['list_question_people'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/play/questions/{event}/history': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /**
+     * List what moderators did to a question, the newest first
+     * @description A page can be short or empty although there are more: go on until `next_cursor` is null.
+     */
+    get: operations['list_question_history'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/play/gifts': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List the play money that moderators have given to members, the newest first */
+    get: operations['list_gifts'];
+    put?: never;
     post?: never;
     delete?: never;
     options?: never;
@@ -1879,6 +1971,8 @@ export interface components {
      *
      *     For a market order use `ioc` with the worst price that you accept. To buy for an amount of
      *     money, give `spend` in the place of `shares`: the most that the order may cost, fees included.
+     *     `last_edit` is the newest `changed_at` in the `text_changes` of the market and its event that
+     *     you have seen, or 0 for none. If you give it, a later edit rejects the order (`texts_changed`).
      */
     OrderRequest: {
       market: number;
@@ -1900,6 +1994,7 @@ export interface components {
       /** @description Default: `"cancel_resting"` */
       self_trade?: components['schemas']['SelfMatch'];
       group?: number | null;
+      last_edit?: number | null;
     };
     /**
      * Side
@@ -2306,13 +2401,20 @@ export interface components {
     };
     /**
      * TextChange
-     * @description A text that is no longer what it was `before`, when trading began.
+     * @description A text that was edited after trading began. `before` is what it said at first.
+     *
+     *     After several edits, `previous` is what it said before the last one. `restored` means that it
+     *     was changed back to the first text.
      */
     TextChange: {
       /** @enum {string} */
       field: 'title' | 'description' | 'rules' | 'source' | 'source_url';
       before: string;
       changed_at: number;
+      /** @default null */
+      previous: string | null;
+      /** @default false */
+      restored: boolean;
     };
     /**
      * SeriesPeriod
@@ -2343,6 +2445,8 @@ export interface components {
     /**
      * Card
      * @description An event without its texts. `markets` has the two likeliest of its `market_count`.
+     *
+     *     For a match that can end in a draw, `match_markets` has home, draw and away, in this order.
      */
     Card: {
       id: number;
@@ -2355,6 +2459,8 @@ export interface components {
       series: components['schemas']['SeriesPeriod'] | null;
       market_count: number;
       markets: components['schemas']['CardMarket'][];
+      /** @default [] */
+      match_markets: components['schemas']['CardMarket'][];
     };
     /**
      * CardMarket
@@ -2562,6 +2668,8 @@ export interface components {
       shares: string | null;
       fee: string | null;
       amount: string;
+      /** @default null */
+      order_id: string | null;
     };
     /**
      * Page[RecordedOrder]
@@ -3113,6 +3221,13 @@ export interface components {
       status: string;
     };
     /**
+     * SourcePrices
+     * @description Up to 750 values of a source, the oldest first.
+     */
+    SourcePrices: {
+      data: [number, string][];
+    };
+    /**
      * SeriesView
      * @description A series. `current` is the open period that ends first, or else the next or the last one.
      */
@@ -3210,7 +3325,7 @@ export interface components {
     };
     /**
      * Refund
-     * @description The caller's loss, which is returned. Below 0, a gain: it is taken back from free cash.
+     * @description The caller's loss, which is returned. Below 0, a gain: it is taken back from the cash.
      */
     Refund: {
       market: number;
@@ -3218,10 +3333,12 @@ export interface components {
     };
     /**
      * OwnRefunds
-     * @description The newest refund is first.
+     * @description The newest refund is first. `total` is the sum of all refunds of the account.
      */
     OwnRefunds: {
       data: components['schemas']['OwnRefund'][];
+      /** @default 0 */
+      total: string;
     };
     /**
      * OwnRefund
@@ -3347,14 +3464,18 @@ export interface components {
     };
     /**
      * ModerationRequests
-     * @description The newest actions, the newest first.
+     * @description A page of actions, the newest first. `next_cursor` is null on the last page.
      */
     ModerationRequests: {
       data: components['schemas']['ModerationRequest'][];
+      /** @default null */
+      next_cursor: string | null;
     };
     /**
      * ModerationRequest
      * @description An action of a moderator. `reason` says why it has failed, or what it waits for.
+     *
+     *     `member` names the member whom it is about, if any. `is_own` says whether the caller did it.
      */
     ModerationRequest: {
       id: string;
@@ -3366,6 +3487,24 @@ export interface components {
       state: 'done' | 'failed' | 'waiting';
       reason: string;
       summary: string;
+      /** @default null */
+      member: string | null;
+      /** @default [] */
+      changes: components['schemas']['EditedField'][];
+      /** @default false */
+      can_take_back: boolean;
+      /** @default false */
+      is_own: boolean;
+    };
+    /**
+     * EditedField
+     * @description What an edit has changed. `closes_at` is in milliseconds. A hidden text is null.
+     */
+    EditedField: {
+      /** @enum {unknown} */
+      field: 'answer' | 'category' | 'closes_at' | 'description' | 'picture' | 'title';
+      before: string | null;
+      after: string | null;
     };
     /**
      * NewQuestion
@@ -3418,22 +3557,28 @@ export interface components {
     /**
      * QuestionPart
      * @description `market` is needed if an event has several markets and is not exclusive.
+     *
+     *     `seen_at` is the `asked_at` of the question's newest action that you have seen. If you give it,
+     *     a later action of another moderator rejects this one (`changed_meanwhile`).
      */
     QuestionPart: {
       /** @description Default: `0` */
       market?: number;
+      seen_at?: number | null;
     };
     /**
      * QuestionResult
      * @description The market whose YES wins, or 0 for NO. Members see the `evidence`.
      *
-     *     `market` is needed if an event has several markets and is not exclusive.
+     *     `market` is needed if an event has several markets and is not exclusive. With `seen_at`, a
+     *     later action of another moderator rejects this one (`changed_meanwhile`).
      */
     QuestionResult: {
       winner: number;
       evidence?: string;
       /** @description Default: `0` */
       market?: number;
+      seen_at?: number | null;
     };
     /**
      * NewPicture
@@ -3460,7 +3605,7 @@ export interface components {
     };
     /**
      * MemberView
-     * @description A member. `cash` includes what orders have set aside, and `profit` is realized.
+     * @description A member with their agents. `cash` includes what orders have locked; `profit` is realized.
      */
     MemberView: {
       account: number;
@@ -3530,6 +3675,86 @@ export interface components {
      */
     WebhookRequest: {
       url: string;
+    };
+    /**
+     * Page[QuestionPeople]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_QuestionPeople_: {
+      data: components['schemas']['QuestionPeople'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * QuestionPeople
+     * @description Who asked a question, and how many members have bet on it.
+     *
+     *     `asked_by` is null for an event of a markets file. The count stops after 500 positions, and
+     *     `has_more` is then true.
+     */
+    QuestionPeople: {
+      event: number;
+      asked_by: string | null;
+      bettors: number;
+      has_more: boolean;
+    };
+    /**
+     * Page[QuestionAction]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_QuestionAction_: {
+      data: components['schemas']['QuestionAction'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * QuestionAction
+     * @description What a moderator did: `ask`, `edit`, `close`, `resolve`, `correct`, `cancel` or `suspend`.
+     *
+     *     `suspend` stops the unpaid result of a dismissed moderator. `market` is set if the action was
+     *     about one market of several. `winner` is the market whose YES wins, or 0 for NO. `held` is what
+     *     the moderator held then; it is null for `ask`, and for actions of version 0.5.0. `returned` is
+     *     the moderator's own loss that a cancellation has refunded.
+     */
+    QuestionAction: {
+      time: number;
+      by: string;
+      action: string;
+      market: number | null;
+      winner: number | null;
+      changes: components['schemas']['EditedField'][];
+      hides_earlier: boolean;
+      held: components['schemas']['HeldShares'][] | null;
+      returned: string | null;
+    };
+    /**
+     * HeldShares
+     * @description Shares of a moderator and of their agents together.
+     */
+    HeldShares: {
+      market: number;
+      outcome: components['schemas']['Outcome'];
+      shares: string;
+    };
+    /**
+     * Page[Gift]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_Gift_: {
+      data: components['schemas']['Gift'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * Gift
+     * @description Play money that a moderator gave to a member.
+     */
+    Gift: {
+      time: number;
+      by: string;
+      to: string;
+      amount: string;
+      taken_back: string;
     };
     /**
      * Standing
@@ -6782,6 +7007,41 @@ export interface operations {
       };
     };
   };
+  list_source_prices: {
+    parameters: {
+      query?: {
+        from?: number;
+        to?: number;
+        max_age?: number;
+      };
+      header?: never;
+      path: {
+        name: string;
+      };
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['SourcePrices'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
   get_series: {
     parameters: {
       query?: {
@@ -7305,6 +7565,10 @@ export interface operations {
     parameters: {
       query?: {
         subject?: string;
+        event?: number;
+        action?: string;
+        cursor?: number;
+        limit?: number;
       };
       header?: never;
       path?: never;
@@ -7729,6 +7993,40 @@ export interface operations {
       };
     };
   };
+  take_gift_back: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path: {
+        id: string;
+      };
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ModerationRequest'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
   create_recovery_link: {
     parameters: {
       query?: never;
@@ -7883,6 +8181,103 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['WebhookView'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_question_people: {
+    parameters: {
+      query: {
+        events: string;
+        max_age?: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_QuestionPeople_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_question_history: {
+    parameters: {
+      query?: {
+        cursor?: number;
+        max_age?: number;
+      };
+      header?: never;
+      path: {
+        event: string;
+      };
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_QuestionAction_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_gifts: {
+    parameters: {
+      query?: {
+        cursor?: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_Gift_'];
         };
       };
       /** @description Not done */

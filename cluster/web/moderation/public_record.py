@@ -1,0 +1,207 @@
+"""Operations with which members check what moderators have done."""
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Annotated, Final
+
+import msgspec
+from msgspec import Meta
+
+from quorumbook.client.history.database import Transaction
+from quorumbook.client.record_types.records import EventRecord
+from quorumbook.cluster.catalogue import moderation_tables as tables
+from quorumbook.cluster.catalogue.moderation_tables import Request
+from quorumbook.cluster.catalogue.questions import all_subjects, is_about, subject_of, texts_subject
+from quorumbook.cluster.catalogue.tables import Kind
+from quorumbook.cluster.web.fairness.long_work import parts_of
+from quorumbook.cluster.web.http.lists import Page
+from quorumbook.cluster.web.members.bettors import count_bettors
+from quorumbook.cluster.web.members.changes import left_of_gift
+from quorumbook.cluster.web.moderation.requests import EditedField, find_event, person_name
+from quorumbook.cluster.web.routes.play import require_play_money
+from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.web.views.about import MS
+from quorumbook.cluster.web.views.amounts import money_text, shares_text
+from quorumbook.cluster.web.views.order_views import Outcome
+
+operations: Final = Operations("Play money")
+PAGE: Final = 20
+_EVENTS_AT_ONCE: Final = 6
+
+
+class RecordQuery(msgspec.Struct, frozen=True):
+    """Which page of 20 entries."""
+
+    cursor: Annotated[int, Meta(ge=0, description="`next_cursor` of the page before")] | None = None
+
+
+class HeldShares(msgspec.Struct, frozen=True):
+    """Shares of a moderator and of their agents together."""
+
+    market: int
+    outcome: Outcome
+    shares: str
+
+
+class QuestionAction(msgspec.Struct, frozen=True):
+    """What a moderator did: `ask`, `edit`, `close`, `resolve`, `correct`, `cancel` or `suspend`.
+
+    `suspend` stops the unpaid result of a dismissed moderator. `market` is set if the action was
+    about one market of several. `winner` is the market whose YES wins, or 0 for NO. `held` is what
+    the moderator held then; it is null for `ask`, and for actions of version 0.5.0. `returned` is
+    the moderator's own loss that a cancellation has refunded.
+    """
+
+    time: int
+    by: str
+    action: str
+    market: int | None
+    winner: int | None
+    changes: list[EditedField]
+    hides_earlier: bool
+    held: list[HeldShares] | None
+    returned: str | None
+
+
+class QuestionsQuery(msgspec.Struct, frozen=True):
+    """Up to 24 events, with commas between their numbers."""
+
+    events: Annotated[str, Meta(pattern="^[0-9]{1,9}(,[0-9]{1,9}){0,23}$")]
+
+
+class QuestionPeople(msgspec.Struct, frozen=True):
+    """Who asked a question, and how many members have bet on it.
+
+    `asked_by` is null for an event of a markets file. The count stops after 500 positions, and
+    `has_more` is then true.
+    """
+
+    event: int
+    asked_by: str | None
+    bettors: int
+    has_more: bool
+
+
+class Gift(msgspec.Struct, frozen=True):
+    """Play money that a moderator gave to a member."""
+
+    time: int
+    by: str
+    to: str
+    amount: str
+    taken_back: str
+
+
+@operations.get("/v1/play/questions")
+async def list_question_people(call: Call, query: QuestionsQuery) -> Page[QuestionPeople]:
+    """List who asked some questions, and how many members have bet on each."""
+    services, numbers = call.services, sorted({*map(int, query.events.split(","))})
+    await require_play_money(services)
+    await services.load(Kind.EVENT, numbers)
+    known = services.markets
+    events = [(known.events[one], [*known.of_event[one]]) for one in numbers if one in known.events]
+    found = []
+    async for some in parts_of(events, _EVENTS_AT_ONCE):
+        found += await services.play.read(partial(_people, services, some))
+    return Page(found)
+
+
+@operations.get("/v1/play/questions/{event}/history")
+async def list_question_history(call: Call, query: RecordQuery) -> Page[QuestionAction]:
+    """List what moderators did to a question, the newest first.
+
+    A page can be short or empty although there are more: go on until `next_cursor` is null.
+    """
+    services = call.services
+    await require_play_money(services)
+    event = await find_event(services, call.path["event"])
+    subjects = all_subjects(event, services.markets.of_event[event.number])
+
+    def read(transaction: Transaction) -> Page[QuestionAction]:
+        found = tables.page_of_requests(transaction, PAGE + 1, query.cursor, subjects=subjects)
+        hidden_ns = tables.last_hiding_ns(transaction, texts_subject(event.number))
+        actions = [
+            _action(one, person_name(services, transaction, one.asked_by), hidden_ns)
+            for one in found[:PAGE]
+            if is_about(one, event) and "summary" in one.progress
+        ]
+        return Page(actions, _next_cursor(found))
+
+    return await services.store.read(read)
+
+
+@operations.get("/v1/play/gifts", Access.READ)
+async def list_gifts(call: Call, query: RecordQuery) -> Page[Gift]:
+    """List the play money that moderators have given to members, the newest first."""
+    await require_play_money(call.services)
+    _ = call.account  # Raises Problem for a wallet that has not joined.
+
+    def read(transaction: Transaction) -> Page[Gift]:
+        name = partial(person_name, call.services, transaction)
+        found = tables.page_of_requests(transaction, PAGE + 1, query.cursor, action="give")
+        gifts = [
+            Gift(
+                time=one.asked_ns // MS,
+                by=name(one.asked_by),
+                to=name(bytes.fromhex(one.arguments["address"])),
+                amount=money_text(one.arguments["amount"]),
+                taken_back=money_text(one.arguments["amount"] - left_of_gift(transaction, one)),
+            )
+            for one in found[:PAGE]
+            if one.state == "done"
+        ]
+        return Page(gifts, _next_cursor(found))
+
+    return await call.services.store.read(read)
+
+
+def _next_cursor(found: list[Request]) -> str | None:
+    return str(found[PAGE - 1].asked_ns) if len(found) > PAGE else None
+
+
+def _people(
+    services: Services, events: Sequence[tuple[EventRecord, list[int]]], transaction: Transaction
+) -> list[QuestionPeople]:
+    found = []
+    for event, markets in events:
+        askers = (
+            person_name(services, transaction, one.asked_by, is_short=True)
+            for one in tables.requests_about(transaction, subject_of(event), "ask")
+            if is_about(one, event)
+        )
+        bettors = count_bettors(transaction, markets)
+        found.append(QuestionPeople(event.number, next(askers, None), *bettors))
+    return found
+
+
+def _action(request: Request, by: str, hidden_ns: int) -> QuestionAction:
+    body, progress = request.arguments["body"], request.progress
+    held = [
+        HeldShares(market, Outcome(outcome), shares_text(lots))
+        for market, outcome, lots in progress.get("held", ())
+    ]
+    return QuestionAction(
+        time=request.asked_ns // MS,
+        by=by,
+        action=request.action,
+        market=body["market"] if " market " in request.subject else None,
+        winner=body.get("winner"),
+        changes=_changes(request, hidden_ns),
+        hides_earlier=body.get("hide_earlier", False),
+        held=held if "held" in progress else None,
+        returned=money_text(progress["returned"]) if "returned" in progress else None,
+    )
+
+
+def _changes(edit: Request, hidden_ns: int) -> list[EditedField]:
+    """Return what an edit changed, without the texts that the edit at `hidden_ns` has hidden."""
+    changes = [EditedField(**one) for one in edit.progress.get("changes", ())]
+    if edit.asked_ns > hidden_ns:
+        return changes
+    return [
+        one
+        if one.field == "closes_at"
+        else EditedField(one.field, None, one.after if edit.asked_ns == hidden_ns else None)
+        for one in changes
+    ]

@@ -1,0 +1,34 @@
+"""Rejects an order whose sender has not seen the last edit of the market's texts."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from quorumbook.cluster.catalogue.tables import Kind
+from quorumbook.cluster.web.http.problems import Problem
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.web.services import Services
+
+
+async def refusal_after_edit(services: Services, market: int, last_edit: int) -> Problem | None:
+    """Return the rejection if a market or its event was edited after `last_edit`, a time in ms.
+
+    While the database is down, the texts that were last read count. Raises ClientError.
+    """
+    catalogue, known = services.catalogue, services.markets
+    if market not in known.markets:
+        await known.load_markets([market])
+    catalogue.expire()
+    await catalogue.fresh()
+    record = known.markets.get(market)
+    event = known.events.get(record.event) if record else None
+    if record is None or event is None:
+        return None  # The exchange itself rejects an unknown market.
+    changes = (
+        *catalogue.about(Kind.MARKET, market, record.name).changes,
+        *catalogue.about(Kind.EVENT, event.number, event.name).changes,
+    )
+    if all(one.changed_at <= last_edit for one in changes):
+        return None
+    return Problem(409, "texts_changed", "this question was edited: read it again before you trade")
