@@ -17,7 +17,6 @@ from eth_typing import ChecksumAddress
 
 from quorumbook.cluster.chain import node_errors
 from quorumbook.cluster.chain.data_fee import data_gas
-from quorumbook.cluster.chain.gas_price import GasPrice, usual_offer
 from quorumbook.cluster.chain.node_errors import TooLargeError, explain_answer
 from quorumbook.cluster.chain.steps import (
     Answer,
@@ -29,6 +28,7 @@ from quorumbook.cluster.chain.steps import (
     result_of,
 )
 from quorumbook.cluster.chain.vault_chain import ChainError, GasTooExpensiveError, RefusedError
+from quorumbook.contracts.gas_price import GasPrice, usual_offer
 from quorumbook.contracts.json_rpc import NodeError
 
 IN_FLIGHT_MAX: Final = 50

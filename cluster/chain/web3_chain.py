@@ -12,7 +12,7 @@ from quorumbook.cluster.chain import event_search, typed_data
 from quorumbook.cluster.chain.batch_sender import BatchSender
 from quorumbook.cluster.chain.conditions import Conditions, read_conditions
 from quorumbook.cluster.chain.funds import Funds, read_funds
-from quorumbook.cluster.chain.inbox_reader import InboxReader
+from quorumbook.cluster.chain.lookups.inbox_reader import InboxReader
 from quorumbook.cluster.chain.root_history import CHUNKS_AT_ONCE, RootHistory
 from quorumbook.cluster.chain.rpc_nodes import (
     BEHIND_MAX,

@@ -314,7 +314,7 @@ def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
 
 def _check_providers(providers: str, *, is_new: bool) -> None:
     """Name the providers that lack something. An exchange that has money starts all the same."""
-    from quorumbook.cluster.chain import provider_needs
+    from quorumbook.cluster.chain.lookups import provider_needs
 
     urls = provider_urls(providers)
     lacking = provider_needs.shortcomings(urls)

@@ -39,7 +39,7 @@ def checked_providers(file: ExchangeFile, person: Person) -> tuple[str, ...]:
 
 
 def _check_needs(urls: list[str], person: Person) -> None:
-    from quorumbook.cluster.chain import provider_needs  # It imports web3, which is slow.
+    from quorumbook.cluster.chain.lookups import provider_needs  # It imports web3, which is slow.
 
     lacking = provider_needs.shortcomings(urls)
     if not provider_needs.are_enough(urls, lacking):

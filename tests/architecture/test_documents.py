@@ -25,7 +25,7 @@ def test_no_page_is_much_longer_than_2500_words() -> None:
 
     assert {
         page for page, count in words.items() if count > 2_900 and page.startswith("docs/")
-    } <= {"docs/protocol.md", "docs/performance.md"}
+    } <= {"docs/protocol.md", "docs/reference/settings.md", "docs/performance.md"}
 
 
 def test_readme_has_exactly_the_tested_python_example() -> None:

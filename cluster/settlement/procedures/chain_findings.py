@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from quorumbook.cluster.chain import provider_needs
 from quorumbook.cluster.chain.conditions import read_conditions
 from quorumbook.cluster.chain.gas_reserve import GasReserve
+from quorumbook.cluster.chain.lookups import provider_needs
 from quorumbook.cluster.chain.steps import run
 from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault

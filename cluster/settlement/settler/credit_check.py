@@ -10,7 +10,7 @@ from quorumbook.cluster.settlement.alarms import RemovedEntryAlarm
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.inbox_reader import InboxHash, InboxReader
+    from quorumbook.cluster.chain.lookups.inbox_reader import InboxHash, InboxReader
 
 CLOCK_MARGIN_S: Final = 10.0
 """By so much, the chain's clock may be ahead of this machine's."""

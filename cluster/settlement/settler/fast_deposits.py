@@ -10,7 +10,7 @@ from quorumbook.cluster.settlement.settler.stopper import Stopper
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.inbox_reader import InboxReader
+    from quorumbook.cluster.chain.lookups.inbox_reader import InboxReader
 
 LOOK_S: Final = 2.0
 """Time between two requests for the length of the inbox."""

@@ -31,7 +31,7 @@ from quorumbook.cluster.settlement.signers.signers import Signer, SignerError
 from quorumbook.config.settler import Deposits
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.inbox_reader import InboxReader
+    from quorumbook.cluster.chain.lookups.inbox_reader import InboxReader
 
 _log = structlog.get_logger()
 

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
-from quorumbook.cluster.chain.inbox_reader import FAST_BLOCKS, InboxReader
+from quorumbook.cluster.chain.lookups.inbox_reader import FAST_BLOCKS, InboxReader
 from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.output.failure import DeploymentError

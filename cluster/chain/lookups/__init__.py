@@ -1,0 +1,1 @@
+"""Small queries of the chain, each for one purpose."""
