@@ -37,6 +37,7 @@ from quorumbook.node.members_view import MembersView
 from quorumbook.node.membership.member_list import Address, Membership
 from quorumbook.node.proposer import LeadershipView, Proposer
 from quorumbook.node.rules_build import own_build
+from quorumbook.node.stall_notice import StallNotice
 from quorumbook.node.storage.checkpointer import Checkpointer
 from quorumbook.node.storage.data_directory import genesis_hash
 from quorumbook.node.storage.errors import (
@@ -168,8 +169,8 @@ class Assembly:
         self.replica.guard.rules.own = NEWEST_RULES
         self.replica.guard.rules.build = own_build()
         self.replica.guard.rules.required = lambda: self.machine.venue.rules_version
-        self._proposer.take = self.gateway.take
         self._proposer.stamp = self.replica.clock.next_stamp_ns
+        self._proposer.take = StallNotice(self.machine, self.gateway, self._proposer.stamp).take
         self._proposer.in_flight = lambda: self.replica.in_flight
         self._proposer.waiting = lambda: self.gateway.command_queue.count
         self.replica.has_group = self._proposer.has_group

@@ -37,7 +37,8 @@ def take_after_delay(frames: CommandFrames, random: Random, known: Knowledge) ->
     time_in_force = random.choice((terms.GTC, terms.GTC, terms.IOC, terms.FOK))
     known.note_place(frames.next_sequence, market, name)
     order = (known.account, market, name, price, intent, time_in_force, random.choice((2, 8, 30)))
-    frames.place_with_terms(*order, flags=terms.MAY_WAIT)
+    has_budget = time_in_force != terms.GTC and intent != terms.SELL_YES and name % 3 == 0
+    frames.place_with_terms(*order, flags=terms.MAY_WAIT, spend=30_000 if has_budget else 0)
 
 
 def set_delay(frames: CommandFrames, random: Random, known: Knowledge) -> None:

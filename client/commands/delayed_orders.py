@@ -12,7 +12,7 @@ from quorumbook.client.errors import ClientError, OutcomeUnknownError, RejectedE
 from quorumbook.client.record_types.records import DelayResultRecord
 from quorumbook.client.replies import Reply
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.terms import FOK, MAY_WAIT, POST_ONLY, CloseReason
+from quorumbook.node.domain.terms import FOK, IOC, MAY_WAIT, POST_ONLY, CloseReason
 
 _FIRST_PAUSE: Final = 0.005
 _LONGEST_PAUSE: Final = 0.25
@@ -128,7 +128,8 @@ class DelayedOrders:
         """Return what a waiting order did. Raises only OutcomeUnknownError: the order exists."""
         pause = _FIRST_PAUSE
         try:
-            async with asyncio.timeout(reply.delay_ns / 1e9 + self._seconds):
+            # After a failover, the delay begins again.
+            async with asyncio.timeout(2 * reply.delay_ns / 1e9 + self._seconds):
                 await asyncio.sleep(first_pause)
                 while (result := await self._ask(reply.result, account)) is None:
                     await asyncio.sleep(pause)
@@ -142,9 +143,11 @@ class DelayedOrders:
     async def _final_reply(self, reply: Reply, order: OrderTerms) -> Reply:
         """Wait for an order, and return the reply that it would have got without a delay."""
         result = await self.result_of(reply, order.account, reply.delay_ns / 1e9)
-        code = _CANCELLED.get(
-            result.reason, Code.CANNOT_FILL if order.time_in_force == FOK else None
-        )
+        # An order that could rest is closed if only owners that it has not met have offers for it.
+        is_killed = order.time_in_force != IOC and result.reason == CloseReason.IMMEDIATE
+        code = _CANCELLED.get(result.reason)
+        if code is None and (is_killed or order.time_in_force == FOK):
+            code = Code.CANNOT_FILL
         if code is not None and result.filled == 0:
             raise RejectedError(code, reply.sequence, result.log_index, 0, reply.delay_ns)
         return reply._replace(log_index=result.log_index, filled=result.filled)

@@ -35,7 +35,7 @@ from quorumbook.client.units import (
 )
 from quorumbook.node.domain.commands import QUOTE_LEGS
 from quorumbook.node.domain.identifiers import OUTCOMES_SIZE
-from quorumbook.node.domain.terms import Intent, SelfTrade, Side, TimeInForce
+from quorumbook.node.domain.terms import EXPIRES_WITH_QUOTE, Intent, SelfTrade, Side, TimeInForce
 
 __all__ = ["CommandSender", "OrderEntry", "ReplyWaiters"]
 Terms = tuple[int, int, int, int, int, int, int]
@@ -213,13 +213,22 @@ class OrderEntry:
         return OrderTerms(*terms, *times, one.self_trade, one.flags, one.spend, one.group)
 
     async def quote(
-        self, legs: Iterable[QuoteLeg], *, accept_by_ns: int = 0, account: int | None = None
+        self,
+        legs: Iterable[QuoteLeg],
+        *,
+        accept_by_ns: int = 0,
+        expiry_ns: int = 0,
+        account: int | None = None,
     ) -> Reply:
         """Place up to 8 post-only orders in one step: all of them, or none.
 
         `result` is the ID of the first order; the others have the following IDs. If one order is
         invalid, none is placed, and the RejectedError's `result` is its position, from 1.
+        With `expiry_ns`, which needs rules 6, all its orders expire at that time.
         """
+        if expiry_ns and accept_by_ns:  # The command has one field for both.
+            raise ArgumentError("accept_by_ns", accept_by_ns, "0 in a quote with expiry_ns")
+        expires = EXPIRES_WITH_QUOTE if expiry_ns else 0
         owner = self.sender.owner(account)
         wanted = list(legs)
         if not 1 <= len(wanted) <= QUOTE_LEGS:
@@ -234,7 +243,7 @@ class OrderEntry:
                 one.market,
                 one.price,
                 int(one.intent),
-                int(one.flags),
+                int(one.flags) | expires,
                 one.group,
                 one.lots,
                 self._name(one.client_order_id),
@@ -242,7 +251,8 @@ class OrderEntry:
             )
             for one in wanted
         ]
-        return await self.sender.execute(lambda frames: frames.quote(owner, rows, accept_by_ns))
+        until_ns = expiry_ns or accept_by_ns
+        return await self.sender.execute(lambda frames: frames.quote(owner, rows, until_ns))
 
     async def cancel_many(
         self, order_ids: Iterable[int], *, account: int | None = None

@@ -565,7 +565,11 @@ SESSION_GONE_NEXT_SEQUENCE: Final = 24  # i64
 SESSION_GONE_SIZE: Final = 32
 
 RESUME: Final = 66
-"""Marks a change of leader, before any client's command."""
+"""Marks a change of leader, before any client's command.
+
+Since rules 6, it begins the delay of every waiting order again, and a leader also writes it after
+it has stalled.
+"""
 RESUME_SIZE: Final = 16
 
 KEY_REGISTER: Final = 67

@@ -546,6 +546,24 @@ LATE_LIMIT: Final = 59
 LATE_LIMIT_AMOUNT: Final = 0  # i64
 LATE_LIMIT_SIZE: Final = 8
 
+ARRIVAL: Final = 60
+"""What was decided about a waiting order when it arrived, since rules 6."""
+ARRIVAL_ORDER: Final = 0  # i64
+ARRIVAL_LOWEST: Final = 8  # i32
+ARRIVAL_HIGHEST: Final = 12  # i32
+ARRIVAL_HALT_PRICE: Final = 16  # i32
+ARRIVAL_REASON: Final = 20  # i32
+ARRIVAL_SIZE: Final = 24
+
+ALLOCATION: Final = 61
+"""The most that a waiting order may trade with one owner. A page has those of 64 order ids."""
+ALLOCATION_ORDER: Final = 0  # i64
+ALLOCATION_OWNER: Final = 8  # i32
+ALLOCATION_FILLS: Final = 12  # i32
+ALLOCATION_LOTS: Final = 16  # i64
+ALLOCATION_CASH: Final = 24  # i64
+ALLOCATION_SIZE: Final = 32
+
 FILLS_PER_PREVIEW: Final = 4_000
 """The most fills that one answer lists. The sums count the others, too."""
 

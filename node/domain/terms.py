@@ -149,6 +149,8 @@ REDUCE_ONLY: Final = 1
 CANCEL_ON_PAUSE: Final = 2
 MAY_WAIT: Final = 256
 """The sender understands the reply for an order that waits. The order does not keep this flag."""
+EXPIRES_WITH_QUOTE: Final = 512
+"""Since rules 6, for a leg: it expires at its quote's `accept_by`. The order does not keep this."""
 
 
 class OrderFlag(IntEnum):
@@ -157,6 +159,7 @@ class OrderFlag(IntEnum):
     REDUCE_ONLY = REDUCE_ONLY
     CANCEL_ON_PAUSE = CANCEL_ON_PAUSE
     MAY_WAIT = MAY_WAIT
+    EXPIRES_WITH_QUOTE = EXPIRES_WITH_QUOTE
 
 
 ATTESTING: Final = 0

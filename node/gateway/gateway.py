@@ -183,7 +183,7 @@ class Gateway:
 
     def leadership_gained(self) -> None:
         """Record the new leadership in the log before any command, if the venue needs it."""
-        if self._view.resume_seconds > 0:
+        if self._view.resume_seconds > 0 or self._view.has_delays_to_restart:
             self.command_queue.add_internal(encode_resume())
 
     def leadership_lost(self) -> None:

@@ -100,6 +100,10 @@ class VenueView(Protocol):
     def resume_seconds(self) -> int:
         """How long only makers may trade after a change of leader; 0 for not at all."""
 
+    @property
+    def has_delays_to_restart(self) -> bool:
+        """Whether orders wait for a taker delay that a change of leader must begin again."""
+
     def watched_sessions(self) -> dict[int, int]:
         """Return the next sequence of each session with cancel on disconnect."""
 

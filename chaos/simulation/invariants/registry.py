@@ -36,7 +36,7 @@ from quorumbook.chaos.simulation.invariants.results import ResultsCanBeChallenge
 from quorumbook.chaos.simulation.invariants.rules import RulesAreSupported
 from quorumbook.chaos.simulation.invariants.settlement import BatchesSettle
 from quorumbook.chaos.simulation.invariants.slow_links import EntriesAreSentOnce
-from quorumbook.chaos.simulation.invariants.taker_delays import TakersWait
+from quorumbook.chaos.simulation.invariants.taker_delays import TakersKeepTheirMakers, TakersWait
 from quorumbook.chaos.simulation.invariants.venue import (
     BooksAreSound,
     KillSwitchesHold,
@@ -65,6 +65,7 @@ INVARIANTS: Final[tuple[type[Invariant], ...]] = (
     KillSwitchesHold,
     FillsAreFair,
     TakersWait,
+    TakersKeepTheirMakers,
     FeesAreAsAgreed,
     CircuitBreakersHold,
     GroupsKeepTheirLimits,

@@ -19,6 +19,7 @@ from quorumbook.node.engine.matching.matching import (
     is_own,
     next_crossing,
 )
+from quorumbook.node.engine.orders.delay_matching import trade_allocations
 from quorumbook.node.engine.orders.place import check_uncrossed, trade
 from quorumbook.node.engine.records.fields import write_pair
 from quorumbook.node.engine.records.market import Market
@@ -42,6 +43,9 @@ from quorumbook.node.engine.state.state import State
 
 OVERDUE_NS: Final = 30_000_000_000
 """An order expires if an outage keeps it waiting for this much longer than its delay."""
+RECONNECT_NS: Final = 2_000_000_000
+"""The time that makers get after an outage to reach the leader, besides the delay. The SDK needs
+1.7 seconds to give up on a frozen one."""
 VISITS_PER_ITEM: Final = 8
 """Resting orders that may be visited for one item of the budget of background work."""
 
@@ -58,6 +62,25 @@ def end_due_waits(state: State) -> None:
         reason = why_not_trade(state, waiting)
         if reason != 0 or cancel_own_makers(state, waiting.order):
             end_wait(state, waiting, reason)
+
+
+def restart_waits(state: State) -> None:
+    """Since rules 6, begin every delay again after an outage, in which no maker could cancel.
+
+    Cancelled and overdue orders keep their time, and so are closed. The heap's layout differs
+    between nodes, but the result does not depend on it.
+    """
+    if state.rules_version < 6:
+        return
+    queue = state.delays.queue
+    for waiting in list(queue.heap):
+        assert isinstance(waiting, WaitingOrder)
+        if waiting.due_ns != CANCELLED and waiting.due_ns >= state.stamp_ns - OVERDUE_NS:
+            delay_ns = state.delays.of_market(waiting.order.position.market).delay_ns
+            state.touch(waiting.page)
+            queue.remove(waiting)
+            waiting.due_ns = max(waiting.due_ns, state.stamp_ns + RECONNECT_NS + delay_ns)
+            queue.add(waiting)
 
 
 def close_waiting_in(state: State, market: Market, budget: i64) -> i64:
@@ -124,7 +147,9 @@ def end_wait(state: State, waiting: WaitingOrder, reason: i64) -> None:
     order = waiting.order
     state.delays.remove(waiting)
     state.touch_all(order.position)
-    if reason == 0:
+    if reason == 0 and waiting.arrival is not None:
+        reason = trade_allocations(state, request_of(waiting), order, waiting.arrival)
+    elif reason == 0:
         is_killed = order.time_in_force == terms.FOK and not fills_completely(state, waiting)
         reason = terms.CLOSE_BY_IMMEDIATE if is_killed else trade(state, order)
     if reason == 0:
@@ -147,17 +172,23 @@ def end_wait(state: State, waiting: WaitingOrder, reason: i64) -> None:
     withdraw_if_exiting(state, order.account)
 
 
-def fills_completely(state: State, waiting: WaitingOrder) -> bool:
-    """Return whether a fill-or-kill order can still fill."""
-    order = waiting.order
-    market = order.position.market
+def request_of(waiting: WaitingOrder) -> OrderRequest:
+    """Return the terms with which a waiting order was placed."""
     request = OrderRequest()
-    request.follow(order)
-    if waiting.spend == 0:
-        return can_fill(state, market, order.account, request)
+    request.follow(waiting.order)
     request.spend = waiting.spend
     request.is_sized = waiting.sizing & IS_SIZED != 0
     request.is_cut = waiting.sizing & IS_CUT != 0
+    return request
+
+
+def fills_completely(state: State, waiting: WaitingOrder) -> bool:
+    """Return whether a fill-or-kill order that arrived under rules 5 can still fill."""
+    order = waiting.order
+    market = order.position.market
+    request = request_of(waiting)
+    if waiting.spend == 0:
+        return can_fill(state, market, order.account, request)
     # `can_spend` computes with the market's fees, and the order pays those of its arrival.
     has_same_fees = order.schedule is market.rules.schedule
     return has_same_fees and can_spend(state, request, order.account, market)

@@ -16,6 +16,7 @@ from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.matching.matching import stops_at, would_cross
 from quorumbook.node.engine.records.account import Account, others_of_owner
+from quorumbook.node.engine.records.arrival import Arrival
 from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.order import Order
@@ -100,14 +101,21 @@ def can_meet(state: State, request: OrderRequest, opposite: Order) -> bool:
     return (gap >= 0 if request.is_bid else gap <= 0) and not opposite.is_inactive(state.stamp_ns)
 
 
-def start_wait(state: State, request: OrderRequest, order: Order, until_ns: i64) -> None:
+def start_wait(
+    state: State, request: OrderRequest, order: Order, until_ns: i64, arrival: Arrival | None = None
+) -> None:
     """Lock the funds of a new order, and let it wait."""
     state.touch_owner(order.position)
     ledger.lock(order)
     order.self_trade = terms.CANCEL_RESTING
     sizing = (IS_SIZED if request.is_sized else 0) | (IS_CUT if request.is_cut else 0)
-    state.delays.add(WaitingOrder(order, until_ns, sizing))
-    state.writer.order_delayed(order, until_ns)
+    waiting = WaitingOrder(order, until_ns, sizing)
+    if arrival is not None:
+        # It must not overtake orders whose delay began again after an outage.
+        waiting.due_ns = max(until_ns, state.delays.last_due_ns(order.position.market))
+        state.delays.set_arrival(waiting, arrival)
+    state.delays.add(waiting)
+    state.writer.order_delayed(order, waiting.due_ns)
 
 
 def not_in_book(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:

@@ -22,6 +22,7 @@ from quorumbook.node.engine.matching.matching import (
     would_cross,
 )
 from quorumbook.node.engine.matching.order_groups import check_group, join_group
+from quorumbook.node.engine.orders.delay_allocation import allocate, cannot_fill
 from quorumbook.node.engine.orders.delay_start import check_wait, delay_of, start_wait
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.market import Market
@@ -91,12 +92,16 @@ def place_later(
         return Code.WOULD_CROSS
     until_ns = state.stamp_ns + delay_ns
     code = check_wait(state, request, account, until_ns)
-    if code is Code.OK:
-        order = make_order(state, request, account, market)
-        start_wait(state, request, order, until_ns)
-        result.value = order.id
-        result.filled = -delay_ns
-    return code
+    if code is not Code.OK:
+        return code
+    arrival = allocate(state, request, account, market)
+    if cannot_fill(request, arrival):
+        return Code.CANNOT_FILL
+    order = make_order(state, request, account, market)
+    start_wait(state, request, order, until_ns, arrival)
+    result.value = order.id
+    result.filled = -delay_ns
+    return Code.OK
 
 
 def check(state: State, request: OrderRequest, account: Account, market: Market) -> Code:

@@ -20,6 +20,7 @@ from quorumbook.node.domain.terms import (
     CLOSE_BY_HALT,
     CLOSE_BY_ORDER_GROUP,
     CLOSE_BY_SELF_TRADE,
+    FOK,
 )
 from quorumbook.node.engine.markets.auction import find_met
 from quorumbook.node.engine.matching.matching import (
@@ -35,9 +36,11 @@ from quorumbook.node.engine.matching.matching import (
 )
 from quorumbook.node.engine.matching.order_groups import GroupCapacity, join_group
 from quorumbook.node.engine.orders.approved_commands import check_in_force, find_approval
+from quorumbook.node.engine.orders.delay_allocation import allocate, cannot_fill
 from quorumbook.node.engine.orders.delay_start import check_wait, delay_of
 from quorumbook.node.engine.orders.place import can_rest, check, leaves_excess_dust
 from quorumbook.node.engine.records.account import Account
+from quorumbook.node.engine.records.arrival import Arrival
 from quorumbook.node.engine.records.fields import write_pair
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.order import Order
@@ -46,6 +49,7 @@ from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.price_window import PriceSpan
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.treasury import Treasury
+from quorumbook.node.engine.records.waiting_order import owner_number
 from quorumbook.node.engine.risk.kill_switch import kill_switch_of
 from quorumbook.node.engine.risk.own_orders import self_trade_mode
 from quorumbook.node.engine.risk.permissions import preview_permission
@@ -145,15 +149,19 @@ def preview(state: State, request: OrderRequest, key: Key) -> Preview:
         return Preview(state.no_market(request.market, Code.MARKET_NOT_OPEN))
     code = check(state, request, account, market)
     delay_ns = delay_of(state, request, market) if code is Code.OK else 0
+    arrival: Arrival | None = None
     if delay_ns != 0:
         code = check_wait(state, request, account, state.stamp_ns + delay_ns)
+        arrival = allocate(state, request, account, market)
+        if code is Code.OK and cannot_fill(request, arrival):
+            code = Code.CANNOT_FILL
     seen = Preview(code)
     seen.cash_free = account.cash_free
     if code is Code.OK:
         ghost = copy_for_preview(state, request, account, market)
         if market.state == AUCTION:
             look_in_call(state, request.entered_by, account, market, ghost)
-        look(state, request, ghost, seen)
+        look(state, request, ghost, seen, arrival)
     return seen
 
 
@@ -196,7 +204,9 @@ def copy_for_preview(
     return order
 
 
-def look(state: State, request: OrderRequest, taker: Order, seen: Preview) -> None:
+def look(
+    state: State, request: OrderRequest, taker: Order, seen: Preview, arrival: Arrival | None = None
+) -> None:
     """Walk through the book as matching would, and record the result."""
     market = state.market(request.market)
     assert market is not None
@@ -216,7 +226,10 @@ def look(state: State, request: OrderRequest, taker: Order, seen: Preview) -> No
                 taker.match_end_reason = CLOSE_BY_FILL_LIMIT
                 break
             touches -= 1
-            meet(state, request.entered_by, maker, taker, span, rooms, treasury, seen)
+            if arrival is None or not is_passed_over(arrival, maker, taker):
+                meet(state, request.entered_by, maker, taker, span, rooms, treasury, seen)
+            elif request.time_in_force != FOK and not maker.is_inactive(state.stamp_ns):
+                taker.match_end_reason = i16(arrival.reason)
             maker = maker.behind
         level = next_crossing(makers, taker.book_price, level.price)
     if taker.leaves > 0:
@@ -230,6 +243,12 @@ def look(state: State, request: OrderRequest, taker: Order, seen: Preview) -> No
             ledger.release(taker, taker.leaves)
     ledger.merge_pairs(taker.position, treasury)
     seen.cash_free = taker.account.cash_free
+
+
+def is_passed_over(arrival: Arrival, maker: Order, taker: Order) -> bool:
+    """Return whether an offer is of another owner, with whom a waiting order would not trade."""
+    owner = owner_number(maker.account)
+    return owner != owner_number(taker.account) and owner not in arrival.allocations.by_owner
 
 
 def look_in_call(

@@ -183,6 +183,9 @@ def quote(
                 read_i64_le(frame, start + layout.LEG_OLD_CLIENT_ORDER_ID)
             ),
         )
+        if leg.flags & terms.EXPIRES_WITH_QUOTE != 0 and state.rules_version >= 6:
+            leg.flags -= terms.EXPIRES_WITH_QUOTE
+            leg.expiry_ns = leg.accept_by_ns
         code = check_leg(state, totals, leg)
         totals.legs.append(leg)
         totals.names.append(leg.client_order_id)

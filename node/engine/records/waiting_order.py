@@ -10,6 +10,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain import records
 from quorumbook.node.domain.units import MAX_SUPPLY
 from quorumbook.node.engine.records.account import Account, owner_of
+from quorumbook.node.engine.records.arrival import Arrival
 from quorumbook.node.engine.records.fields import i32_at, write_pair
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.market_rules import TakerDelay
@@ -39,6 +40,8 @@ class WaitingOrder(HeapEntry):
         self.sizing: i64 = sizing
         # Why its unfilled lots will be closed, or 0.
         self.reason: i64 = 0
+        # None if it arrived before rules 6, and so meets the whole book.
+        self.arrival: Arrival | None = None
         self.page: Page | None = None
 
     @property
@@ -77,6 +80,8 @@ class Delays:
         self.markets: PageTable = PageTable(pages, records.TAKER_DELAY)
         self.orders: PageTable = PageTable(pages, records.WAITING_ORDER)
         self.results: PageTable = PageTable(pages, records.DELAY_RESULT)
+        self.arrivals: PageTable = PageTable(pages, records.ARRIVAL)
+        self.allocations: PageTable = PageTable(pages, records.ALLOCATION)
         self.queue: TimerHeap = TimerHeap()
         self.results_by_age: TimerHeap = TimerHeap()
         self.count: i64 = 0
@@ -121,10 +126,24 @@ class Delays:
         order.account.orders_by_client.take(order.client_order_id, None)
         self._count(order, 1)
 
+    def set_arrival(self, waiting: WaitingOrder, arrival: Arrival) -> None:
+        """Store with whom a waiting order may trade."""
+        waiting.arrival = arrival
+        self.arrivals.put(waiting.id, arrival)
+        self.allocations.put(waiting.id, arrival.allocations)
+
+    def last_due_ns(self, market: Market) -> i64:
+        """Return when the newest waiting order of a market is due; 0 if there is none."""
+        orders = self.of_market(market).waiting.orders
+        return 0 if len(orders) == 0 else self.get(next(reversed(orders))).due_ns
+
     def remove(self, waiting: WaitingOrder) -> None:
         """Delete a waiting order, before the order changes. Its client order id stays taken."""
         order = waiting.order
         self.orders.drop(order.id)
+        if waiting.arrival is not None:
+            self.arrivals.drop(order.id)
+            self.allocations.drop(order.id)
         self.queue.remove(waiting)
         of_owner = self.of_owner(order.account)
         of_owner.remove(waiting)

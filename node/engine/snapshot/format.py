@@ -35,6 +35,8 @@ RECORD_SIZES: dict[int, int] = {
     records.TAKER_DELAY: records.TAKER_DELAY_SIZE,
     records.WAITING_ORDER: records.WAITING_SIZE,
     records.DELAY_RESULT: records.RESULT_SIZE,
+    records.ARRIVAL: records.ARRIVAL_SIZE,
+    records.ALLOCATION: records.ALLOCATION_SIZE,
     records.LATE_LIMIT: records.LATE_LIMIT_SIZE,
     records.VOTE: records.VOTE_SIZE,
     records.WITHDRAWAL_TERMS: records.WITHDRAWAL_TERMS_SIZE,

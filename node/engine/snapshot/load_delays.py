@@ -6,6 +6,7 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import records
+from quorumbook.node.engine.records.arrival import Allocation, Arrival
 from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.waiting_order import (
@@ -45,3 +46,27 @@ def load_waiting_order(state: State, order: Order, value: bytes, offset: i64) ->
     waiting = WaitingOrder(order, until_ns, i32_at(value, offset + records.WAITING_SIZING))
     waiting.reason = i32_at(value, offset + records.WAITING_REASON)
     state.delays.add(waiting)
+
+
+def load_arrival(state: State, kind: i64, value: bytes, offset: i64) -> None:
+    """Load an ARRIVAL or an ALLOCATION record. Both begin with the id of their order."""
+    waiting = state.delays.orders.get(read_i64_le(value, offset + records.ARRIVAL_ORDER))
+    if not isinstance(waiting, WaitingOrder):
+        raise SnapshotError("a record refers to a waiting order that is missing")
+    if kind == records.ARRIVAL:
+        arrival = Arrival(waiting.id)
+        arrival.lowest = i32_at(value, offset + records.ARRIVAL_LOWEST)
+        arrival.highest = i32_at(value, offset + records.ARRIVAL_HIGHEST)
+        arrival.halt_price = i32_at(value, offset + records.ARRIVAL_HALT_PRICE)
+        arrival.reason = i32_at(value, offset + records.ARRIVAL_REASON)
+        state.delays.set_arrival(waiting, arrival)
+        return
+    owner = state.account(i32_at(value, offset + records.ALLOCATION_OWNER))
+    if owner is None or waiting.arrival is None:
+        raise SnapshotError("the allocation of a waiting order lacks its owner or its arrival")
+    waiting.arrival.allocations.by_owner[owner.number] = Allocation(
+        owner,
+        i32_at(value, offset + records.ALLOCATION_FILLS),
+        read_i64_le(value, offset + records.ALLOCATION_LOTS),
+        read_i64_le(value, offset + records.ALLOCATION_CASH),
+    )

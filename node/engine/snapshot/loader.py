@@ -28,7 +28,7 @@ from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.timer import DEAD_MANS_SWITCH, Timer
 from quorumbook.node.engine.snapshot.format import RECORD_SIZES, NewerRulesError, SnapshotError
 from quorumbook.node.engine.snapshot.load_archive import load_archive
-from quorumbook.node.engine.snapshot.load_delays import load_delay, load_waiting_order
+from quorumbook.node.engine.snapshot.load_delays import load_arrival, load_delay, load_waiting_order
 from quorumbook.node.engine.snapshot.load_fees import Agreements
 from quorumbook.node.engine.snapshot.load_markets import load_life
 from quorumbook.node.engine.snapshot.load_protection import load_protection
@@ -105,6 +105,8 @@ class Loader:
             load_waiting_order(self.state, self.read_order(value, offset), value, offset)
         elif kind == records.TAKER_DELAY or kind == records.DELAY_RESULT:
             load_delay(self.state, kind, value, offset)
+        elif kind == records.ARRIVAL or kind == records.ALLOCATION:
+            load_arrival(self.state, kind, value, offset)
         elif kind == records.LATE_LIMIT:
             self.state.registers.late_limit.set(read_i64_le(value, offset))
         elif kind == records.PROTECTION or kind == records.VOTE or kind == records.SIGNING:

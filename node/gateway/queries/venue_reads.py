@@ -107,6 +107,11 @@ class VenueReads:
         """How long only makers may trade after a change of leader; 0 for not at all."""
         return self._venue.state.limits[limits.RESUME_SECONDS]
 
+    @property
+    def has_delays_to_restart(self) -> bool:
+        """Whether orders wait for a taker delay that a change of leader must begin again."""
+        return self._venue.state.delays.count > 0 and self._venue.rules_version >= 6
+
     def watched_sessions(self) -> dict[int, int]:
         """Return the next sequence of each session with cancel on disconnect."""
         watched = self._venue.state.watched_sessions

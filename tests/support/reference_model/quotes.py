@@ -4,7 +4,7 @@ from copy import deepcopy
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
-from quorumbook.node.domain.terms import CloseReason, TimeInForce
+from quorumbook.node.domain.terms import CloseReason, OrderFlag, TimeInForce
 from tests.support.commands import basic as c
 from tests.support.commands import orders as o
 from tests.support.reference_model.book import ModelOrder
@@ -88,6 +88,9 @@ class ModelQuotes(ModelOrders):
         accept_by_ns: int,
     ) -> None:
         """Place one leg after the earlier ones. Ids of replaced orders cannot be reused."""
+        flags, expiry_ns = leg.flags, old.expiry_ns if old else 0
+        if self.rules >= 6 and flags & OrderFlag.EXPIRES_WITH_QUOTE:
+            flags, expiry_ns = flags - OrderFlag.EXPIRES_WITH_QUOTE, accept_by_ns
         place = c.PlaceWithTerms(
             account.number,
             leg.market,
@@ -96,8 +99,8 @@ class ModelQuotes(ModelOrders):
             leg.lots,
             leg.client_order_id,
             TimeInForce.POST_ONLY,
-            flags=leg.flags,
-            expiry_ns=old.expiry_ns if old else 0,
+            flags=flags,
+            expiry_ns=expiry_ns,
             group=leg.group or (old.group if old else 0),
             accept_by_ns=accept_by_ns,
         )

@@ -15,12 +15,13 @@ from quorumbook.node.domain.terms import (
     SelfTrade,
     TimeInForce,
 )
+from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
 from tests.support.commands import orders as o
 from tests.support.commands import rules as r
 from tests.support.engine.venue_driver import SECOND_NS
+from tests.support.reference_model.allocations import ModelAllocations, ModelArrival
 from tests.support.reference_model.book import ModelOrder
-from tests.support.reference_model.keys import ModelKeys
 from tests.support.reference_model.records import (
     ModelAccount,
     ModelMarket,
@@ -38,13 +39,15 @@ class Wait:
     """Until when an order waits, and what has happened to it meanwhile."""
 
     until_ns: int
+    arrival: ModelArrival | None
+    """Since rules 6."""
     cancelled: CloseReason | None = None
     """Why it does not trade."""
     ended: list[CloseReason] = field(default_factory=list)
     """What would have closed it, if it had rested."""
 
 
-class ModelTakerDelay(ModelKeys):
+class ModelTakerDelay(ModelAllocations):
     """Lets orders wait before they take."""
 
     def __init__(self, limits: Sequence[int], shard: int, operator_key: bytes) -> None:
@@ -97,6 +100,8 @@ class ModelTakerDelay(ModelKeys):
             for one in own:
                 is_kept = self._stops_at(one, order) or not self._is_own(one, order)
                 require(not (is_kept and order.crosses(one.yes_price)), Code.ORDER_CANNOT_WAIT)
+        if self.rules >= 6 and order.time_in_force == TimeInForce.FOK:
+            require(bool(self._allocate(order).parts), Code.CANNOT_FILL)
 
     def _check_change(self, old: ModelOrder, new: ModelOrder) -> None:
         super()._check_change(old, new)
@@ -108,12 +113,22 @@ class ModelTakerDelay(ModelKeys):
             super()._match(taker, market)
             return
         until_ns = self.now_ns + self.delay_in_reply
-        self.waiting[taker] = Wait(until_ns)
+        earlier = [wait for one, wait in self.waiting.items() if one.market == taker.market]
+        if self.rules >= 6 and earlier and not earlier[-1].cancelled:
+            until_ns = max(until_ns, earlier[-1].until_ns)
+        self.waiting[taker] = Wait(until_ns, self._allocate(taker) if self.rules >= 6 else None)
         self._fact(
             taker.account, "delayed", taker.order_id, taker.price, taker.lots, detail=until_ns
         )
 
     # While it waits.
+
+    def _resume(self, command: a.Resume) -> None:
+        super()._resume(command)
+        for order, wait in self.waiting.items():
+            if self.rules >= 6 and self.now_ns <= wait.until_ns + 30 * SECOND_NS:
+                again_ns = self.now_ns + 2 * SECOND_NS + self.markets[order.market].taker_delay_ns
+                wait.until_ns = max(wait.until_ns, again_ns)
 
     def _find(self, command: c.Cancel | c.Reduce | o.Amend) -> ModelOrder:
         for order in self.waiting:
@@ -206,14 +221,10 @@ class ModelTakerDelay(ModelKeys):
             return
         order.self_trade = SelfTrade.CANCEL_RESTING
         self._cancel_own_makers(order, market)
-        try:
-            self._check_crossing(order, market)
-            needs_fees = order.has_spend and order.time_in_force == TimeInForce.FOK
-            require(not needs_fees or order.schedule == market.schedule, Code.CANNOT_FILL)
-        except RejectedError:
-            self._close(order, CloseReason.IMMEDIATE)
-            return
-        super()._match(order, market)
+        if wait.arrival:
+            self._trade_allocations(order, wait.arrival)
+        else:
+            self._trade_with_whole_book(order, market)
         if order.order_id not in self.orders:
             return
         is_off_grid = not market.has_price(order.price) or self._has_too_many_tiny(order)
@@ -225,6 +236,16 @@ class ModelTakerDelay(ModelKeys):
         else:
             self.orders_made += 1
             order.place = self.first_id + self.orders_made
+
+    def _trade_with_whole_book(self, order: ModelOrder, market: ModelMarket) -> None:
+        try:
+            self._check_crossing(order, market)
+            needs_fees = order.has_spend and order.time_in_force == TimeInForce.FOK
+            require(not needs_fees or order.schedule == market.schedule, Code.CANNOT_FILL)
+        except RejectedError:
+            self._close(order, CloseReason.IMMEDIATE)
+        else:
+            super()._match(order, market)
 
     def _cancel_own_makers(self, order: ModelOrder, market: ModelMarket) -> None:
         others: list[ModelOrder] = []

@@ -15,11 +15,12 @@ from tests.support.flows.busy_market import dense_steps
 from tests.support.flows.strategies import Flow, Setting, Step, led_flows, settings_of_flows
 
 delayed = st.builds(
-    lambda setting, seconds: replace(
-        setting, rules_version=NEWEST_RULES, delay_seconds=seconds, called=0
+    lambda setting, seconds, rules: replace(
+        setting, rules_version=rules, delay_seconds=seconds, called=0
     ),
     settings_of_flows,
     st.sampled_from((2, 5, 10)),
+    st.sampled_from((NEWEST_RULES, NEWEST_RULES, 5)),
 )
 
 
