@@ -19,6 +19,7 @@ from quorumbook.cluster.catalogue import (
     heartbeats,
     key_wallets,
     live_prices,
+    live_scores,
     member_tables,
     moderation_tables,
     name_skeletons,
@@ -36,6 +37,7 @@ _THREADS: Final = 4
 _OTHER_SCHEMAS: Final = (
     change_log,
     live_prices,
+    live_scores,
     heartbeats,
     public_accounts,
     reward_tables,

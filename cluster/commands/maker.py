@@ -62,8 +62,8 @@ def command() -> None:
 @click.option(
     "--ledger",
     type=_FILE,
-    help="Where it keeps its profit and loss, for `follow` and `daily_loss`. By default beside the "
-    "wallet.",
+    help="Where it keeps its profit and loss, for `follow`, `daily_loss` and outside odds. By "
+    "default beside the wallet.",
 )
 @node_options
 @metrics_option
@@ -107,6 +107,41 @@ def run(
         status = MakerStatus()
         work = partial(make_markets, exchange, owner, markets, status, ledger)
         asyncio.run(until_stopped(work, MakerMetrics(status), metrics))
+
+
+@command.command("odds", short_help="show which outside odds each match would follow")
+@click.argument("file", type=_FILE)
+@prints_result
+def odds(file: Path) -> Result:
+    """Ask the sources in FILE, and show the odds that the maker pairs with each match.
+
+    Check that both sides name the same team. The chances are without the bookmaker's margin. This
+    needs no cluster.
+
+    Example: quorumbook maker odds markets.toml
+    """
+    from quorumbook.cluster.markets.file import read_markets_file
+    from quorumbook.cluster.markets.maker.odds_feed import current_pairings
+    from quorumbook.cluster.output.times import at_text
+
+    with failures_explained():
+        tables = [one for one in read_markets_file(file).matches if one.odds]
+        if not tables:
+            raise DeploymentError(f"{file} has no table [matches.odds]")
+        found = [(one.name, each) for one in tables for each in asyncio.run(current_pairings(one))]
+    records, lines = [], []
+    for table, (fixture, line, doubt) in found:
+        record = {"table": table, "match": fixture.id, "starts": at_text(fixture.starts_ns)}
+        lines.append(f"{table} #{fixture.id}: {fixture.title} at {record['starts']}")
+        sides = []
+        if line is None or doubt:
+            lines.append(f"  NO QUOTES: {doubt}")
+        else:
+            for team, name, chance in zip(fixture.teams, line.names, line.chances, strict=True):
+                sides.append({"team": team.name, "name_in_odds": name, "chance": round(chance, 4)})
+                lines.append(f"  {team.name}: {chance:.1%}, from the odds for {name}")
+        records.append({**record, "title": fixture.title, "sides": sides, "doubt": doubt or None})
+    return Result(records, *(lines or ["no match is coming or running"]))
 
 
 @command.command("report", short_help="show the maker's profit and loss")

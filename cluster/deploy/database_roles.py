@@ -30,6 +30,7 @@ GRANTS: Final = (
     ("^web_(?!logins$|requests$)", "SELECT", ("backup", OPERATOR)),
     ("^web_catalogue$", "SELECT, INSERT, UPDATE", ("scheduler", "resolver", "granter", OPERATOR)),
     ("^web_(live|recent)_prices$", "SELECT, INSERT, UPDATE", ("resolver",)),
+    ("^web_live_scores$", "SELECT, INSERT, UPDATE, DELETE", ("scheduler",)),
     ("^web_pictures$", "SELECT, INSERT", ("scheduler", OPERATOR)),
     ("^web_(play_settings|play_seasons|member_states)$", "SELECT", ("granter",)),
     ("^web_(member_refunds|reward_excluded)$", "SELECT, INSERT", ("granter",)),

@@ -39,7 +39,7 @@ FIRST_TITLES: Final = ("event_was", "market_was")
 OF_ROWS: Final = ("event", "market", "exclusive", *FIRST_TITLES, *TIMES, *SHARED)
 OF_SERIES: Final = ("name", "title", "period", "rule", "lead", "ahead", "first", "last", *SHARED)
 OF_MATCHES: Final = (
-    *("name", "draws", "ahead", "wait", "poll", "most"),
+    *("name", "draws", "ahead", "wait", "poll", "most", "odds"),
     *(one for one in SHARED if one not in {"price", "above", "ties", "timezone"}),
 )
 ADDRESSES: Final = ("https://", "http://")

@@ -25,6 +25,7 @@ from quorumbook.cluster.markets.false_matches import falsehood, listed_rules
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.importing import check_terms
 from quorumbook.cluster.markets.listing import Listing
+from quorumbook.cluster.markets.match_scores import MatchScores
 from quorumbook.cluster.markets.match_times import follow_match
 from quorumbook.cluster.markets.matches.fixture import Fixture, Status
 from quorumbook.cluster.markets.matches.left_out import LeftOut, why_not_coming
@@ -33,6 +34,7 @@ from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
 from quorumbook.cluster.markets.matches.table import LISTINGS_MAX, Matches
 from quorumbook.cluster.markets.model import EventPlan, Match
 from quorumbook.cluster.markets.resolvers.fixtures import coming_fixtures, fixtures_by_id
+from quorumbook.cluster.markets.resolvers.payout_trials import PayoutTrials
 from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError
 from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
 from quorumbook.cluster.markets.resolvers.sources import Sources
@@ -90,6 +92,10 @@ class MatchScheduler:
         self._answers = BelievedFixtures()
         self._second = SecondProvider(sources, table) if table.provider.second else None
         self._left_out = LeftOut(table.name)
+        self._trials = PayoutTrials(sources, table)
+        self._scores = MatchScores(catalogue, table.poll_ns)
+        self._read_ns = 0
+        """When the last list that has arrived was asked for."""
         self._had_markets: set[str] = set()
         self._poll_at = 0.0
         self._done: dict[int | str, tuple[Fixture | None, float]] = {}
@@ -103,6 +109,7 @@ class MatchScheduler:
     async def round(self, client: Client) -> None:
         """Do what is due. Raises ClientError."""
         await self._refresh(client)
+        read_before_ns = self._read_ns
         if time.monotonic() >= self._poll_at:
             self._poll_at = time.monotonic() + self.table.poll_ns / NANOSECONDS_PER_SECOND
             await self._recognize(client)
@@ -112,12 +119,32 @@ class MatchScheduler:
             self._try(number, self._fixture_of(one), partial(self._keep, client, one))
             for number, one in list(self._known.items())
         )
+        if self._read_ns != read_before_ns:
+            await self._publish_scores()
+            await self._try_payouts()
         new = [] if self._source_trouble else self._new()
         await _some_at_once(self._try(one.id, one, partial(self._list, client, one)) for one in new)
         self._note_trouble()
 
+    async def _publish_scores(self) -> None:
+        """Publish what the last answer says, unless it is not believed, such as an old copy."""
+        own = {number: _match(one) for number, one in self._known.items() if one.is_own}
+        fresh = {
+            name: one
+            for name, one in self._answers.believed.items()
+            if one == self._fixtures.get(name)
+        }
+        await self._scores.publish(own, fresh, self._read_ns)
+
+    async def _try_payouts(self) -> None:
+        own = {_match(one).id for one in self._known.values() if one.is_own}
+        coming = self.table.coming(self._fixtures.values(), time.time_ns())
+        await self._trials.run([one.id for one in coming if one.id not in own], self._fixtures)
+
     def _note_trouble(self) -> None:
         faults = [*(one.fault for one in self._fixtures.values()), *self._left_out.troubles()]
+        obstacles = self._trials.obstacles.items()
+        faults += [f"match {name} is not listed: {why}" for name, why in obstacles if why]
         found = list(filter(None, (self._source_trouble, *self._troubles.values(), *faults)))
         trouble = found[0] + f" (and {len(found) - 1} more)" * (len(found) > 1) if found else ""
         if trouble and trouble != self.trouble:
@@ -154,15 +181,20 @@ class MatchScheduler:
 
     async def _read(self) -> str:
         """Ask the provider; return why that has failed, if so."""
+        asked_ns = time.time_ns()
         try:
             self._fixtures = await coming_fixtures(self._sources, self.table)
         except SourceFailedError as error:
             return str(error)
+        self._read_ns = asked_ns
         try:
             trading = (one for one in self._known.values() if one.is_own and not one.is_closed)
             # Matches drop out of the list when they are moved far, or have ended long ago.
-            missing = {_match(one).id for one in trading} - self._fixtures.keys()
-            self._fixtures |= await fixtures_by_id(self._sources, self.table, missing)
+            deadlines = {one.id: one.deadline_ns for one in map(_match, trading)}
+            missing = deadlines.keys() - self._fixtures.keys()
+            self._fixtures |= await fixtures_by_id(
+                self._sources, self.table, missing, deadlines, self._fixtures
+            )
         except SourceFailedError as error:
             return str(error)
         finally:
@@ -187,8 +219,10 @@ class MatchScheduler:
                 self._left_out.say(one, _CLOSED, alerts=True)
         new, room = [], self.table.most - len(own)
         for one in self.table.coming(self._fixtures.values(), now_ns):
-            if one.id not in own and room > 0:
-                new.append(one)
+            if obstacle := self._trials.obstacles.get(one.id):
+                self._left_out.say(one, obstacle)
+            elif one.id not in own and room > 0:
+                new += [one] if one.id in self._trials.obstacles else []  # Else it is tried next.
                 room -= not self._left_out.is_refused(one.id)
             elif one.id not in own:
                 self._left_out.say(one, f"`most` allows only {self.table.most} unpaid matches")

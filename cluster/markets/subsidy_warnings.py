@@ -6,6 +6,7 @@ from typing import Final
 
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.listing import RULES_WITH_DELAY
+from quorumbook.cluster.markets.matches.table import Matches
 from quorumbook.cluster.markets.model import HOUR_NS, MarketPlan
 
 _SHORT_NS: Final = HOUR_NS
@@ -30,8 +31,27 @@ def subsidy_warnings(file: MarketsFile, new: Iterable[MarketPlan], rules: int) -
                 'takes much of the subsidy, whatever the fee. Add taker_delay = "1.25s"'
             )
     for table in file.matches:
-        if table.terms.liquidity and not table.has_odds:
-            yield (
-                f"{table.place.of('liquidity')}: the maker has no starting odds, so whoever knows "
-                "the favourite takes the subsidy. Give `home_odds` and `away_odds` in the source"
-            )
+        if table.terms.liquidity and (warning := _of_matches(table)):
+            yield f"{table.place.of('liquidity')}: {warning}"
+
+
+def _of_matches(table: Matches) -> str:
+    if table.odds is None:
+        if table.has_odds:
+            return "the maker keeps the odds of the listing. Add [matches.odds] to follow them"
+        return (
+            "the maker has no starting odds, so whoever knows the favourite takes the subsidy. Add "
+            "the table [matches.odds]"
+        )
+    if not table.odds.in_play:
+        return ""
+    if not (table.terms.taker_delay_ns and table.provider.live_scores):
+        return (
+            "the maker leaves at the start: during a match it needs a `taker_delay` and the score"
+        )
+    if table.terms.taker_delay_ns <= table.odds.poll_ns:
+        return (
+            "during a match, a trader can take the maker's quotes before it reads new odds. Make "
+            "`taker_delay` longer than the `poll` of the odds, or write in_play = false"
+        )
+    return ""

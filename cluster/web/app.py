@@ -49,6 +49,7 @@ from quorumbook.cluster.web.routes import (
     relays,
     revenue,
     rewards,
+    scores,
     series,
     session,
     shares,
@@ -65,7 +66,7 @@ from quorumbook.cluster.web.settings import origin_of
 _TOPICS: Final = (
     *(orders, order_checks, queue_positions, order_groups, shares),
     *(public, past_operations, past_orders, statement, account, approvals, money, relays),
-    *(privacy, session, series, leaderboard, play, devices, rewards),
+    *(privacy, session, series, scores, leaderboard, play, devices, rewards),
     *(requests, questions, members, webhook, public_record),
     *(access, breaks, catalogue_editing, development_wallet, operator, revenue, system),
 )

@@ -34,7 +34,8 @@ without waiting. The exchange executes them in their order. Each gets one messag
 `{"type": "answer", "id": ID, "data": ANSWER}`, where ANSWER is that of the same request in REST.
 
 Its channels send `TickersMessage`, `BookSnapshot`, `BookUpdate`, `TradesMessage`,
-`LivePricesMessage`, `AccountSnapshot` and `AccountUpdate`. `Heartbeat` and `ErrorMessage` come too.
+`LivePricesMessage`, `ScoresMessage`, `AccountSnapshot` and `AccountUpdate`. `Heartbeat` and
+`ErrorMessage` come too.
 """
 _SHORT_ANSWERS: Final = (ProblemAnswer, ErrorMessage, Balances)
 """They leave out fields that have their default."""

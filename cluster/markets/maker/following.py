@@ -1,13 +1,15 @@
-"""Quotes in markets on a price: one pass for each new value of the source.
+"""Quotes in the markets that have a fair value: those on a price, and matches with outside odds.
 
-A fill causes no pass. So who knows more than the maker gets each order once for each value.
+A market on a price gets one pass for each new value of the source, and none for a fill. So a trader
+who knows more than the maker gets each order once for each value.
 """
 
 import asyncio
 import time
 from collections import Counter
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import AsyncIterator, Iterable, Mapping
 from contextlib import asynccontextmanager, suppress
+from functools import partial
 from typing import Final
 
 import structlog
@@ -18,6 +20,8 @@ from quorumbook.cluster.markets.maker.bookkeeping import Bookkeeper
 from quorumbook.cluster.markets.maker.changes import Changes
 from quorumbook.cluster.markets.maker.feeds import Feed
 from quorumbook.cluster.markets.maker.ladder import Grid
+from quorumbook.cluster.markets.maker.match_following import MatchMarket
+from quorumbook.cluster.markets.maker.odds_feed import OddsFeed
 from quorumbook.cluster.markets.maker.prices import chance, step_for
 from quorumbook.cluster.markets.maker.quoting import Outcome, Quoter
 from quorumbook.cluster.markets.maker.spreads import Situation, spread_changes
@@ -49,8 +53,11 @@ class Follower:
         books: Bookkeeper,
         sources: Sources,
         settings: MakerSettings,
+        odds: Mapping[str, OddsFeed] | None = None,
     ) -> None:
-        """Trade with `client`, which `quoter` and `books` use too."""
+        """Trade with `client`, which `quoter` and `books` use too. `odds` are by their table."""
+        self._odds = odds or {}
+        self._match_market = partial(MatchMarket, client, quoter, books, settings)
         self._queries = client.queries
         self._quoter = quoter
         self._books = books
@@ -99,6 +106,16 @@ class Follower:
         await asyncio.gather(*tasks, return_exceptions=True)
 
     async def _follow(self, listed: Listed) -> None:
+        try:
+            if match := listed.plan.match:
+                market = self._match_market(self._odds[match.table], listed)
+                await market.follow(partial(self._note, listed.number))
+            else:
+                await self._follow_price(listed)
+        finally:
+            self.outcomes.pop(listed.number, None)
+
+    async def _follow_price(self, listed: Listed) -> None:
         rule, poll_ns = listed.plan.rule, self._settings.poll_ns
         assert rule is not None
         opens_ns = listed.plan.opens_ns
@@ -121,7 +138,6 @@ class Follower:
                         async with asyncio.timeout(seconds):
                             await news.wait()
             finally:
-                self.outcomes.pop(listed.number, None)
                 feed.forget(rule)
 
     @asynccontextmanager

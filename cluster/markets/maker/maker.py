@@ -20,6 +20,7 @@ from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.maker.bookkeeping import Bookkeeper
 from quorumbook.cluster.markets.maker.following import Follower
 from quorumbook.cluster.markets.maker.match_starts import MatchStarts
+from quorumbook.cluster.markets.maker.odds_feed import OddsFeed
 from quorumbook.cluster.markets.maker.quoting import Group, Outcome, Quoter
 from quorumbook.cluster.markets.maker_settings import maker_settings
 from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls
@@ -69,6 +70,7 @@ class MakerStatus:
     is_stopped: bool = False
     """Whether today's loss has reached its limit."""
     rejections: Counter[Code] = field(default_factory=Counter)
+    matches_without_odds: int = 0
 
 
 @dataclass(slots=True)
@@ -92,23 +94,27 @@ class Maker:
     ) -> None:
         """Trade with `client`, whose key is the only one that trades for its account.
 
-        `follow` and `daily_loss` need the file `ledger`. Raises DeploymentError if it is damaged.
-        A `directory` finds other markets than those of the file.
+        `follow`, `daily_loss` and outside odds need the file `ledger`. Raises DeploymentError if it
+        is damaged. A `directory` finds other markets than those of the file.
         """
         self._client = client
         self._status = status
         self._settings = settings = maker_settings(file.maker)
         self._sources = Sources(chain_urls(file.resolvers) if settings.follow else ())
         tables = tuple(one for one in file.matches if one.terms.liquidity)
-        self._matches = MatchStarts(client, self._sources, tables)
+        self._odds = {one.name: OddsFeed(self._sources, one) for one in tables if one.odds}
+        without_odds = tuple(one for one in tables if not one.odds)
+        self._matches = MatchStarts(client, self._sources, without_odds)
         self._quoter = Quoter(client, settings, self._matches)
         self._books: Bookkeeper | None = None
         self._follower: Follower | None = None
         self._followed: dict[int, Listed] = {}
-        if settings.follow or settings.daily_loss:
+        if settings.follow or settings.daily_loss or self._odds:
             assert ledger is not None
             self._books = Bookkeeper(client, ledger, settings.daily_loss)
-            self._follower = Follower(client, self._quoter, self._books, self._sources, settings)
+            self._follower = Follower(
+                client, self._quoter, self._books, self._sources, settings, self._odds
+            )
         self._directory = directory or Directory(file)
         self._known: dict[int, Listed] = {}
         self._entries: dict[int, _Entry] = {}
@@ -143,7 +149,7 @@ class Maker:
         books = self._books
         executions = await (books.resume() if books else self._client.market_data.executions())
         following = asyncio.create_task(self._follow(executions))
-        watching = asyncio.create_task(self._matches.run(self._note_matches))
+        watching = asyncio.create_task(self._watch_matches())
         try:
             for entry in self._entries.values():
                 self._schedule(entry, 0)
@@ -163,6 +169,12 @@ class Maker:
             if self._follower is not None:
                 await self._follower.stop()
             await asyncio.gather(following, watching, return_exceptions=True)
+
+    async def _watch_matches(self) -> None:
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(self._matches.run(self._note_matches))
+            for feed in self._odds.values():
+                tasks.create_task(feed.run())
 
     def _note_matches(self, table: str, ids: set[str]) -> None:
         for entry in self._entries.values():
@@ -199,6 +211,8 @@ class Maker:
                 account.cash_locked,
             )
         failing = list(self._matches.troubles.values())
+        failing += [one for feed in self._odds.values() for one in feed.troubles()]
+        self._status.matches_without_odds = sum(len(one.doubts) for one in self._odds.values())
         if self._books is not None and self._follower is not None:
             await self._check_loss(self._books)
             await self._check_follower(self._follower)
@@ -229,7 +243,8 @@ class Maker:
         self._followed = {}
         for one in list(self._directory.listed.values()):
             plans = one.event.markets if one.event.exclusive else (one.plan,)
-            if self._settings.follows(one.event, one.plan):
+            has_odds = one.plan.match is not None and one.plan.match.table in self._odds
+            if has_odds or self._settings.follows(one.event, one.plan):
                 self._followed[one.number] = one
             elif any(plan.terms.liquidity for plan in plans):
                 members[one.event_number, 0 if one.event.exclusive else one.number].append(one)

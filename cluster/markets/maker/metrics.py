@@ -47,6 +47,11 @@ class MakerMetrics:
             ("free_micro_usdc", "Free cash of the maker's account", now.cash_free),
             ("locked_micro_usdc", "Cash that its orders lock", now.cash_locked),
             ("failing_sources", "Sources that give no fair value", len(now.failing_sources)),
+            (
+                "matches_without_odds",
+                "Coming and running matches whose outside odds are missing or doubtful",
+                now.matches_without_odds,
+            ),
             ("loss_today_micro_usdc", "Its loss since 00:00 UTC", now.loss_today),
             ("stopped", "1 while the daily loss limit stops it", now.is_stopped),
         )

@@ -8,7 +8,8 @@ liquidity, less what is lost already if that outcome loses, less all such bids t
 """
 
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
 from typing import Final, NamedTuple
 
 from quorumbook.client.commands.batch import NewOrder
@@ -52,7 +53,20 @@ class Situation(NamedTuple):
     leaves_ns: int
 
 
-class _Bid(NamedTuple):
+class Stake(NamedTuple):
+    """All that the bound on the loss in a market depends on."""
+
+    market: int
+    liquidity: int
+    grid: Grid
+    schedule: int
+    holding: Holding
+    """With all fills until after the resting orders were read."""
+
+
+class Bid(NamedTuple):
+    """A bid that the maker wants to have."""
+
     worth: int
     """The most that a lot may cost, with its fee."""
     expiry_ns: int
@@ -62,33 +76,45 @@ def spread_changes(
     now: Situation, settings: MakerSettings, resting: Sequence[OrderRecord]
 ) -> Changes:
     """Return what turns the resting orders into the wanted ones. All may be sent together."""
+    stake = Stake(now.market, now.liquidity, now.grid, now.schedule, now.holding)
+    bids = partial(_bids, now, settings)
+    return bounded_changes(stake, bids, _next_poll(now, settings) + 1, resting)
+
+
+def bounded_changes(
+    now: Stake, bids: Callable[..., Iterable[Bid]], lasts_ns: int, resting: Sequence[OrderRecord]
+) -> Changes:
+    """Return the changes towards `bids(is_yes=...)`, as far as the bound on the loss allows.
+
+    An order with the right price and size stays if it does not expire before `lasts_ns`.
+    """
     found = Changes([one.order_id for one in resting], [])
     if all(one.schedule == now.schedule for one in resting):  # Else their cost is not known.
         for intent in (Intent.BUY_YES, Intent.BUY_NO):
             own = [one for one in resting if one.intent == intent]
-            _change_side(found, now, settings, intent, own)
+            _change_side(found, now, bids(is_yes=intent == Intent.BUY_YES), lasts_ns, intent, own)
     return found
 
 
 def _change_side(
     found: Changes,
-    now: Situation,
-    settings: MakerSettings,
+    now: Stake,
+    bids: Iterable[Bid],
+    lasts_ns: int,
     intent: Intent,
     resting: list[OrderRecord],
 ) -> None:
     grid, is_yes = now.grid, intent == Intent.BUY_YES
     room = now.liquidity + now.holding.profit(0 if is_yes else PRICE_SCALE)
     room -= sum(one.leaves * with_fee(one.price, _larger_fee(grid)) for one in resting)
-    next_poll_ns = _next_poll(now, settings)
-    for worth, expiry_ns in _bids(now, settings, is_yes=is_yes):
+    for worth, expiry_ns in bids:
         price = before_fee(worth, grid.maker_fee_bps, grid.tick)
         lots = math.ceil(now.liquidity / _PARTS / max(price, _SIZING_PRICE_MIN))
         same = (
             one.order_id
             for one in resting
             if (one.price, one.leaves) == (price, lots)
-            and min(next_poll_ns + 1, expiry_ns) <= one.expiry_ns <= expiry_ns
+            and min(lasts_ns, expiry_ns) <= one.expiry_ns <= expiry_ns
             and one.order_id in found.cancels
         )
         if kept := next(same, 0):
@@ -97,10 +123,10 @@ def _change_side(
         lots = min(lots, room // worth)
         if price and is_large_enough(lots, price, grid):
             room -= lots * worth
-            found.placements.append(_placement(now, intent, _Bid(worth, expiry_ns), lots))
+            found.placements.append(_placement(now, intent, Bid(worth, expiry_ns), lots))
 
 
-def _bids(now: Situation, settings: MakerSettings, *, is_yes: bool) -> Iterator[_Bid]:
+def _bids(now: Situation, settings: MakerSettings, *, is_yes: bool) -> Iterator[Bid]:
     outlook, margin = now.outlook, settings.spread / 2 / PRICE_SCALE
     # So long the price can move unseen before the margin is too small for it.
     safe_ns = int(outlook.left_ns * (margin / _SLOPE / _DEVIATIONS) ** 2)
@@ -119,7 +145,7 @@ def _bids(now: Situation, settings: MakerSettings, *, is_yes: bool) -> Iterator[
         )
         worth = int(share * PRICE_SCALE) // now.grid.tick * now.grid.tick
         if worth > 0 and unseen < 1 and expiry_ns > now.now_ns:
-            yield _Bid(worth, expiry_ns)
+            yield Bid(worth, expiry_ns)
 
 
 def _skew(now: Situation, payout: int) -> float:
@@ -136,7 +162,7 @@ def _larger_fee(grid: Grid) -> int:
     return max(grid.maker_fee_bps, grid.taker_fee_bps)
 
 
-def _placement(now: Situation, intent: Intent, bid: _Bid, lots: int) -> Placement:
+def _placement(now: Stake, intent: Intent, bid: Bid, lots: int) -> Placement:
     """Return a post-only order, and one that may take and then rest."""
 
     def order(fee_bps: int, time_in_force: TimeInForce) -> NewOrder:

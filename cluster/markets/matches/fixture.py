@@ -55,6 +55,21 @@ class Fixture(NamedTuple):
     """Of the home and the away team in percent, if the provider has odds."""
     may_go_on: bool = False
     """Whether it is shown as finished, although extra time or a shoot-out may follow."""
+    is_unlisted: bool = False
+    """Whether `fault` only says that a list lacks the match, which does not show it as deleted."""
+    score: tuple[int, ...] = ()
+    """Of the home and the away team. Like the clock and the period, it decides no payout."""
+    clock: str = ""
+    period: str = ""
+
+    @property
+    def title(self) -> str:
+        """The names of its teams."""
+        return " v ".join(one.name for one in self.teams)
+
+    def ends_before_start(self, now_ns: int) -> bool:
+        """Return whether it is shown as finished, although its start is still to come."""
+        return self.status is Status.FINISHED and now_ns < self.starts_ns
 
     def has_teams(self, digests: tuple[str, str]) -> bool:
         """Return whether these two play, whichever is at home."""

@@ -26,7 +26,7 @@ class LeftOut:
         if (fixture.id, reason) in self._said:
             return
         self._said.add((fixture.id, reason))
-        title = " v ".join(one.name for one in fixture.teams)
+        title = fixture.title
         write = _log.warning if alerts else _log.info
         write("match_not_listed", table=self._table, match=fixture.id, title=title, reason=reason)
         if alerts:

@@ -9,20 +9,22 @@ from quorumbook.cluster.markets.matches.fixture import AWAY, HOME, Fixture
 from quorumbook.cluster.markets.matches.provider import Provider
 from quorumbook.cluster.markets.model import HOUR_NS
 
-_APART_MAX_NS: Final = 2 * HOUR_NS
+APART_MAX_NS: Final = 2 * HOUR_NS
 """The same teams may play twice in a day."""
 _CLUB_WORDS: Final = frozenset({"fc", "afc", "cf", "sc", "and"})
 
 
 def counterpart(
-    fixture: Fixture, second: Provider, others: Iterable[Fixture], apart_ns: int = _APART_MAX_NS
+    fixture: Fixture, second: Provider, others: Iterable[Fixture], apart_ns: int = APART_MAX_NS
 ) -> Fixture | None:
     """Return the same teams' match with the nearest start. Its result is in `fixture`'s order."""
-    renamed = {_plain(own): _plain(first) for own, first in second.names.items()}
-    wanted, found = [_plain(one.name) for one in fixture.teams], []
+    renamed = {plain_name(own): plain_name(first) for own, first in second.names.items()}
+    wanted, found = [plain_name(one.name) for one in fixture.teams], []
     for one in others:
         if one.teams and abs(one.starts_ns - fixture.starts_ns) <= apart_ns:
-            teams = [renamed.get(_plain(team.name), _plain(team.name)) for team in one.teams]
+            teams = [
+                renamed.get(plain_name(team.name), plain_name(team.name)) for team in one.teams
+            ]
             if teams == wanted:
                 found.append(one)
             elif teams[::-1] == wanted:
@@ -33,7 +35,10 @@ def counterpart(
 
 def spellings(name: str, second: Provider) -> list[str]:
     """Return a team's name at the first provider, and those that the settings give for it."""
-    return [name, *(own for own, first in second.names.items() if _plain(first) == _plain(name))]
+    return [
+        name,
+        *(own for own, first in second.names.items() if plain_name(first) == plain_name(name)),
+    ]
 
 
 def not_paired(fixture: Fixture, second: Provider) -> str:
@@ -44,7 +49,8 @@ def not_paired(fixture: Fixture, second: Provider) -> str:
     )
 
 
-def _plain(name: str) -> str:
+def plain_name(name: str) -> str:
+    """Return a team's name without case, accents, punctuation and words such as "FC"."""
     letters = "".join(one for one in normalize("NFKD", name.casefold()) if not combining(one))
     words = re.findall(r"\w+", letters.replace(".", ""))
     return " ".join(one for one in words if one not in _CLUB_WORDS) or letters

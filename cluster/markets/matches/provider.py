@@ -1,39 +1,42 @@
-"""The `source` of a `[[matches]]` table: two addresses, and where their answers have what."""
+"""The `source` of a `[[matches]]` table: its addresses, and where their answers have what."""
 
 import re
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, tzinfo
 from typing import Final
 from urllib.parse import quote, urlsplit
+from zoneinfo import ZoneInfo
 
+from quorumbook.cluster.markets.matches.addresses import OF_LIST, check_placeholders, urls_around
 from quorumbook.cluster.markets.matches.fixture import Status
-from quorumbook.cluster.markets.model import HOUR_NS
 from quorumbook.cluster.markets.secret_addresses import VARIABLE
 from quorumbook.cluster.markets.source import JsonAddress, check_url, read_headers, server_of
-from quorumbook.cluster.output.times import at_text
 
-_DAY_NS: Final = 24 * HOUR_NS
+_OF_EVERY_LIST: Final = ("name", "json", "headers", "page_size", "only", "time_format", "timezone")
 _NEEDED: Final = ("id", "starts", "status", "home", "away")
 ODDS: Final = ("home_odds", "away_odds", "draw_odds")
-_OPTIONAL: Final = ("list", "home_id", "away_id", "winner", "draw", "category", *ODDS)
-_SCORES: Final = ("home_score", "away_score")
-_KEYS: Final = (
-    *("name", "link", "json", "headers", "page_size"),
-    *(*_NEEDED, *_OPTIONAL, *_SCORES),
-    *(one.value for one in Status),
+WINNER_FLAGS: Final = ("home_winner", "away_winner")
+LIVE_SCORES: Final = ("home_live_score", "away_live_score")
+_IDS: Final = ("home_id", "away_id")
+_OPTIONAL: Final = (
+    *(*_IDS, "winner", *WINNER_FLAGS, "draw", "category"),
+    *(*ODDS, *LIVE_SCORES, "clock", "period"),
 )
-_OF_LIST: Final = ("from", "to", "from_date", "to_date", "page")
-_PLACEHOLDER: Final = re.compile(r"\{([^{}]*)\}")
+_SCORES: Final = ("home_score", "away_score")
+_OTHER: Final = ("link", *_SCORES, *(one.value for one in Status))
 
 
 @dataclass(frozen=True, slots=True)
 class Provider:
-    """An API with a list of fixtures."""
+    """An API with a list of matches, or of their odds."""
 
     name: str
     link: str
     list_url: str
     by_id_url: str
+    """Empty if the provider has no filter by ID."""
     headers: tuple[tuple[str, str], ...]
     page_size: int
     """0 if the list has one page."""
@@ -47,14 +50,44 @@ class Provider:
     """Another provider, which must have the same result."""
     names: Mapping[str, str] = field(default_factory=dict)
     """Of a second provider: the first one's name for each team that it calls otherwise."""
+    only: Mapping[str, str] = field(default_factory=dict)
+    """By pointer, the value that an entry must have, in lower case."""
+    time_format: str = ""
+    zone: tzinfo | None = None
+    """Of times that name none."""
+    has_draws: bool = True
+
+    @property
+    def list_pointer(self) -> str:
+        """Where an answer has its entries."""
+        return self.pointers.get("list", "")
+
+    @property
+    def live_scores(self) -> tuple[str, ...]:
+        """Pointers to the home and the away score of a running match, if there are any."""
+        own = tuple(self.pointers[key] for key in LIVE_SCORES if key in self.pointers)
+        return own or (self.scores[-1] if self.scores else ())
+
+    def status_of(self, text: str) -> Status | None:
+        """Return what a status means. Of words that end in `*`, the longest that fits counts."""
+        word = text.casefold()
+        keys = (word, *(f"{word[:end]}*" for end in range(len(word), 0, -1)))
+        return next((self.statuses[key] for key in keys if key in self.statuses), None)
+
+    def without_draws(self) -> "Provider":
+        """Return the provider for a sport in which a level score is no result."""
+        return replace(self, has_draws=False, second=self.second and self.second.without_draws())
 
     @property
     def identity(self) -> str:
         """The keys that decide a result."""
         named = [
-            f"{key} {self.pointers[key]}" for key in ("winner", "draw") if key in self.pointers
+            f"{key} {self.pointers[key]}"
+            for key in ("winner", "draw", *WINNER_FLAGS)
+            if key in self.pointers
         ]
         named += [f"scores {home} {away}" for home, away in self.scores]
+        named += [] if self.has_draws else ["no draws"]
         return ", ".join([*named, f"second {self.second.identity}"] if self.second else named)
 
     @property
@@ -66,23 +99,16 @@ class Provider:
 
     def list_address(self, now_ns: int, ahead_ns: int, page: int) -> JsonAddress:
         """Return a page of the matches from yesterday until `ahead_ns` from now."""
-        begins, ends = now_ns // HOUR_NS * HOUR_NS - _DAY_NS, now_ns + ahead_ns
-        values = {
-            "from": at_text(begins),
-            "to": at_text((ends // HOUR_NS + 1) * HOUR_NS),
-            "from_date": at_text(begins)[:10],
-            "to_date": at_text(ends + _DAY_NS)[:10],  # Some providers leave the last day out.
-            "page": str(page),
-        }
-        return self._address(self.list_url, values)
+        return self.page_address(urls_around(self.list_url, now_ns, ahead_ns)[0], page)
+
+    def page_address(self, url: str, page: int) -> JsonAddress:
+        """Return a page of an address whose times are filled in. Pages count from 1."""
+        url = url.replace("{page}", str(page)).replace("{offset}", str((page - 1) * self.page_size))
+        return JsonAddress(url, "", headers=self.headers)
 
     def address_of(self, ids: Sequence[str]) -> JsonAddress:
         """Return the list of the matches with these IDs."""
-        return self._address(self.by_id_url, {"ids": ",".join(quote(one) for one in ids)})
-
-    def _address(self, url: str, values: Mapping[str, str]) -> JsonAddress:
-        filled = _PLACEHOLDER.sub(lambda found: values.get(found[1], found[0]), url)
-        return JsonAddress(filled, "", headers=self.headers)
+        return self.page_address(self.by_id_url.replace("{ids}", ",".join(map(quote, ids))), 1)
 
 
 def parse_provider(table: Mapping[str, object]) -> Provider:
@@ -90,44 +116,77 @@ def parse_provider(table: Mapping[str, object]) -> Provider:
     first, given = _provider(table, ("by_id", "second")), table.get("second")
     if given is None:
         return first
-    names = given.get("names", {}) if isinstance(given, dict) else None
-    if not isinstance(given, dict) or not isinstance(names, dict):
-        raise ValueError("`second` is a table like `source`, and its `names` is a table too")  # noqa: TRY004 - a file's mistake
+    if not isinstance(given, dict):
+        raise ValueError("`second` is a table like `source`")  # noqa: TRY004 - a file's mistake
     try:
         second = _provider(given, ("names",))
     except ValueError as error:
         raise ValueError(f"`second`: {error}") from error
     if server_of(second.list_url) in {server_of(first.list_url), server_of(first.by_id_url)}:
         raise ValueError("`second` is at the same server, so it is not another source")
-    return replace(first, second=replace(second, names={key: str(names[key]) for key in names}))
+    return replace(first, second=second)
+
+
+def parse_list(
+    table: Mapping[str, object],
+    needed: Sequence[str],
+    optional: Sequence[str],
+    other: Sequence[str],
+) -> Provider:
+    """Return what lists of matches and of odds have in common. Raises ValueError with the cause.
+
+    `needed` and `optional` are the keys of pointers. The caller reads the `other` keys.
+    """
+    known = (*_OF_EVERY_LIST, "list", *needed, *optional, *other)
+    for key in table:
+        if key not in known:
+            raise ValueError(f"this table has no key {key!r}, only {', '.join(known)}")
+    url, page_size = _url(table, "json", OF_LIST), table.get("page_size", 0)
+    has_pages = "{page}" in url or "{offset}" in url
+    if type(page_size) is not int or page_size < 0 or bool(page_size) != has_pages:
+        raise ValueError(
+            "for a list with pages, put {page} or {offset} into `json`, and give `page_size`"
+        )
+    keys = (*needed, *(one for one in ("list", *optional) if one in table))
+    return Provider(
+        name=str(table.get("name") or urlsplit(url).hostname),
+        link="",
+        list_url=url,
+        by_id_url="",
+        headers=read_headers(table),
+        page_size=page_size,
+        pointers={key: _pointer(table.get(key), key) for key in keys},
+        scores=(),
+        statuses={},
+        names=_words(table, "names"),
+        only={_pointer(at, "only"): one.casefold() for at, one in _words(table, "only").items()},
+        time_format=_time_format(str(table.get("time_format", ""))),
+        zone=_zone(str(table.get("timezone", ""))),
+    )
 
 
 def _provider(table: Mapping[str, object], own_keys: Sequence[str]) -> Provider:
-    known = (*_KEYS, *own_keys)
-    for key in table:
-        if key not in known:
-            raise ValueError(f"a source of matches has no key {key!r}, only {', '.join(known)}")
-    list_url = _url(table, "json", _OF_LIST)
-    by_id_url = _url(table, "by_id", ("ids",)) if "by_id" in own_keys else ""
+    found = parse_list(table, _NEEDED, _OPTIONAL, (*_OTHER, *own_keys))
+    by_id_url = _url(table, "by_id", ("ids",)) if "by_id" in table else ""
     if by_id_url and "{ids}" not in by_id_url:
-        raise ValueError("`by_id` needs {ids}, which stands for IDs with commas between them")
-    page_size = table.get("page_size", 0)
-    if type(page_size) is not int or page_size < 0 or bool(page_size) != ("{page}" in list_url):
-        raise ValueError("for a list with pages, put {page} into `json`, and give `page_size`")
-    keys = (*_NEEDED, *(one for one in _OPTIONAL if one in table))
-    pointers = {key: _pointer(table.get(key), key) for key in keys}
-    if ("home_id" in table) != ("away_id" in table):
-        raise ValueError("give both `home_id` and `away_id`, or neither")
+        raise ValueError(
+            "`by_id` needs {ids}, which stands for IDs with commas between them; leave `by_id` out "
+            "if the provider has no filter by ID"
+        )
+    for home, away in (_IDS, WINNER_FLAGS, LIVE_SCORES):
+        if (home in table) != (away in table):
+            raise ValueError(f"give both `{home}` and `{away}`, or neither")
     if table.keys() & ODDS and not table.keys() >= {*ODDS[:2]}:
         raise ValueError("give both `home_odds` and `away_odds`, or no odds")
-    scores = _scores(table)
-    if "winner" not in table and (not scores or "draw" in table):
-        raise ValueError("give either `winner`, or `home_score` and `away_score`, or all three")
-    name, link = str(table.get("name") or urlsplit(list_url).hostname), str(table.get("link", ""))
+    scores, link = _scores(table), str(table.get("link", ""))
+    if not table.keys() & {"winner", *WINNER_FLAGS} and (not scores or "draw" in table):
+        raise ValueError(
+            "give either `winner`, or `home_score` and `away_score`, or `home_winner` and "
+            "`away_winner`, or several of these; `draw` needs a winner beside it"
+        )
     if link and not link.startswith(("https://", "http://")):
         raise ValueError("its link begins with https:// or http://")
-    headers, statuses = read_headers(table), _statuses(table)
-    return Provider(name, link, list_url, by_id_url, headers, page_size, pointers, scores, statuses)
+    return replace(found, link=link, by_id_url=by_id_url, scores=scores, statuses=_statuses(table))
 
 
 def _url(table: Mapping[str, object], key: str, placeholders: Sequence[str]) -> str:
@@ -136,11 +195,31 @@ def _url(table: Mapping[str, object], key: str, placeholders: Sequence[str]) -> 
         what = "all coming matches" if key == "json" else "the matches with certain IDs"
         raise ValueError(f"`{key}` is the address that lists {what}")  # noqa: TRY004 - a file's mistake
     check_url(url.strip())
-    for found in _PLACEHOLDER.finditer(VARIABLE.sub("", url)):
-        if found[1] not in placeholders:
-            known = ", ".join(f"{{{one}}}" for one in placeholders)
-            raise ValueError(f"`{key}`: {found[0]} is not known; there are {known}")
+    check_placeholders(url, key, placeholders)
     return url.strip()
+
+
+def _words(table: Mapping[str, object], key: str) -> dict[str, str]:
+    given = table.get(key, {})
+    if not isinstance(given, dict) or any(isinstance(one, dict | list) for one in given.values()):
+        raise ValueError(f'`{key}` is a table with one value for each key: {{ "key" = "value" }}')
+    return {name: str(one) for name, one in given.items()}
+
+
+def _time_format(form: str) -> str:
+    """Return a format if a time that is written in it can be read back."""
+    example = datetime(2027, 3, 24, 18, 30, tzinfo=UTC)
+    with suppress(ValueError, re.error):
+        if not form or datetime.strptime(f"{example:{form}}", form).replace(tzinfo=UTC) == example:
+            return form
+    raise ValueError('`time_format` has the date and the time of day, as in "%d/%m/%Y %H:%M"')
+
+
+def _zone(name: str) -> tzinfo | None:
+    try:
+        return ZoneInfo(name) if name else None
+    except (KeyError, ValueError, OSError) as error:
+        raise ValueError(f'`timezone`: {name!r} is no zone like "America/New_York"') from error
 
 
 def _pointer(pointer: object, key: str) -> str:

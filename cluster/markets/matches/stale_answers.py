@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Final
 
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
+from quorumbook.cluster.markets.matches.fixture import DRAW, Fixture, Status
 
 REPEATS: Final = 3
 _REPEATS_BACKWARDS: Final = 15
@@ -32,11 +32,13 @@ class BelievedFixtures:
         """All starts that were given for each match. An old copy has one of them."""
         self._early_ends: Counter[str] = Counter()
         """In all, not in a row: old copies must not keep a finished match open."""
+        self._placeholders: dict[str, tuple[int, ...]] = {}
+        """The scores of matches that were shown as finished without a winner before their start."""
 
     def take(self, answer: Mapping[str, Fixture], now_ns: int) -> None:
         """Take the answer to one poll."""
         for name in answer.keys() | self._repeats.keys():
-            new = self._without_early_end(answer.get(name))
+            new = self._without_early_end(self._without_false_end(answer.get(name), now_ns))
             said = new and (new.status, new.starts_ns, _team_ids(new), bool(new.fault))
             last, count = self._repeats.get(name, (None, 0))
             count = count + 1 if said == last else 1
@@ -46,12 +48,31 @@ class BelievedFixtures:
                 self.believed.pop(name, None)
                 self._starts.pop(name, None)
                 self._early_ends.pop(name, None)
+                self._placeholders.pop(name, None)
             elif new and not new.fault:
                 old, starts = self.believed.get(name), self._starts.setdefault(name, set())
                 is_news = new.starts_ns not in starts and _is_put_off(old, new, now_ns)
                 if is_news or _counts(old, new, count, now_ns):
                     self.believed[name] = new
                 starts.add(new.starts_ns)
+
+    def _without_false_end(self, new: Fixture | None, now_ns: int) -> Fixture | None:
+        """Return a match as upcoming if it is shown as finished, but cannot have been played.
+
+        Riot has shown matches as completed at 0:0 a day early. Such an entry does not become true
+        when the start passes, but only when it changes or the match was seen in play.
+        """
+        if new is None or new.fault or new.status is not Status.FINISHED:
+            return new
+        old = self.believed.get(new.id)
+        if old is not None and old.status in _BEGUN:
+            return new
+        is_early, is_level = new.ends_before_start(now_ns), new.result in {"", DRAW}
+        if is_early and is_level:
+            self._placeholders[new.id] = new.score
+        if is_early or (is_level and self._placeholders.get(new.id) == new.score):
+            return new._replace(status=Status.UPCOMING, result="", doubt="", may_go_on=False)
+        return new
 
     def _without_early_end(self, new: Fixture | None) -> Fixture | None:
         """Count an end that extra time may follow, and return the match as playing meanwhile."""

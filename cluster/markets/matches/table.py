@@ -15,6 +15,7 @@ from quorumbook.cluster.catalogue.team_names import MATCH_MARKET, match_titles, 
 from quorumbook.cluster.markets import cells
 from quorumbook.cluster.markets.columns import Row
 from quorumbook.cluster.markets.matches.fixture import AWAY, DRAW, HOME, ID_PATTERN, Fixture, Status
+from quorumbook.cluster.markets.matches.odds_source import OddsSource, parse_odds_source
 from quorumbook.cluster.markets.matches.provider import Provider, parse_provider
 from quorumbook.cluster.markets.model import (
     HOUR_NS,
@@ -61,6 +62,13 @@ class Matches:
     terms: Terms
     texts: Texts
     place: Place = field(default_factory=Place, compare=False)
+    odds: OddsSource | None = None
+    """The outside odds that the maker follows."""
+
+    @property
+    def variables(self) -> set[str]:
+        """The names of the environment variables with the secrets of its sources."""
+        return self.provider.variables | (self.odds.provider.variables if self.odds else set())
 
     @property
     def rule(self) -> str:
@@ -74,8 +82,8 @@ class Matches:
 
     @property
     def has_odds(self) -> bool:
-        """Whether the maker starts at the provider's odds."""
-        return "home_odds" in self.provider.pointers
+        """Whether the maker starts at the provider's odds, and follows no others."""
+        return "home_odds" in self.provider.pointers and self.odds is None
 
     def coming(self, fixtures: Iterable[Fixture], now_ns: int) -> list[Fixture]:
         """Return the matches that are due to be listed, the earliest first."""
@@ -164,20 +172,28 @@ class Matches:
         draw, void = "In a draw, both sides pay 0.50.", "both sides pay 0.50"
         if match.outcome != BOTH:
             draw, void = "In a draw, Draw wins.", "each of the three answers pays a third"
+        elif not self.provider.has_draws:
+            draw = "A level score is no result: the market then waits for a winner or the operator."
         result = f"The team {winner} wins, once {source} shows its match {match.id} as finished."
         times = (
             "Open orders are cancelled when the match starts. Trading goes on until it has ended, "
             f"and at most until the deadline, {deadline}. A postponed match counts if it starts "
             "by then."
         )
+        missing = "still not started, suspended or no longer listed at the deadline."
+        if not self.provider.by_id_url:
+            missing = (
+                "still not started or suspended at the deadline. If the source no longer lists it, "
+                "the operator decides by these rules."
+            )
         not_played = (
             f"If the match is cancelled, or another team plays it, {void}. The same holds if it is "
-            "still not started, suspended or no longer listed at the deadline."
+            f"{missing}"
         )
         corrections = (
             "If the source corrects the result before the payout, the new result counts. A "
             f"correction in the last {span_words(last_reading_ns(self.poll_ns))} before the payout "
-            "may be too late, and a payout is final."
+            "may be too late, and so may one while the source cannot be read. A payout is final."
         )
         if second := self.provider.second:
             not_played += (
@@ -204,7 +220,7 @@ def read_matches(row: Row) -> Matches:
         provider = parse_provider(source)
     except ValueError as cause:
         raise error("source", str(cause)) from cause
-    plain = replace(row, values={**row.values, "source": "", "price": ""})
+    plain = replace(row, values={**row.values, "source": "", "odds": "", "price": ""})
     ahead_ns, wait_ns, poll_ns = (
         row.read(key, _read_span, usual)
         for key, usual in (("ahead", 3 * _DAY_NS), ("wait", 7 * _DAY_NS), ("poll", 60 * SECOND_NS))
@@ -213,7 +229,13 @@ def read_matches(row: Row) -> Matches:
     if terms.challenge_ns < least_ns:
         reason = f"resolvers need {POLLS_IN_A_WINDOW} polls to see a correction"
         raise error("challenge", f"{reason}: give at least {span_words(least_ns)}")
-    has_draw_market = row.read("draws", _has_draw_market, default=False)
+    draws = row.read("draws", _read_draws, "half")
+    has_draw_market = draws == "market"
+    if draws == "none":
+        provider = provider.without_draws()
+    elif not provider.scores and not provider.pointers.keys() & {"winner", "draw"}:
+        reason = "two flags cannot tell a draw from a missing result"
+        raise error("source", f'{reason}: add the scores or `draw`, or write draws = "none"')
     if has_draw_market and provider.pointers.keys() & {"home_odds", "draw_odds"} == {"home_odds"}:
         raise error("source", "Draw has a market, so give `draw_odds` too")
     return Matches(
@@ -227,7 +249,20 @@ def read_matches(row: Row) -> Matches:
         terms,
         replace(plain.texts(), source=provider.name, source_url=provider.link),
         row.place,
+        _read_odds(row, draws),
     )
+
+
+def _read_odds(row: Row, draws: str) -> OddsSource | None:
+    if "odds" not in row.values:
+        return None
+    try:
+        odds = parse_odds_source(row.values["odds"])
+    except ValueError as cause:
+        raise row.place.error("odds", str(cause)) from cause
+    if draws == "market" and "draw_odds" not in odds.provider.pointers:
+        raise row.place.error("odds", "Draw has a market, so give `draw_odds` too")
+    return odds
 
 
 def _read_span(text: str) -> int:
@@ -236,10 +271,12 @@ def _read_span(text: str) -> int:
     return span_ns
 
 
-def _has_draw_market(text: str) -> bool:
-    if text.casefold() not in {"market", "half"}:
-        raise ValueError('write "market" for three answers, or "half" for two sides')
-    return text.casefold() == "market"
+def _read_draws(text: str) -> str:
+    if text.casefold() not in {"market", "half", "none"}:
+        raise ValueError(
+            'write "market" for three answers, "half" for two sides, or "none" if one always wins'
+        )
+    return text.casefold()
 
 
 def _read_most(text: str) -> int:

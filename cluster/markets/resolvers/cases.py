@@ -82,6 +82,8 @@ class Case:
     """For a match: how many answers in a row have given the result that is disputed."""
     asked: Rule | None = None
     """The rule with the source that was read last: the first or the second."""
+    is_doubted: bool = False
+    """Whether the source's last answer, unlike an outage, has failed to confirm `finding`."""
 
     @property
     def is_loser(self) -> bool:
@@ -129,6 +131,7 @@ class Case:
         if self.finding != finding:
             self.tries = 0
         self.finding, self.read_ns, self.has_given_up = finding, now_ns, has_given_up
+        self.is_doubted = False
         self.found.add(finding.evidence)
         if not has_given_up:
             self.failed_ns, self.tried_ns = None, 0

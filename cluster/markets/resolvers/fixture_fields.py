@@ -1,7 +1,7 @@
 """Finds the matches in a provider's answer. One that cannot be understood delays no other."""
 
 import re
-from datetime import datetime
+from contextlib import suppress
 from typing import Final
 
 from quorumbook.cluster.markets.matches.fixture import (
@@ -18,51 +18,74 @@ from quorumbook.cluster.markets.resolvers.json_fields import (
     require_status,
     text_at,
     text_if_any,
-    time_in,
+)
+from quorumbook.cluster.markets.resolvers.list_entries import (
+    entries_at,
+    is_wanted,
+    time_at,
+    with_teams,
 )
 from quorumbook.cluster.markets.resolvers.reading import (
-    BrokenSourceError,
     ContradictionError,
     SourceFailedError,
 )
 from quorumbook.cluster.markets.resolvers.result_fields import may_go_on, read_result
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
+NO_ID: Final = "?"
 _NOT_KNOWN: Final = re.compile(r"|tb[acd]|to be \w+|(?:winner|loser) (?:of |match |\w{0,2}\d).*")
 _DECIMAL_ODDS: Final = re.compile(r"[1-9]\d{0,5}(\.\d+)?", re.ASCII)
 _PERCENT_MIN: Final = 2
 """Below this, the maker could quote only one side."""
 
 
-def read_fixtures(document: object, provider: Provider) -> list[Fixture]:
-    """Return the matches of an answer. Raises SourceFailedError."""
-    pointer = provider.pointers.get("list", "")
-    entries = field_at(document, pointer)
-    if not isinstance(entries, list):
-        raise BrokenSourceError(f"has no list at {pointer or 'its top'}: say where it is in `list`")
-    found = []
-    for entry in entries:
+def read_fixtures(
+    document: object, provider: Provider, *, everywhere: bool = False
+) -> list[Fixture]:
+    """Return the entries of an answer; those without an ID get NO_ID. Raises SourceFailedError.
+
+    If `list` names one group by its number, such as the first date, the other groups may have news
+    about the same matches. So these entries count too, and with `everywhere` all of theirs.
+    """
+    pointer = provider.list_pointer
+    found = _read_entries(entries_at(document, pointer), provider)
+    all_groups = re.sub(r"/\d+(?=/)", "/*", pointer)
+    if all_groups == pointer:
+        return found
+    named, entries = {one.id for one in found}, entries_at(document, all_groups)
+    return [one for one in _read_entries(entries, provider) if everywhere or one.id in named]
+
+
+def _read_entries(entries: list[object], provider: Provider) -> list[Fixture]:
+    return [
+        _read_entry(one, provider) for one in entries if one is None or is_wanted(one, provider)
+    ]
+
+
+def _read_entry(entry: object, provider: Provider) -> Fixture:
+    name = None
+    with suppress(SourceFailedError):
         name = field_at(entry, provider.pointers["id"])
-        if not isinstance(name, str) or not re.fullmatch(ID_PATTERN, name):
-            raise BrokenSourceError(
-                f"has no ID of up to 40 letters, digits and signs at {provider.pointers['id']}"
-            )
-        try:
-            found.append(_fixture(name, entry, provider))
-        except SourceFailedError as error:
-            found.append(Fixture(name, fault=f"match {name} of {provider.name} {error}"))
-    return found
+    if not isinstance(name, str) or not re.fullmatch(ID_PATTERN, name):
+        fault = (
+            f"an entry of {provider.name} has no ID of up to 40 letters, digits and signs at "
+            f"{provider.pointers['id']}; `only` can leave out entries that are no matches"
+        )
+        return Fixture(NO_ID, fault=fault)
+    try:
+        return _with_standing(_fixture(name, entry, provider), entry, provider)
+    except SourceFailedError as error:
+        return Fixture(name, fault=f"match {name} of {provider.name} {error}")
 
 
 def _fixture(name: str, entry: object, provider: Provider) -> Fixture:
     pointers = provider.pointers
     word = text_at(entry, pointers["status"])
-    status = provider.statuses.get(word.casefold())
+    status = provider.status_of(word)
     if status is None:
         require_status(word, pointers["status"])
         keys = ", ".join(f"`{one.value}`" for one in Status)
         raise SourceFailedError(f"has the status {word!r}: add it to one of {keys}")
-    starts_ns, teams = _start(entry, pointers["starts"]), _teams(entry, provider)
+    starts_ns, teams = time_at(entry, provider, "starts"), _teams(entry, provider)
     result = doubt = category = ""
     if status is Status.UPCOMING and not starts_ns:
         status = Status.POSTPONED
@@ -71,6 +94,9 @@ def _fixture(name: str, entry: object, provider: Provider) -> Fixture:
             result = read_result(entry, provider, teams)
         except ContradictionError as error:
             doubt = f"match {name} of {provider.name} {error}"
+        except SourceFailedError as error:
+            fault = f"match {name} of {provider.name} {error}"
+            return Fixture(name, status, starts_ns, fault=fault)
     if "category" in pointers:
         category = text_if_any(entry, pointers["category"])
     chances = _chances(entry, provider) if status is Status.UPCOMING else ()
@@ -78,13 +104,25 @@ def _fixture(name: str, entry: object, provider: Provider) -> Fixture:
     return found._replace(may_go_on=status is Status.FINISHED and may_go_on(entry))
 
 
-def _start(entry: object, pointer: str) -> int:
-    text = text_at(entry, pointer)
-    time = time_in(text)
-    if text and time is None:
-        raise SourceFailedError(f"has {text!r} at {pointer}, which is not a time")
-    # A day without a time is no start.
-    return int(time.timestamp()) * NANOSECONDS_PER_SECOND if isinstance(time, datetime) else 0
+def _with_standing(fixture: Fixture, entry: object, provider: Provider) -> Fixture:
+    """Add the score and the clock. A fault in them must not hold up a payout, so it is no error."""
+    if fixture.status is Status.UPCOMING or not fixture.teams:
+        return fixture
+    home, away = fixture.teams
+    teams = {HOME: home.name, AWAY: away.name, "home_id": home.id, "away_id": away.id}
+
+    def text(pointer: str | None) -> str:
+        with suppress(SourceFailedError):
+            return text_at(entry, with_teams(pointer, teams)) if pointer else ""
+        return ""
+
+    points = [text(one) for one in provider.live_scores]
+    is_score = all(re.fullmatch(r"[0-9]{1,9}", one) for one in points)
+    return fixture._replace(
+        score=tuple(map(int, points)) if is_score else (),
+        clock=text(provider.pointers.get("clock")),
+        period=text(provider.pointers.get("period")),
+    )
 
 
 def _teams(entry: object, provider: Provider) -> tuple[Team, ...]:

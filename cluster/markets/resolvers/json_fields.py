@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from difflib import get_close_matches
@@ -48,7 +49,8 @@ _INDEX: Final = re.compile(r"0|[1-9]\d{0,8}", re.ASCII)
 _SINCE_1970: Final = re.compile(r"([1-4]\d{9})(?:\d{3}){0,3}(?:\.\d+)?", re.ASCII)
 """In seconds, or in a thousandth, millionth or billionth of one."""
 _DAY: Final = re.compile(r"\d{4}-\d\d-\d\d", re.ASCII)
-_STATUS: Final = re.compile(r"-?\d{1,3}|\d{0,2}[^\W\d_](?:[^\W\d]|[ ./-]){0,38}\d{0,2}")
+_STATUS: Final = re.compile(r"-?\d{1,3}|\d{0,2}[^\W\d_](?!.*\d(?:\d\d|:\d))[\w ./:,;()'&+-]{0,60}")
+"""Such as "Completed Early: Rain" or "Final/10", but nothing with a year or a time of day."""
 _NO_VALUE: Final = frozenset({"null", "none", "nan", "undefined"})
 _LINE_MAX: Final = 80
 _DIGITS_MAX: Final = 80
@@ -135,19 +137,34 @@ def time_in(field: object) -> date | None:
 
 
 def _path(document: object, pointer: str) -> list[object]:
-    """Return what a JSON pointer (RFC 6901) passes, from the document to what it names."""
+    """Return what a JSON pointer (RFC 6901) passes, from the document to what it names.
+
+    Beyond the standard, `side=home` names the only entry of a list that has this value, and a
+    pointer can lead into a list that is written as a text, as Polymarket's prices are.
+    """
     path = [document]
     for escaped in pointer.split("/")[1:]:
+        if isinstance(path[-1], str) and path[-1].startswith("["):
+            with suppress(SourceFailedError):
+                path[-1] = read_document(path[-1].encode())
         name, last = escaped.replace("~1", "/").replace("~0", "~"), path[-1]
         if isinstance(last, dict) and name in last:
             path.append(last[name])
         elif isinstance(last, list) and _INDEX.fullmatch(name) and int(name) < len(last):
             path.append(last[int(name)])
+        elif isinstance(last, list) and "=" in name and len(found := _selected(last, name)) == 1:
+            path.append(found[0])
         elif isinstance(last, dict) and (meant := _respelled(name, list(last))):
             raise BrokenSourceError(f"has nothing at {pointer}, but it has {meant[:_SHOWN_MAX]!r}")
         else:
             raise SourceFailedError(f"has nothing at {pointer}")
     return path
+
+
+def _selected(entries: list[object], condition: str) -> list[object]:
+    key, _, value = condition.partition("=")
+    tables = (one for one in entries if isinstance(one, dict) and key in one)
+    return [one for one in tables if " ".join(str(one[key]).split()).casefold() == value.casefold()]
 
 
 def _respelled(name: str, names: list[str]) -> str:

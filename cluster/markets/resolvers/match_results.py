@@ -20,6 +20,7 @@ from quorumbook.cluster.markets.resolvers.findings import Finding, match_finding
 from quorumbook.cluster.markets.resolvers.fixtures import FixtureRounds
 from quorumbook.cluster.markets.resolvers.reading import (
     ContradictionError,
+    NoAccessError,
     NotYetError,
     SourceFailedError,
 )
@@ -92,6 +93,8 @@ class MatchResults:
         match, fixture = _match(case.listed), await self._fixture(case)
         source, is_gone = self._tables[match.table].provider.name, False
         now_ns = clock()
+        if fixture is not None and fixture.ends_before_start(now_ns) and now_ns < match.deadline_ns:
+            raise NotYetError
         if fixture is not None and fixture.has_teams(match.teams):
             found = payout(match, fixture, now_ns)
             if found is None and fixture.doubt:
@@ -105,7 +108,9 @@ class MatchResults:
             found = payout(match, fixture, now_ns)
         else:
             found, is_gone = without_result(match, "the match was not played by the deadline"), True
-            if await self._was_played(case, resolution, found.price):
+            # The scheduler closes a market early when it sees an end, which resolvers may miss.
+            was_missed = fixture is None and not resolution and case.rule.end_ns < match.deadline_ns
+            if was_missed or await self._was_played(case, resolution, found.price):
                 raise SourceFailedError(f"{source} no longer has the result of match {match.id}")
         if found is None or (is_gone and now_ns < match.deadline_ns):
             raise NotYetError
@@ -138,9 +143,12 @@ class MatchResults:
 
     async def _fixture(self, case: Case) -> Fixture | None:
         match = _match(case.listed)
-        fixture = await self._rounds[match.table].fresh(match.id)
+        try:
+            fixture = await self._rounds[match.table].fresh(match.id, match.deadline_ns)
+        except SourceFailedError as error:
+            raise NoAccessError(str(error)) from error
         if fixture is not None and fixture.fault:
-            raise SourceFailedError(fixture.fault)
+            raise (NoAccessError if fixture.is_unlisted else SourceFailedError)(fixture.fault)
         if fixture is not None and fixture.has_teams(match.teams):
             case.is_real_match = True
             if not is_overdue(fixture, time.time_ns()):  # That may be an old copy.

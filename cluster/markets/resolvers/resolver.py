@@ -405,7 +405,11 @@ class Resolver:
         return await self._sources.read(source_in_use(case.rule.source), at_ns)
 
     async def _doubt(self, case: Case, error: Exception) -> None:
-        """Dispute resolvers' result if the source has withdrawn it, or does not confirm it."""
+        """Dispute resolvers' result if the source has withdrawn it, or does not confirm it.
+
+        A provider of matches that cannot be read says nothing against a result.
+        """
+        case.is_doubted |= not (case.listed.plan.match and isinstance(error, NoAccessError))
         found = await self._resolution(case) if case.is_proposed or case.found else None
         if found is None or not self._vouches_for(case, found):
             return
@@ -413,7 +417,8 @@ class Resolver:
         is_own = found.evidence in case.found and not case.has_given_up
         # The last reading may have found another result, whose dispute a leader has dropped.
         is_wrong = case.finding is not None and _next_command(case, found) is Verdict.DISPUTE
-        if (is_withdrawn and is_own) or is_wrong or case.is_unconfirmed(found, self._clock()):
+        is_unconfirmed = case.is_doubted and case.is_unconfirmed(found, self._clock())
+        if (is_withdrawn and is_own) or is_wrong or is_unconfirmed:
             await self._dispute(case, found, "the source does not confirm the result")
             # An outage has its own warning, and resolvers decide by themselves when it ends.
             case.is_contested = is_withdrawn or is_wrong or isinstance(error, ContradictionError)

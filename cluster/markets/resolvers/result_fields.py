@@ -8,7 +8,7 @@ import re
 from typing import Final
 
 from quorumbook.cluster.markets.matches.fixture import AWAY, DRAW, HOME, Team
-from quorumbook.cluster.markets.matches.provider import Provider
+from quorumbook.cluster.markets.matches.provider import WINNER_FLAGS, Provider
 from quorumbook.cluster.markets.resolvers.football_scores import FootballScores, Score
 from quorumbook.cluster.markets.resolvers.json_fields import field_at, text_at, text_if_any
 from quorumbook.cluster.markets.resolvers.reading import ContradictionError, SourceFailedError
@@ -20,6 +20,9 @@ _RESULT_WORDS: Final = {
     **dict.fromkeys(("away", "away_team"), AWAY),
     **dict.fromkeys(("draw", "tie"), DRAW),
 }
+_WON: Final = frozenset({"true", "1", "yes", "w", "win", "won", "winner"})
+_NOT_WON: Final = frozenset({"false", "0", "no", "l", "loss", "lose", "lost", "loser"})
+_DRAWN: Final = frozenset({"d", "draw", "t", "tie"})
 
 
 def read_result(entry: object, provider: Provider, teams: tuple[Team, ...]) -> str:
@@ -27,9 +30,16 @@ def read_result(entry: object, provider: Provider, teams: tuple[Team, ...]) -> s
 
     Raises ContradictionError while there is no clear result, and SourceFailedError.
     """
+    result = _agreed_result(entry, provider, teams)
+    if result == DRAW and not provider.has_draws:
+        raise ContradictionError('is shown as a draw, but its table has draws = "none"')
+    return result
+
+
+def _agreed_result(entry: object, provider: Provider, teams: tuple[Team, ...]) -> str:
     found: dict[str, str] = {}
     """What each field says."""
-    pointer = provider.scores[0][0] if provider.scores else provider.pointers["winner"]
+    pointer = provider.scores[0][0] if provider.scores else provider.pointers.get("winner", "")
     football = _FOOTBALL.fullmatch(pointer)
     fields = field_at(entry, football[1]) if football else None
     if football and isinstance(fields, dict) and fields.keys() & {"fullTime", "regularTime"}:
@@ -40,6 +50,8 @@ def read_result(entry: object, provider: Provider, teams: tuple[Team, ...]) -> s
         found |= _by_scores(entry, provider)
     if "winner" in provider.pointers:
         found |= _by_winner(entry, provider, teams)
+    if WINNER_FLAGS[0] in provider.pointers:
+        found |= _by_flags(entry, provider, is_level=DRAW in found.values())
     if pointer == "/winner_id":
         found |= _by_maps(entry, teams)
     result, *others = set(found.values())
@@ -88,6 +100,22 @@ def _by_winner(entry: object, provider: Provider, teams: tuple[Team, ...]) -> di
     if winner and not result:
         raise SourceFailedError(f"has the winner {winner!r}, who is not one of its teams")
     return {pointers["winner"]: result}
+
+
+def _by_flags(entry: object, provider: Provider, *, is_level: bool) -> dict[str, str]:
+    """Return what the teams' flags say. Two losers are a draw only if another field says so."""
+    pointers = [provider.pointers[key] for key in WINNER_FLAGS]
+    home, away = (text_if_any(entry, one).casefold() for one in pointers)
+    name, flags, found = " with ".join(pointers), {home, away}, {}
+    if unknown := flags - _WON - _NOT_WON - _DRAWN - {""}:
+        raise SourceFailedError(f"has {min(unknown)!r} at {name}, which is no win or loss")
+    if "draw" in provider.pointers:
+        is_level = text_if_any(entry, provider.pointers["draw"]).casefold() in {"true", "1"}
+        found = {provider.pointers["draw"]: DRAW} if is_level else {}
+    if (home in _WON) != (away in _WON) and not flags & _DRAWN:
+        return found | {name: HOME if home in _WON else AWAY}
+    is_draw = flags <= _DRAWN or (is_level and flags <= _NOT_WON) or (found and not flags & _WON)
+    return found | {name: DRAW if is_draw else ""}
 
 
 def _by_maps(entry: object, teams: tuple[Team, ...]) -> dict[str, str]:

@@ -13,6 +13,7 @@ from quorumbook.cluster.markets.model import HOUR_NS, Match
 from quorumbook.cluster.markets.resolvers.fixtures import fixtures_around
 from quorumbook.cluster.markets.resolvers.reading import (
     ContradictionError,
+    NoAccessError,
     NotYetError,
     SourceFailedError,
 )
@@ -81,6 +82,8 @@ class SecondProvider:
         if other is None:
             if fixture.result or not is_past_deadline:
                 raise ContradictionError(await self.lacks(fixture))
+        elif other.ends_before_start(time.time_ns()):
+            raise NotYetError
         elif other.doubt:
             raise ContradictionError(other.doubt)
         elif other.status in {Status.UPCOMING, Status.PLAYING}:
@@ -109,5 +112,5 @@ class SecondProvider:
                     self._days[day_ns] = time.monotonic(), str(error)
             _, found = self._days[day_ns]
         if isinstance(found, str):
-            raise SourceFailedError(found)
+            raise NoAccessError(found)
         return found

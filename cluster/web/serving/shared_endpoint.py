@@ -31,7 +31,7 @@ SHARED_PATHS: Final = frozenset(
         *(*_WITH_STATES, "/v1/markets/{market}/book"),
         *("/v1/markets/{market}/trades", "/v1/markets/{market}/candles"),
         *("/v1/candles", "/v1/sparklines", "/v1/fees", "/v1/leaderboard", "/v1/status"),
-        *("/v1/play", "/v1/play/questions", "/v1/play/questions/{event}/history"),
+        *("/v1/scores", "/v1/play", "/v1/play/questions", "/v1/play/questions/{event}/history"),
         "/v1/series/{name}/prices",
     }
 )

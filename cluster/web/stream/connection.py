@@ -235,7 +235,7 @@ class StreamConnection(WSListener):
             self.send(_PONG)
             return
         if request.channel is None:
-            message = "name a channel: tickers, book, trades, live_prices or account"
+            message = "name a channel: tickers, book, trades, live_prices, scores or account"
             raise Problem(422, "request_invalid", message)
         name = (request.channel, 0 if request.channel == "account" else request.market)
         if request.op == "subscribe" and name == ("tickers", 0):

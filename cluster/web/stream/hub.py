@@ -11,6 +11,7 @@ from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.stream.batches import Batches
 from quorumbook.cluster.web.stream.live_prices import LivePricesTopic
 from quorumbook.cluster.web.stream.messages import Channel, Heartbeat, encode
+from quorumbook.cluster.web.stream.scores import ScoresTopic
 from quorumbook.cluster.web.stream.topics import (
     BookTopic,
     Follower,
@@ -48,6 +49,11 @@ class Hub:
             if market:
                 raise invalid("market", "`live_prices` has all series, and takes no market")
             self._topics[name] = LivePricesTopic(self.services.store)
+            return self._topics[name]
+        if channel == "scores":
+            if market:
+                raise invalid("market", "`scores` has all matches, and takes no market")
+            self._topics[name] = ScoresTopic(self.services)
             return self._topics[name]
         markets = self.services.markets
         await markets.load_markets([market])

@@ -7,11 +7,12 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.web.routes.account import Balances, Position
+from quorumbook.cluster.web.routes.scores import Score
 from quorumbook.cluster.web.views.choices import row_of
 from quorumbook.cluster.web.views.market_views import Level, TickerView, Trade
 from quorumbook.cluster.web.views.order_views import OpenOrder
 
-Channel = Literal["tickers", "book", "trades", "account", "live_prices"]
+Channel = Literal["tickers", "book", "trades", "account", "live_prices", "scores"]
 Type = Literal["snapshot", "update"]
 _Market = Annotated[int, Meta(ge=0, le=(1 << 31) - 1)]
 _Change = Annotated[
@@ -60,6 +61,16 @@ class LivePricesMessage(msgspec.Struct, frozen=True):
     previous: int
     data: list[LivePriceView]
     channel: Literal["live_prices"] = "live_prices"
+
+
+class ScoresMessage(msgspec.Struct, frozen=True):
+    """The scores of all running matches; an update has those that were read again."""
+
+    type: Type
+    sequence: int
+    previous: int
+    data: list[Score]
+    channel: Literal["scores"] = "scores"
 
 
 class BookSnapshot(msgspec.Struct, frozen=True):
@@ -141,7 +152,7 @@ class Heartbeat(msgspec.Struct, frozen=True):
 
 
 MESSAGES: Final = (
-    *(TickersMessage, BookSnapshot, BookUpdate, TradesMessage, LivePricesMessage),
+    *(TickersMessage, BookSnapshot, BookUpdate, TradesMessage, LivePricesMessage, ScoresMessage),
     *(AccountSnapshot, AccountUpdate, ErrorMessage, Heartbeat),
 )
 """What the server sends, for the OpenAPI document."""

@@ -129,7 +129,11 @@ def expected_rights(role: str, table: str) -> set[str]:
     texts = {"web_catalogue": {"SELECT", "INSERT", "UPDATE"}, "web_changes": {"INSERT"}}
     others = {
         "resolver": {**texts, "web_live_prices": {"SELECT", "INSERT", "UPDATE"}},
-        "scheduler": {**texts, "web_pictures": {"SELECT", "INSERT"}},
+        "scheduler": {
+            **texts,
+            "web_pictures": {"SELECT", "INSERT"},
+            "web_live_scores": {"SELECT", "INSERT", "UPDATE", "DELETE"},
+        },
     }
     others["granter"] = texts | {
         f"web_{name}": {"SELECT", right}

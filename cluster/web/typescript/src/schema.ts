@@ -1193,6 +1193,23 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/scores': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List the score and the clock of running matches */
+    get: operations['list_scores'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/leaderboard': {
     parameters: {
       query?: never;
@@ -3248,6 +3265,34 @@ export interface components {
       results: (string | null)[];
     };
     /**
+     * Scores
+     * @description The matches that have begun, until an hour after their last reading.
+     */
+    Scores: {
+      data: components['schemas']['Score'][];
+    };
+    /**
+     * Score
+     * @description How a match stands. This is for display, and never decides a payout.
+     *
+     *     `time` is when the provider was last read, and `age_ms` how long before this answer that was.
+     *     From `stale_at` on, a newer reading is overdue. `clock` and `period` are the provider's texts.
+     */
+    Score: {
+      event: number;
+      /** @enum {unknown} */
+      status: 'finished' | 'playing' | 'suspended';
+      home: string;
+      away: string;
+      home_score: number | null;
+      away_score: number | null;
+      clock: string | null;
+      period: string | null;
+      time: number;
+      stale_at: number;
+      age_ms: number;
+    };
+    /**
      * Page[Leader]
      * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
      */
@@ -4222,6 +4267,22 @@ export interface components {
       series: string;
       value: string;
       time: number;
+    };
+    /**
+     * ScoresMessage
+     * @description The scores of all running matches; an update has those that were read again.
+     */
+    ScoresMessage: {
+      /** @enum {unknown} */
+      type: 'snapshot' | 'update';
+      sequence: number;
+      previous: number;
+      data: components['schemas']['Score'][];
+      /**
+       * @default scores
+       * @enum {unknown}
+       */
+      channel: 'scores';
     };
     /**
      * AccountSnapshot
@@ -7063,6 +7124,38 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['SeriesView'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_scores: {
+    parameters: {
+      query?: {
+        event?: number;
+        max_age?: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Scores'];
         };
       };
       /** @description Not done */

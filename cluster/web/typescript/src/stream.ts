@@ -17,7 +17,7 @@ export interface StreamOptions {
 export type Topic =
   | { channel: 'book' | 'trades'; market: number }
   | { channel: 'tickers'; market?: number }
-  | { channel: 'account' | 'live_prices'; market?: never };
+  | { channel: 'account' | 'live_prices' | 'scores'; market?: never };
 
 type Data = Channels[keyof Channels];
 type Message =

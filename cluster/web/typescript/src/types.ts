@@ -40,6 +40,7 @@ export interface Channels {
   book: Schemas['BookSnapshot'] | Schemas['BookUpdate'];
   trades: Schemas['TradesMessage'];
   live_prices: Schemas['LivePricesMessage'];
+  scores: Schemas['ScoresMessage'];
   account: Schemas['AccountSnapshot'] | Schemas['AccountUpdate'];
 }
 

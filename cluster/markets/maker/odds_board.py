@@ -1,0 +1,142 @@
+"""Decides from outside odds and the score what each match is worth, and for how long."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Final, NamedTuple
+
+from quorumbook.cluster.markets.maker.odds_lines import Line, Pairing, pair
+from quorumbook.cluster.markets.matches.fixture import AWAY, DRAW, HOME, Fixture, Status
+from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
+from quorumbook.cluster.markets.matches.table import BOTH, Matches
+from quorumbook.cluster.markets.model import Match
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
+from quorumbook.node.domain.units import PRICE_SCALE
+
+_POLLS_BEFORE: Final = 5
+_POLLS_IN_PLAY: Final = 2
+"""For so many polls, the last list of matches says enough about the status and the score."""
+_ANSWER_NS: Final = 2 * SECOND_NS
+"""An answer may take this long without counting as late."""
+_WIDENINGS: Final = 4
+"""The spread of ageing odds grows in so many steps, each by half of the usual spread."""
+_JUMP: Final = 0.15
+"""A larger move between two answers is news that the score lacks so far, or a source's mistake."""
+
+
+class FairValue(NamedTuple):
+    """What YES of one market is worth."""
+
+    price: int
+    spread: int
+    is_live: bool
+    until_ns: int
+    """Orders expire then, so that they also end if the maker hangs."""
+
+
+@dataclass(slots=True)
+class _Course:
+    """What has happened to one match. Teams are in the order of their digests."""
+
+    standing: object = None
+    """Its status and score."""
+    standing_ns: int = 0
+    """When the maker first saw that."""
+    chances: tuple[float, ...] = ()
+    moved_ns: int = 0
+    """When the chances last changed; 0 if the maker has not seen them change."""
+    jumped_ns: int = 0
+    updated_ns: int = 0
+    """The latest time that the source has given them."""
+
+
+class OddsBoard:
+    """The fair values of one table's matches. It reads nothing itself, and has no clock."""
+
+    def __init__(self, table: Matches) -> None:
+        """Serve a table that has `[matches.odds]`."""
+        assert table.odds is not None
+        self._table, self._odds = table, table.odds
+        self._answers = BelievedFixtures()
+        self._fixtures: Mapping[str, Fixture] = {}
+        self._fixtures_ns = 0
+        self._courses: dict[str, _Course] = {}
+        self.lines: list[Line] = []
+        self.lines_ns = 0
+        """When the last odds were asked for."""
+        self.pairings: dict[str, Pairing] = {}
+
+    def take_fixtures(self, fixtures: Mapping[str, Fixture], now_ns: int) -> None:
+        """Take the provider's list, which has just arrived."""
+        self._answers.take(fixtures, now_ns)
+        self._fixtures, self._fixtures_ns = fixtures, now_ns
+        self._courses = {name: self._courses.get(name) or _Course() for name in fixtures}
+        for name, one in fixtures.items():
+            course, standing = self._courses[name], (one.status, one.score[:: _direction(one)])
+            if standing != course.standing:
+                course.standing, course.standing_ns = standing, now_ns
+        self._pair()
+
+    def take_lines(self, lines: list[Line], asked_ns: int) -> None:
+        """Take the odds that were asked for at a time."""
+        self.lines, self.lines_ns = lines, asked_ns
+        self._pair()
+
+    def _pair(self) -> None:
+        pairings = pair(self._fixtures.values(), self.lines, self._odds)
+        self.pairings = {one.fixture.id: one for one in pairings}
+        for fixture, line, doubt in pairings:
+            course = self._courses[fixture.id]
+            if line is None or doubt or line.updated_ns < course.updated_ns:  # Or an old copy.
+                continue
+            chances = line.chances[:: _direction(fixture)]
+            course.updated_ns = min(line.updated_ns, self.lines_ns)
+            if course.chances and chances != course.chances:
+                course.moved_ns = course.updated_ns or self.lines_ns
+                moves = (abs(new - old) for new, old in zip(chances, course.chances, strict=True))
+                course.jumped_ns = self.lines_ns if max(moves) > _JUMP else course.jumped_ns
+            course.chances = chances
+
+    def fair_value(self, match: Match, now_ns: int) -> FairValue | None:
+        """Return what a market is worth; None if the maker must not quote in it now."""
+        pairing, odds = self.pairings.get(match.id), self._odds
+        if pairing is None or pairing.doubt or not pairing.fixture.has_teams(match.teams):
+            return None
+        fixture, course = pairing.fixture, self._courses[match.id]
+        if fixture.starts_ns >= match.deadline_ns or now_ns < course.jumped_ns + odds.pause_ns:
+            return None
+        is_live = fixture.status is Status.PLAYING
+        # Odds move all the time during a match, so a source that repeats itself has frozen.
+        known_ns = course.updated_ns or (course.moved_ns if is_live else self.lines_ns)
+        until_ns = min(known_ns + odds.max_age_ns, self._allowed_until(fixture, course, now_ns))
+        if now_ns >= until_ns:
+            return None
+        late_ns = max(0, now_ns - known_ns - odds.poll_ns)
+        steps = (_WIDENINGS + 1) * late_ns // (odds.max_age_ns - odds.poll_ns)
+        spread = (odds.live_spread if is_live else odds.spread) * (2 + steps) // 2
+        return FairValue(_price(match, course.chances), spread, is_live, until_ns)
+
+    def _allowed_until(self, fixture: Fixture, course: _Course, now_ns: int) -> int:
+        """Return until when the status and the score allow quotes; 0 if they do not now."""
+        believed = self._answers.believed.get(fixture.id, fixture)
+        read_ns, poll_ns = self._fixtures_ns + _ANSWER_NS, self._table.poll_ns
+        if fixture.status is believed.status is Status.UPCOMING:
+            return min(fixture.starts_ns, believed.starts_ns, read_ns + _POLLS_BEFORE * poll_ns)
+        if fixture.status is not Status.PLAYING or not (self._odds.in_play and fixture.score):
+            return 0
+        # Odds that have not moved since a goal, or since the start, do not know of it.
+        is_paused = now_ns < course.standing_ns + self._odds.pause_ns
+        if is_paused or course.moved_ns <= course.standing_ns:
+            return 0
+        return read_ns + _POLLS_IN_PLAY * poll_ns
+
+
+def _direction(fixture: Fixture) -> int:
+    """Return the step that sorts its teams by their digests: providers swap home and away."""
+    return -1 if fixture.teams and fixture.teams[0].digest > fixture.teams[1].digest else 1
+
+
+def _price(match: Match, chances: tuple[float, ...]) -> int:
+    home, away = chances if match.teams[0] < match.teams[1] else chances[::-1]
+    draw = 1 - home - away
+    worth = {HOME: home, DRAW: draw, AWAY: away, BOTH: home + draw / 2}
+    return round(worth[match.outcome] * PRICE_SCALE)

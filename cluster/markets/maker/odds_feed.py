@@ -1,0 +1,123 @@
+"""Polls the matches and the outside odds of one table for the maker."""
+
+import asyncio
+import time
+from collections.abc import Awaitable, Callable
+from typing import Final
+
+import structlog
+
+from quorumbook.cluster.markets.maker.odds_board import OddsBoard
+from quorumbook.cluster.markets.maker.odds_lines import Pairing, fetch_lines, pair
+from quorumbook.cluster.markets.matches.fixture import Status
+from quorumbook.cluster.markets.matches.table import Matches
+from quorumbook.cluster.markets.resolvers.fixtures import coming_fixtures
+from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+_FAILURES_REPORTED: Final = 2
+_UNUSABLE_REPORTED: Final = 3
+"""If none of so many matches has usable odds, the source or the settings are wrong."""
+_log = structlog.get_logger()
+
+
+class OddsFeed:
+    """Keeps a board current. Slow odds do not delay the score."""
+
+    def __init__(self, sources: Sources, table: Matches) -> None:
+        """Serve a table that has `[matches.odds]`; `run` does the reading."""
+        assert table.odds is not None
+        self._sources, self._table, self._odds = sources, table, table.odds
+        self.board: Final = OddsBoard(table)
+        self.news = asyncio.Event()
+        """Is set and replaced when an answer arrives."""
+        self.doubts: list[str] = []
+        """For each coming or running match without usable odds, the reason."""
+        self._poll_at: dict[str, float] = {}
+        self._failures: dict[str, str] = {}
+        self._logged: dict[str, tuple[str, str]] = {}
+
+    def troubles(self) -> list[str]:
+        """Return why the table's matches have no fair values."""
+        found = dict(self._failures)
+        if self.board.lines and len(self.doubts) == len(self._logged) >= _UNUSABLE_REPORTED:
+            found.setdefault("odds", f"no match has any; for example, {self.doubts[0]}")
+        return [f"the {what} of {self._table.name}: {why}" for what, why in found.items()]
+
+    async def run(self) -> None:
+        """Read until cancelled."""
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(self._poll("list", self._table.poll_ns, self._read_fixtures))
+            tasks.create_task(self._poll("odds", self._odds.poll_ns, self._read_lines))
+
+    async def _poll(self, what: str, poll_ns: int, read: Callable[[], Awaitable[None]]) -> None:
+        failures = _FAILURES_REPORTED - 1  # A source that has never answered is reported at once.
+        while True:
+            # The time outlasts a lost connection, after which the maker starts this again.
+            await asyncio.sleep(self._poll_at.get(what, 0) - time.monotonic())
+            self._poll_at[what] = time.monotonic() + poll_ns / NANOSECONDS_PER_SECOND
+            try:
+                await read()
+            except SourceFailedError as error:
+                failures += 1
+                if failures == _FAILURES_REPORTED:
+                    _log.warning("maker_source_failed", reason=str(error))
+                if failures >= _FAILURES_REPORTED:
+                    self._failures[what] = str(error)
+                continue
+            failures = 0
+            self._failures.pop(what, None)
+            self.news.set()
+            self.news = asyncio.Event()
+            if self.board.lines_ns:
+                self._note_pairings()
+
+    async def _read_fixtures(self) -> None:
+        self.board.take_fixtures(await coming_fixtures(self._sources, self._table), time.time_ns())
+
+    async def _read_lines(self) -> None:
+        asked_ns = time.time_ns()
+        lines = await fetch_lines(self._sources, self._odds, self._table.ahead_ns)
+        self.board.take_lines(lines, asked_ns)
+
+    def _note_pairings(self) -> None:
+        """Log each pairing when it is new or has changed."""
+        before, self._logged = self._logged, {}
+        for fixture, line, doubt in _to_show(self._table, list(self.board.pairings.values())):
+            said = self._logged[fixture.id] = line.title if line else "", doubt
+            if said != before.get(fixture.id):
+                about = {"table": self._table.name, "match": fixture.id, "title": fixture.title}
+                if doubt:
+                    _log.warning("match_not_quoted", **about, reason=doubt)
+                else:
+                    _log.info("match_paired", **about, odds_of=said[0])
+        self.doubts = [doubt for _, doubt in self._logged.values() if doubt]
+
+
+async def current_pairings(table: Matches) -> list[Pairing]:
+    """Ask both sources once, and return what the maker would pair. Raises MarketsFileError."""
+    assert table.odds is not None
+    sources = Sources()
+    try:
+        fixtures = await coming_fixtures(sources, table)
+        lines = await fetch_lines(sources, table.odds, table.ahead_ns)
+    except SourceFailedError as error:
+        raise table.place.error("odds", str(error)) from error
+    finally:
+        await sources.close()
+    return _to_show(table, pair(fixtures.values(), lines, table.odds))
+
+
+def _to_show(table: Matches, pairings: list[Pairing]) -> list[Pairing]:
+    """Return those of coming and running matches, with what else keeps the maker out of them."""
+    assert table.odds is not None
+    now_ns, shown = time.time_ns(), []
+    for one in sorted(pairings, key=lambda one: one.fixture.starts_ns):
+        is_live = one.fixture.status is Status.PLAYING and table.odds.in_play
+        doubt = "its score is not known" if is_live and not one.fixture.score else ""
+        if one.line and 0 < one.line.updated_ns <= now_ns - table.odds.max_age_ns:
+            doubt = "its odds are older than `max_age`"
+        if is_live or table.coming([one.fixture], now_ns):
+            shown.append(one._replace(doubt=one.doubt or doubt))
+    return shown

@@ -1,0 +1,36 @@
+"""Chooses among the entries of a match that a provider lists more than once.
+
+For example, MLB shows a game as postponed on its first date, and with its result on the second.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable
+
+from quorumbook.cluster.markets.matches.fixture import AWAY, HOME, Fixture, Status
+
+
+def by_id(entries: Iterable[Fixture], provider: str) -> dict[str, Fixture]:
+    """Return one fixture for each match, whatever the order of the entries."""
+    grouped: dict[str, list[Fixture]] = defaultdict(list)
+    for one in entries:
+        grouped[one.id].append(one)
+    return {name: _current(own, provider) for name, own in grouped.items()}
+
+
+def _current(entries: list[Fixture], provider: str) -> Fixture:
+    """Return the latest entry that is not postponed. Any entry with a result must agree with it."""
+    if faulty := next((one for one in entries if one.fault), None):
+        return faulty
+    dated = [one for one in entries if one.status is not Status.POSTPONED] or entries
+    latest_ns = max(one.starts_ns for one in dated)
+    counting = [one for one in dated if one.result or one.starts_ns == latest_ns]
+    if len(set(map(_meaning, counting))) > 1:
+        name = entries[0].id
+        return Fixture(name, fault=f"{provider} lists match {name} twice, and the entries differ")
+    # A game that was suspended and resumed has its result on both dates. It began on the first.
+    return min(counting, key=lambda one: one.starts_ns)
+
+
+def _meaning(one: Fixture) -> tuple[Status, frozenset[str], str]:
+    winner = one.teams[one.result == AWAY].id if one.result in {HOME, AWAY} else one.result
+    return one.status, frozenset(team.id for team in one.teams), winner

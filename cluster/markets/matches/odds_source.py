@@ -1,0 +1,74 @@
+"""The table `[matches.odds]`: where the maker reads outside odds, and how it quotes around them."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Final, TypeVar
+
+from quorumbook.cluster.markets import cells
+from quorumbook.cluster.markets.matches.provider import Provider, parse_list
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
+
+_NEEDED: Final = ("starts", "home", "away", "home_odds", "away_odds")
+_OPTIONAL: Final = ("draw_odds", "updated", "bid", "ask")
+_OTHER: Final = ("format", "names", "poll", "max_age", "pause", "spread", "live_spread", "in_play")
+_Value = TypeVar("_Value")
+
+
+@dataclass(frozen=True, slots=True)
+class OddsSource:
+    """What the table says."""
+
+    provider: Provider
+    is_decimal: bool
+    """Whether the numbers are decimal odds, and not probabilities."""
+    poll_ns: int
+    max_age_ns: int
+    """The maker does not quote around odds that are older."""
+    pause_ns: int
+    """How long it stays out after a change of the score."""
+    spread: int
+    live_spread: int
+    """Between its best bid and ask during a match."""
+    in_play: bool
+    """Whether it quotes during a match at all."""
+
+
+def parse_odds_source(table: object) -> OddsSource:
+    """Return what the table says. Raises ValueError with the cause."""
+    if not isinstance(table, dict):
+        raise ValueError("write it as the table [matches.odds]")  # noqa: TRY004 - a file's mistake
+    provider = parse_list(table, _NEEDED, _OPTIONAL, _OTHER)
+    form = str(table.get("format", "")).casefold()
+    if form not in {"decimal", "probability"}:
+        raise ValueError('`format` is "decimal" for odds like 2.50, or "probability" for 0.40')
+    if ("bid" in table) != ("ask" in table):
+        raise ValueError("give both `bid` and `ask`, or neither")
+    poll_ns = _read(table, "poll", _span, 10 * SECOND_NS)
+    max_age_ns = _read(table, "max_age", _span, max(30 * SECOND_NS, 3 * poll_ns))
+    if max_age_ns < 2 * poll_ns:
+        raise ValueError("`max_age` is at least twice `poll`, or quotes would end between polls")
+    return OddsSource(
+        provider,
+        form == "decimal",
+        poll_ns,
+        max_age_ns,
+        _read(table, "pause", _span, 15 * SECOND_NS),
+        _read(table, "spread", cells.read_price, 400),
+        _read(table, "live_spread", cells.read_price, 800),
+        _read(table, "in_play", cells.read_flag, default=True),
+    )
+
+
+def _read(
+    table: Mapping[str, object], key: str, read: Callable[[str], _Value], default: _Value
+) -> _Value:
+    try:
+        return read(str(table[key])) if key in table else default
+    except ValueError as error:
+        raise ValueError(f"`{key}`: {error}") from error
+
+
+def _span(text: str) -> int:
+    if not (span_ns := cells.read_span(text, most_days=1)):
+        raise ValueError("give a time from 1s on, such as 10s or 5m")
+    return span_ns

@@ -1,0 +1,90 @@
+"""Reads the entries of a list of matches or of odds, with its nested lists and all its pages."""
+
+import re
+from collections.abc import AsyncIterator, Iterable, Mapping
+from contextlib import suppress
+from datetime import UTC, datetime
+from typing import Final
+
+from quorumbook.cluster.markets.matches.provider import Provider
+from quorumbook.cluster.markets.resolvers.json_fields import field_at, text_at, time_in
+from quorumbook.cluster.markets.resolvers.reading import BrokenSourceError, SourceFailedError
+from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+_PAGES_MAX: Final = 20
+_YEARS: Final = range(1971, 2200)
+"""Providers write the year 1, 1970 or 9999 for a time that is not known."""
+
+
+async def pages_of(
+    sources: Sources, provider: Provider, urls: Iterable[str]
+) -> AsyncIterator[object]:
+    """Yield every page of some addresses. Raises SourceFailedError."""
+    for url in urls:
+        for page in range(1, _PAGES_MAX + 1):
+            document = await sources.document(provider.page_address(url, page))
+            yield document
+            if not 0 < provider.page_size <= len(entries_at(document, provider.list_pointer)):
+                break
+        else:
+            raise BrokenSourceError(f"lists over {_PAGES_MAX} pages: ask for fewer matches")
+
+
+def entries_at(document: object, pointer: str) -> list[object]:
+    """Return the list at a pointer, in which `*` stands for every group, such as every date.
+
+    A group that lacks its list gives the entry None. Raises SourceFailedError.
+    """
+    outer, star, inner = pointer.partition("/*")
+    found = field_at(document, outer)
+    if star and isinstance(found, dict):
+        found = list(found.values())
+    if not isinstance(found, list):
+        raise BrokenSourceError(f"has no list at {outer or 'its top'}: say where it is in `list`")
+    if not star:
+        return found
+    entries: list[object] = []
+    failures = 0
+    for group in found:
+        try:
+            entries += entries_at(group, inner) if inner or isinstance(group, list) else [group]
+        except SourceFailedError:
+            entries.append(None)
+            failures += 1
+            if failures == len(found):
+                raise
+    return entries
+
+
+def is_wanted(entry: object, provider: Provider) -> bool:
+    """Return whether an entry has the values that `only` demands."""
+    with suppress(SourceFailedError):
+        return all(text_at(entry, at).casefold() == word for at, word in provider.only.items())
+    return False
+
+
+def with_teams(pointer: str, values: Mapping[str, str]) -> str:
+    """Return a pointer with a team's name or ID in the place of `{home}` and the like."""
+    escaped = {key: one.replace("~", "~0").replace("/", "~1") for key, one in values.items()}
+    return re.sub(r"\{(\w+)\}", lambda found: escaped.get(found[1], found[0]), pointer)
+
+
+def time_at(entry: object, provider: Provider, key: str) -> int:
+    """Return the time at a key's pointer; 0 for none or a mere day. Raises SourceFailedError."""
+    pointer = provider.pointers[key]
+    text, time = text_at(entry, pointer), None
+    with suppress(ValueError):
+        if provider.time_format:
+            time = datetime.strptime(text, provider.time_format)  # noqa: DTZ007 - see below
+        elif ":" in text:
+            time = datetime.fromisoformat(text)
+    found = time or time_in(text)
+    if text and found is None:
+        raise SourceFailedError(
+            f"has {text!r} at {pointer}, which is not a time; `time_format` describes other forms"
+        )
+    if not isinstance(found, datetime) or found.year not in _YEARS:
+        return 0
+    found = found.replace(tzinfo=found.tzinfo or provider.zone or UTC)
+    return int(found.timestamp()) * NANOSECONDS_PER_SECOND
