@@ -170,8 +170,10 @@ class Assembly:
         self.replica.guard.rules.build = own_build()
         self.replica.guard.rules.required = lambda: self.machine.venue.rules_version
         self._proposer.stamp = self.replica.clock.next_stamp_ns
-        self._proposer.take = StallNotice(self.machine, self.gateway, self._proposer.stamp).take
         self._proposer.in_flight = lambda: self.replica.in_flight
+        self._proposer.take = StallNotice(
+            self.machine, self.gateway, self._proposer.stamp, self._proposer.in_flight
+        ).take
         self._proposer.waiting = lambda: self.gateway.command_queue.count
         self.replica.has_group = self._proposer.has_group
         self.machine.publish = self.gateway.publish

@@ -14,25 +14,43 @@ from quorumbook.node.protocol.encoding import encode_resume
 
 STALL_NS: Final = 250_000_000
 """A leader has stalled if it has proposed nothing for this long although an order was due."""
+IN_FLIGHT_NS: Final = 1_000_000_000
+"""Or if its last entry, which may have such an order, is still not applied after this long."""
 
 
 class StallNotice:
     """Stands between the gateway's queue of commands and the proposer."""
 
-    def __init__(self, machine: Machine, gateway: Gateway, stamp: Callable[[], int]) -> None:
-        """`stamp` returns the timestamp that the next log entry would get."""
+    def __init__(
+        self,
+        machine: Machine,
+        gateway: Gateway,
+        stamp: Callable[[], int],
+        in_flight: Callable[[], int],
+    ) -> None:
+        """`stamp` returns the next entry's timestamp, and `in_flight` how many are not applied."""
         self._machine = machine
         self._gateway = gateway
         self._stamp = stamp
+        self._in_flight = in_flight
         self._taken_ns = 0
 
     def take(self, max_bytes: int) -> tuple[list[bytes], int] | None:
         """Return the records for the next log entry. After a stall, they begin with a RESUME."""
         state = self._machine.venue.state
-        waiting = state.next_waiting() if state.delays.count else None
-        if waiting is not None and waiting.due_ns != CANCELLED and state.rules_version >= 6:
+        if state.delays.markets.count and state.rules_version >= 6:
             now_ns = self._stamp()
-            if now_ns - max(waiting.due_ns, state.stamp_ns, self._taken_ns) > STALL_NS:
+            if self._has_stalled(now_ns):
                 self._gateway.command_queue.add_internal(encode_resume())
             self._taken_ns = now_ns
         return self._gateway.take(max_bytes)
+
+    def _has_stalled(self, now_ns: int) -> bool:
+        state = self._machine.venue.state
+        silent_ns = now_ns - max(state.stamp_ns, self._taken_ns)
+        if silent_ns > IN_FLIGHT_NS and self._in_flight():
+            return True
+        waiting = state.next_waiting()
+        if waiting is None or waiting.due_ns == CANCELLED:
+            return False
+        return min(silent_ns, now_ns - waiting.due_ns) > STALL_NS

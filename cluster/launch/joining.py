@@ -174,7 +174,7 @@ class _Joining:
         with scratch_in(self._machine.progress) as scratch:
             markets = markets_of(self._proposal, scratch)
             assert markets is not None
-            names = {name for one in markets.file.matches for name in one.provider.variables}
+            names = {name for one in markets.file.matches for name in one.variables}
             if self._needs.runs("resolver"):
                 check_readable(markets.file)
                 names.update(VARIABLE.findall(markets.file.path.read_text(errors="replace")))

@@ -42,7 +42,7 @@ class MarketsPlacement:
     @property
     def match_variables(self) -> dict[str, str]:
         """Those of `variables` that the providers of matches need."""
-        names = {name for table in self.file.matches for name in table.provider.variables}
+        names = {name for table in self.file.matches for name in table.variables}
         return {name: value for name, value in self.variables.items() if name in names}
 
 

@@ -15,6 +15,7 @@ from quorumbook.node.domain.groups import GROUP_HEADER_SIZE
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.orders.cancel import find_order
 from quorumbook.node.engine.records.market import Market
+from quorumbook.node.engine.records.waiting_order import WaitingOrder
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.fields import field_i16, field_i32, field_i64
 
@@ -130,6 +131,8 @@ def assess(
             protected.add(field_i32(event, events.AGENT_CHANGED_ACCOUNT))
         elif _kind(event) == events.MARKET_PAUSED:
             unbounded.append("a halt by the circuit breaker")
+    if any(_kind(frame) == commands.RESUME for frame in _frames(group)):
+        effects += _restarted_orders(venue)
     for account in sorted(protected):
         effects += _open_orders(venue, account)
     jobs = venue.state.jobs
@@ -185,6 +188,15 @@ def _priced(what: str, event: bytes, lots_at: int, intent_at: int) -> Effect:
         if what == "filled"
         else effect
     )
+
+
+def _restarted_orders(venue: Venue) -> Iterator[Effect]:
+    """Yield the waiting orders whose delay a RESUME has begun again. No event shows that."""
+    for one in sorted(venue.state.delays.queue.heap, key=lambda one: one.id):
+        if isinstance(one, WaitingOrder) and one.arrival is not None:
+            order = one.order
+            place = (order.account.number, order.position.market.number)
+            yield Effect("kept", *place, order.leaves, order.leaves * PRICE_SCALE)
 
 
 def _open_orders(venue: Venue, number: int) -> Iterator[Effect]:

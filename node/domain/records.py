@@ -549,11 +549,12 @@ LATE_LIMIT_SIZE: Final = 8
 ARRIVAL: Final = 60
 """What was decided about a waiting order when it arrived, since rules 6."""
 ARRIVAL_ORDER: Final = 0  # i64
-ARRIVAL_LOWEST: Final = 8  # i32
-ARRIVAL_HIGHEST: Final = 12  # i32
-ARRIVAL_HALT_PRICE: Final = 16  # i32
-ARRIVAL_REASON: Final = 20  # i32
-ARRIVAL_SIZE: Final = 24
+ARRIVAL_DUE: Final = 8  # i64
+ARRIVAL_LOWEST: Final = 16  # i32
+ARRIVAL_HIGHEST: Final = 20  # i32
+ARRIVAL_HALT_PRICE: Final = 24  # i32
+ARRIVAL_REASON: Final = 28  # i32
+ARRIVAL_SIZE: Final = 32
 
 ALLOCATION: Final = 61
 """The most that a waiting order may trade with one owner. A page has those of 64 order ids."""

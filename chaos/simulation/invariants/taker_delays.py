@@ -81,6 +81,7 @@ class TakersKeepTheirMakers(Invariant):
         self._offers: dict[int, _Offer] = {}
         self._allowed: dict[int, Counter[int]] = {}
         """For each waiting order, the lots that it may still get from each owner."""
+        self._taken: Counter[int] = Counter()
         self._time_in_force: dict[int, int] = {}
 
     @on_event(layout.RULES_CHANGED)
@@ -130,6 +131,7 @@ class TakersKeepTheirMakers(Invariant):
         order, lots = event.i64(layout.FILL_TAKER_ORDER_ID), event.i64(layout.FILL_LOTS)
         offer = self._offers[event.i64(layout.FILL_MAKER_ORDER_ID)]
         offer.lots -= lots
+        self._taken[order] += lots
         if (allowed := self._allowed.get(order)) is None:
             return
         self.require(allowed[offer.owner] > 0, f"order {order} trades with a new owner")
@@ -141,8 +143,10 @@ class TakersKeepTheirMakers(Invariant):
 
     @on_event(layout.DELAY_ENDED)
     def delay_ended(self, event: LogEvent) -> None:
-        """Forget the order. Its remainder may trade with anybody in an auction."""
-        self._allowed.pop(event.i64(layout.ORDER_ID), None)
+        """Check that it has no other fills. Its remainder may trade with anybody in an auction."""
+        order, lots = event.i64(layout.ORDER_ID), event.i64(layout.DELAY_ENDED_FILLED)
+        self.require(self._taken.pop(order, 0) == lots, f"order {order} reports other fills")
+        self._allowed.pop(order, None)
 
 
 @dataclass(slots=True)

@@ -31,6 +31,9 @@ from quorumbook.node.engine.state.state import State
 OWNERS_PER_ORDER: Final = 64
 OFFERS_PER_OWNER: Final = 128
 """So many of an owner's orders are found wherever they are in the book."""
+BEYOND_COMPETITION: Final = 500
+"""An order trades at most 0.05 beyond the price that a competing owner offered on arrival. Without
+this, an owner could attract orders with the best offer, and then move it to their limit."""
 
 
 def allocate(
@@ -46,7 +49,7 @@ def allocate(
     if request.time_in_force == terms.FOK:
         keep_one_owner(state, request, market, arrival, walk.last_price)
     elif len(allocations) > 0:
-        allocations[-1].cash += walk.purse.budget
+        allocations[-1].cash += walk.budget
         if arrival.reason == terms.CLOSE_BY_SPENDING:  # At a lower price, its money buys more lots.
             allocations[-1].lots += walk.needed
         for one in allocations:  # A maker may quote again with more orders. Rounds down.
@@ -73,7 +76,8 @@ class BookWalk:
         self.needed: i64 = request.lots
         self.visits: i64 = state.limits[FILLS_PER_ORDER]
         self.last_price: i64 = 0
-        self.purse: OrderBudget = OrderBudget(market.rules.schedule, request.spend, 0, 0)
+        self.budget: i64 = request.spend
+        self.schedule: FeeSchedule = market.rules.schedule
         self.rooms: GroupCapacity = GroupCapacity(state.stamp_ns)
         self.span: PriceSpan = PriceSpan(0, 0, 0, 0)
         if market.price_window is not None:
@@ -86,12 +90,39 @@ class BookWalk:
         while maker is not None and self.needed > 0 and self.arrival.reason == 0:
             if self.visits == 0:
                 self.arrival.reason = terms.CLOSE_BY_FILL_LIMIT
-                return
+                break
             self.visits -= 1
             state.work_done += 1
             if not maker.is_inactive(state.stamp_ns) and not is_own(maker.account, account, True):
                 self.meet(maker)
             maker = next_offer(self.makers, self.request.book_price, maker)
+        self.arrival.lots = self.request.lots - self.needed
+        competing = self.competing_price(account)
+        if competing != 0 and self.request.is_bid:
+            worst = max(competing, self.last_price) + BEYOND_COMPETITION
+            self.arrival.highest = min(self.arrival.highest, worst)
+        elif competing != 0:
+            worst = min(competing, self.last_price) - BEYOND_COMPETITION
+            self.arrival.lowest = max(self.arrival.lowest, worst)
+
+    def competing_price(self, account: Account) -> i64:
+        """Return the best price of a second owner within the order's limit; 0 if there is none.
+
+        If too many offers are in front of it, the price that the search has reached counts.
+        """
+        state = self.state
+        visits: i64 = state.limits[FILLS_PER_ORDER]
+        first: i64 = 0
+        offer = next_offer(self.makers, self.request.book_price, None)
+        while offer is not None and visits > 0:
+            visits -= 1
+            state.work_done += 1
+            if not offer.is_inactive(state.stamp_ns) and not is_own(offer.account, account, True):
+                if first != 0 and first != owner_number(offer.account):
+                    break
+                first = owner_number(offer.account)
+            offer = next_offer(self.makers, self.request.book_price, offer)
+        return 0 if offer is None else offer.book_price
 
     def meet(self, maker: Order) -> None:
         """Add what the order would trade with one offer to the allocation of its owner."""
@@ -100,7 +131,9 @@ class BookWalk:
         owner = owner_of(maker.account) or maker.account
         offered = min(maker.leaves, self.rooms.of_order(maker))
         most = min(self.needed, offered)
-        lots = affordable_lots(self.request, self.purse, maker, most)
+        allocation = by_owner.get(owner.number) or Allocation(owner, 0, 0, 0)
+        purse = OrderBudget(self.schedule, self.budget, allocation.fee_whole, allocation.fee_rest)
+        lots = affordable_lots(self.request, purse, maker, most)
         if lots < most:
             arrival.reason = terms.CLOSE_BY_SPENDING
         if lots == 0:
@@ -114,10 +147,13 @@ class BookWalk:
             return
         if len(by_owner) == 0 and self.span.move != 0:
             limit_prices(arrival, self.span)
-        allocation = by_owner.setdefault(owner.number, Allocation(owner, 0, 0, 0))
+        by_owner[owner.number] = allocation
         allocation.fills += 1
         allocation.lots += lots
-        allocation.cash += pay(self.request, self.purse, maker, lots)
+        allocation.cash += pay(self.request, purse, maker, lots)
+        allocation.fee_whole = purse.fee_whole
+        allocation.fee_rest = purse.fee_rest
+        self.budget = purse.budget
         self.rooms.take(maker, lots)
         self.needed -= lots
         self.last_price = maker.book_price

@@ -33,6 +33,7 @@ from quorumbook.node.engine.records.waiting_order import (
     WaitingOrder,
 )
 from quorumbook.node.engine.risk.tiny_orders import is_one_too_many
+from quorumbook.node.engine.risk.waiting_cancels import cancel_waiting
 from quorumbook.node.engine.settlement.exits import withdraw_if_exiting
 from quorumbook.node.engine.state.order_removal import (
     close,
@@ -65,22 +66,31 @@ def end_due_waits(state: State) -> None:
 
 
 def restart_waits(state: State) -> None:
-    """Since rules 6, begin every delay again after an outage, in which no maker could cancel.
+    """Begin the delays of rules 6 again after an outage, in which no maker could cancel.
 
-    Cancelled and overdue orders keep their time, and so are closed. The heap's layout differs
-    between nodes, but the result does not depend on it.
+    An order expires if that would make it overdue, so a leader cannot keep it waiting for ever. The
+    heap's layout differs between nodes, but the result does not depend on it.
     """
-    if state.rules_version < 6:
-        return
     queue = state.delays.queue
     for waiting in list(queue.heap):
         assert isinstance(waiting, WaitingOrder)
-        if waiting.due_ns != CANCELLED and waiting.due_ns >= state.stamp_ns - OVERDUE_NS:
-            delay_ns = state.delays.of_market(waiting.order.position.market).delay_ns
+        if waiting.arrival is None or waiting.due_ns == CANCELLED:
+            continue
+        delay_ns = state.delays.of_market(waiting.order.position.market).delay_ns
+        due_ns = max(waiting.due_ns, state.stamp_ns + RECONNECT_NS + delay_ns)
+        if is_overdue(waiting, due_ns):
+            cancel_waiting(state, waiting, terms.CLOSE_BY_EXPIRY)
+        else:
             state.touch(waiting.page)
             queue.remove(waiting)
-            waiting.due_ns = max(waiting.due_ns, state.stamp_ns + RECONNECT_NS + delay_ns)
+            waiting.due_ns = due_ns
             queue.add(waiting)
+
+
+def is_overdue(waiting: WaitingOrder, at_ns: i64) -> bool:
+    """Return whether a time is too long after the end of an order's first delay."""
+    first_ns = waiting.due_ns if waiting.arrival is None else waiting.arrival.due_ns
+    return first_ns < at_ns - OVERDUE_NS
 
 
 def close_waiting_in(state: State, market: Market, budget: i64) -> i64:
@@ -100,7 +110,7 @@ def why_not_trade(state: State, waiting: WaitingOrder) -> i64:
     now_ns = state.stamp_ns
     if waiting.due_ns == CANCELLED:
         return waiting.reason
-    if waiting.due_ns < now_ns - OVERDUE_NS:  # Its own expiry would be a way to withdraw it.
+    if is_overdue(waiting, now_ns):  # Its own expiry would be a way to withdraw it.
         return terms.CLOSE_BY_EXPIRY
     times = order.position.market.times
     if times is not None and (times.are_over(now_ns) or 0 < times.starts_at <= now_ns):

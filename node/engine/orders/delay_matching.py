@@ -62,15 +62,19 @@ def fill_offers(
     market = taker.position.market
     is_spent = False
     changed: PriceLevel | None = None
+    purses = {
+        number: OrderBudget(taker.schedule, one.cash, 0, 0)
+        for number, one in arrival.allocations.by_owner.items()
+    }
     for maker in offers:
         allocation = arrival.allocations.by_owner[owner_number(maker.account)]
         # An earlier fill may have triggered the offer's group.
         if allocation.lots == 0 or maker.is_inactive(state.stamp_ns):
             continue
         most = min(allocation.lots, most_to_fill(state, maker, taker))
-        purse = OrderBudget(taker.schedule, allocation.cash, taker.fee_whole, taker.fee_rest)
+        purse = purses[allocation.owner.number]
         lots = affordable_lots(request, purse, maker, most)
-        allocation.cash -= pay(request, purse, maker, lots)
+        pay(request, purse, maker, lots)
         allocation.lots -= lots
         if lots < most:
             allocation.lots = 0

@@ -113,6 +113,7 @@ def start_wait(
     if arrival is not None:
         # It must not overtake orders whose delay began again after an outage.
         waiting.due_ns = max(until_ns, state.delays.last_due_ns(order.position.market))
+        arrival.due_ns = until_ns
         state.delays.set_arrival(waiting, arrival)
     state.delays.add(waiting)
     state.writer.order_delayed(order, waiting.due_ns)

@@ -20,8 +20,10 @@ from quorumbook.node.domain.terms import (
     CLOSE_BY_HALT,
     CLOSE_BY_ORDER_GROUP,
     CLOSE_BY_SELF_TRADE,
+    CLOSE_BY_SPENDING,
     FOK,
 )
+from quorumbook.node.domain.units import MAX_LOTS
 from quorumbook.node.engine.markets.auction import find_met
 from quorumbook.node.engine.matching.matching import (
     best_crossing,
@@ -66,6 +68,8 @@ class Preview:
         self.code: Code = code
         self.filled: i64 = 0
         self.rested: i64 = 0
+        # A waiting order counts its fee for each owner, so its budget may buy a little less.
+        self.most_filled: i64 = MAX_LOTS
         # The cost of the fills, or the proceeds, without the fee.
         self.value: i64 = 0
         self.fee: i64 = 0
@@ -157,6 +161,8 @@ def preview(state: State, request: OrderRequest, key: Key) -> Preview:
             code = Code.CANNOT_FILL
     seen = Preview(code)
     seen.cash_free = account.cash_free
+    if arrival is not None and arrival.reason == CLOSE_BY_SPENDING and request.time_in_force != FOK:
+        seen.most_filled = arrival.lots
     if code is Code.OK:
         ghost = copy_for_preview(state, request, account, market)
         if market.state == AUCTION:
@@ -301,6 +307,9 @@ def meet(
     most = min(maker.leaves, taker.leaves)
     most = min(most, rooms.of_order(taker))
     lots = size_of_fill(maker, taker, min(most, rooms.of_order(maker)))
+    if lots > seen.most_filled - seen.filled:
+        lots = seen.most_filled - seen.filled
+        taker.match_end_reason = CLOSE_BY_SPENDING
     if lots == 0:
         return
     price = maker.book_price

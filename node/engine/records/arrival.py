@@ -20,6 +20,10 @@ class Allocation:
         self.fills: i64 = fills
         self.lots: i64 = lots
         self.cash: i64 = cash
+        # The fee so far, only while the order is divided. Each allocation counts its own from 0,
+        # or the rounding and the cap would make it depend on the fills of other owners.
+        self.fee_whole: i64 = 0
+        self.fee_rest: i64 = 0
 
 
 class Allocations(Record):
@@ -46,16 +50,21 @@ class Arrival(Record):
         """Allow every price, and no owner yet."""
         self.order_id: i64 = order_id
         self.allocations: Allocations = Allocations(order_id)
-        # The prices of YES that the circuit breaker allowed on arrival.
+        # When its delay would end without an outage.
+        self.due_ns: i64 = 0
+        # The prices of YES that the circuit breaker and the competing offers allowed on arrival.
         self.lowest: i64 = MIN_PRICE
         self.highest: i64 = MAX_PRICE
         # The price at which it would have triggered the circuit breaker, or 0.
         self.halt_price: i64 = 0
         # Why its matching would have stopped before it had all its lots, or 0.
         self.reason: i64 = 0
+        # The lots that it would have filled at once. Only previews need this, so it is not stored.
+        self.lots: i64 = 0
 
     def encode(self, out: BytesWriter) -> None:
         """Append the ARRIVAL record."""
         write_i64_le(out, self.order_id)
+        write_i64_le(out, self.due_ns)
         write_pair(out, self.lowest, self.highest)
         write_pair(out, self.halt_price, self.reason)

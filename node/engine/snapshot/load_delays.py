@@ -55,6 +55,7 @@ def load_arrival(state: State, kind: i64, value: bytes, offset: i64) -> None:
         raise SnapshotError("a record refers to a waiting order that is missing")
     if kind == records.ARRIVAL:
         arrival = Arrival(waiting.id)
+        arrival.due_ns = read_i64_le(value, offset + records.ARRIVAL_DUE)
         arrival.lowest = i32_at(value, offset + records.ARRIVAL_LOWEST)
         arrival.highest = i32_at(value, offset + records.ARRIVAL_HIGHEST)
         arrival.halt_price = i32_at(value, offset + records.ARRIVAL_HALT_PRICE)

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from quorumbook.node.confirmation.late_effects import assess
 from quorumbook.node.domain import records
 from quorumbook.node.domain.terms import CloseReason, Intent, OrderFlag, TimeInForce
 from quorumbook.node.engine.orders.delay_allocation import OFFERS_PER_OWNER, OWNERS_PER_ORDER
@@ -97,13 +98,27 @@ def test_order_expires_after_a_long_outage() -> None:
     assert reasons(waiting().after(32, encode_resume())) == [CloseReason.EXPIRED]
 
 
-@pytest.mark.parametrize(("rules", "seconds", "notices"), [(6, 1.1, 0), (6, 2, 1), (5, 2, 0)])
-def test_leader_that_has_stalled_says_so_once(rules: int, seconds: float, notices: int) -> None:
+def test_leader_cannot_keep_an_order_waiting_for_ever() -> None:
+    market = waiting()
+    assert reasons(market.after(20, encode_resume(), encode_resume())) == []
+    assert assess(market.driver.venue, market.driver.log[-1][1], {}).value == 1_000 * 10_000
+    assert reasons(market.after(9, encode_resume())) == [CloseReason.EXPIRED]
+
+
+@pytest.mark.parametrize(
+    ("rules", "seconds", "in_flight", "notices"),
+    [(6, 1.1, 0, 0), (6, 1.1, 1, 1), (6, 2, 0, 1), (5, 2, 0, 0)],
+)
+def test_leader_that_has_stalled_says_so_once(
+    rules: int, seconds: float, in_flight: int, notices: int
+) -> None:
     machine: Any = waiting(rules).driver
     added: list[bytes] = []
     queue = SimpleNamespace(add_internal=added.append)
     gateway: Any = SimpleNamespace(command_queue=queue, take=lambda _most: None)
-    notice = StallNotice(machine, gateway, lambda: machine.venue.stamp_ns + int(seconds * 1e9))
+    notice = StallNotice(
+        machine, gateway, lambda: machine.venue.stamp_ns + int(seconds * 1e9), lambda: in_flight
+    )
     for _ in range(2):
         notice.take(1_000)
     assert added == [encode_resume()] * notices

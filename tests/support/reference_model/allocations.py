@@ -17,6 +17,8 @@ class Part:
     fills: int = 0
     lots: int = 0
     cash: int = 0
+    rate_sum: int = 0
+    """For its fee, which does not depend on the fills of other owners."""
 
 
 @dataclass
@@ -25,6 +27,8 @@ class ModelArrival:
 
     parts: dict[int, Part] = field(default_factory=dict)
     prices: range = range(WHOLE)
+    worst_price: int = 0
+    """In the order's own terms."""
     halt_price: int = 0
     reason: CloseReason | None = None
 
@@ -58,6 +62,7 @@ class ModelAllocations(ModelKeys):
                 continue
             others.append(maker)
             most = min(copy.leaves, self._lots_in_turn(others)[-1])
+            copy.rate_sum = arrival.parts.get(self._main_account(maker), Part()).rate_sum
             lots = self._lots_to_pay(maker, copy, most)
             arrival.reason = CloseReason.SPENT if lots < most else None
             if lots and self._moves_too_far(market, [*prices, maker.yes_price]):
@@ -67,16 +72,29 @@ class ModelAllocations(ModelKeys):
                 part = arrival.parts.setdefault(self._main_account(maker), Part())
                 part.fills, part.lots = part.fills + 1, part.lots + lots
                 part.cash += self._pretend_fill(copy, maker, lots)
+                part.rate_sum = copy.rate_sum
         if prices:
             arrival.prices = self._allowed_prices(market, prices[0])
+            arrival.worst_price = self._worst_price(order, prices[-1])
             *_, last = arrival.parts.values()
             last.cash += copy.budget
             last.lots += copy.leaves if arrival.reason == CloseReason.SPENT else 0
             for part in arrival.parts.values():
-                part.fills += visits // len(arrival.parts)
+                part.fills, part.rate_sum = part.fills + visits // len(arrival.parts), 0
             if order.time_in_force == TimeInForce.FOK:
                 self._keep_one_owner(order, arrival, prices[-1])
         return arrival
+
+    def _worst_price(self, order: ModelOrder, last: int) -> int:
+        """Return a price 0.05 beyond what a second owner offers, or else the order's limit."""
+        owners = set()
+        for place, maker in enumerate(self.markets[order.market].book.makers_for(order)):
+            if not maker.is_over and not self._have_one_owner(maker, order):
+                owners.add(self._main_account(maker))
+            if len(owners) == 2 or place == self.limits[Limit.FILLS_PER_ORDER]:
+                prices = order.in_own_terms(maker.yes_price), order.in_own_terms(last)
+                return max(prices) + 500 if order.buys else min(prices) - 500
+        return order.price
 
     def _allowed_prices(self, market: ModelMarket, first: int) -> range:
         if not market.move:
@@ -99,6 +117,8 @@ class ModelAllocations(ModelKeys):
         fills, offers = {owner: part.fills for owner, part in arrival.parts.items()}, []
         for maker in self.markets[order.market].book.makers_for(order):
             owner = self._main_account(maker)
+            if not replace(order, price=arrival.worst_price).crosses(maker.yes_price):
+                break
             if fills.get(owner) and not maker.is_over and maker.yes_price in arrival.prices:
                 fills[owner] -= 1
                 offers.append(maker)
@@ -145,8 +165,10 @@ class ModelAllocations(ModelKeys):
         part, market = arrival.parts[self._main_account(maker)], self.markets[order.market]
         lots = most = 0 if maker.is_over else min(part.lots, maker.leaves, self._room(maker))
         if order.has_spend:
-            lots = self._lots_to_pay(maker, replace(order, budget=part.cash), most)
-        part.cash -= self._cost_of_lots(order, maker.yes_price, lots)
+            copy = replace(order, budget=part.cash, rate_sum=part.rate_sum)
+            lots = self._lots_to_pay(maker, copy, most)
+            self._pretend_fill(copy, maker, lots)
+            part.cash, part.rate_sum = copy.budget, copy.rate_sum
         part.lots = 0 if lots < most else part.lots - lots
         if lots:
             was_tiny = maker.is_tiny

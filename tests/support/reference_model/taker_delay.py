@@ -39,6 +39,7 @@ class Wait:
     """Until when an order waits, and what has happened to it meanwhile."""
 
     until_ns: int
+    expires_ns: int
     arrival: ModelArrival | None
     """Since rules 6."""
     cancelled: CloseReason | None = None
@@ -113,10 +114,13 @@ class ModelTakerDelay(ModelAllocations):
             super()._match(taker, market)
             return
         until_ns = self.now_ns + self.delay_in_reply
+        expires_ns = until_ns + 30 * SECOND_NS
         earlier = [wait for one, wait in self.waiting.items() if one.market == taker.market]
         if self.rules >= 6 and earlier and not earlier[-1].cancelled:
             until_ns = max(until_ns, earlier[-1].until_ns)
-        self.waiting[taker] = Wait(until_ns, self._allocate(taker) if self.rules >= 6 else None)
+        self.waiting[taker] = Wait(
+            until_ns, expires_ns, self._allocate(taker) if self.rules >= 6 else None
+        )
         self._fact(
             taker.account, "delayed", taker.order_id, taker.price, taker.lots, detail=until_ns
         )
@@ -126,9 +130,10 @@ class ModelTakerDelay(ModelAllocations):
     def _resume(self, command: a.Resume) -> None:
         super()._resume(command)
         for order, wait in self.waiting.items():
-            if self.rules >= 6 and self.now_ns <= wait.until_ns + 30 * SECOND_NS:
+            if wait.arrival and not wait.cancelled:
                 again_ns = self.now_ns + 2 * SECOND_NS + self.markets[order.market].taker_delay_ns
                 wait.until_ns = max(wait.until_ns, again_ns)
+                wait.cancelled = CloseReason.EXPIRED if wait.until_ns > wait.expires_ns else None
 
     def _find(self, command: c.Cancel | c.Reduce | o.Amend) -> ModelOrder:
         for order in self.waiting:
@@ -215,7 +220,7 @@ class ModelTakerDelay(ModelAllocations):
 
     def _end_wait(self, order: ModelOrder, wait: Wait) -> None:
         market = self.markets[order.market]
-        is_overdue = self.now_ns > wait.until_ns + 30 * SECOND_NS
+        is_overdue = self.now_ns > wait.expires_ns
         if wait.cancelled or is_overdue:
             self._close(order, wait.cancelled or CloseReason.EXPIRED)
             return

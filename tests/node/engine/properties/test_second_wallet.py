@@ -21,7 +21,7 @@ def sold_by_the_maker(seed: int, *, interferes: bool) -> tuple[object, object]:
     pair = VenuePair(genesis(rules_version=6, fills_per_order=random.choice((3, 20, 1_000))))
     for _ in range(4):
         pair.open_account(AccountMode.NET, 10**10)
-    market = pair.open_market(pair.execute(c.EventCreate()).result)
+    market = pair.open_market(pair.execute(c.EventCreate()).result, 100, random.choice((0, 100)))
     pair.execute(r.TakerDelaySet(market, 10 * SECOND_NS))  # Each command takes a second.
     if random.random() < 0.5:
         times = {"window_ns": 80 * SECOND_NS, "pause_ns": 30 * SECOND_NS}
