@@ -28,6 +28,7 @@ class RestingOrder(NamedTuple):
 
     level: Level
     leaves: int
+    account: int = 0
 
 
 class FillsAreFair(Invariant):
@@ -48,6 +49,8 @@ class FillsAreFair(Invariant):
         self._replacements: dict[int, int] = {}
         self._uncrossed: dict[int, int] = {}
         """The price at which a called market is being uncrossed."""
+        self._waiting: set[int] = set()
+        """Orders in a taker delay, which since rules 6 pass over owners that they have not met."""
 
     def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
         """Find the orders of the group that replace others."""
@@ -66,7 +69,7 @@ class FillsAreFair(Invariant):
         leaves = event.i64(layout.RESTED_LEAVES)
         if order not in self._leaves:
             self._enter(order, leaves)
-        self._resting[order] = RestingOrder(level, leaves)
+        self._resting[order] = RestingOrder(level, leaves, event.stream)
         self._leaves[order] = leaves
 
     @on_event(layout.ORDER_CLOSED)
@@ -94,6 +97,17 @@ class FillsAreFair(Invariant):
             self._leave_level(order)
         self._leaves[order] = event.i64(layout.AMENDED_LEAVES)
 
+    @on_event(layout.ORDER_DELAYED)
+    def delayed(self, event: LogEvent) -> None:
+        """Note that an order waits. `TakersKeepTheirMakers` checks with whom it trades."""
+        if self.cluster.replay.venue.rules_version >= 6:
+            self._waiting.add(event.i64(layout.ORDER_ID))
+
+    @on_event(layout.DELAY_ENDED)
+    def delay_ended(self, event: LogEvent) -> None:
+        """Note that an order waits no more."""
+        self._waiting.discard(event.i64(layout.ORDER_ID))
+
     @on_event(layout.MARKET_STATE)
     def moved(self, event: LogEvent) -> None:
         """Forget the price of a market that is uncrossed, or called again."""
@@ -113,6 +127,16 @@ class FillsAreFair(Invariant):
         market, price = event.stream, event.i32(layout.FILL_PRICE)
         bids = event.i32(layout.FILL_TAKER_SIDE) != BID
         called = self._uncrossed.get(market)
+        if taker in self._waiting:
+            account, queue = (
+                self._resting[maker].account,
+                self._levels.get((market, bids, price), ()),
+            )
+            first = next((one for one in queue if self._resting[one].account == account), None)
+            self.require(
+                first == maker, f"order {maker} fills at {price} before its account's {first}"
+            )
+            return
         if called is None:
             best = self._check_first(market, maker, bids=bids)
             self.require(best == price, f"market {market} fills at {price} while {best} is there")

@@ -71,6 +71,7 @@ class TakersKeepTheirMakers(Invariant):
     """
 
     name = "takers keep their makers"
+    since_rules = 6
 
     def __init__(self, cluster: "Cluster") -> None:
         """Start with empty books."""
@@ -114,7 +115,9 @@ class TakersKeepTheirMakers(Invariant):
     @on_event(layout.ORDER_DELAYED)
     def delayed(self, event: LogEvent) -> None:
         """Add up what each owner offers within the order's limit."""
-        if self._rules < 6 or self._rules_changed_at == event.i64(layout.EVENT_LOG_INDEX):
+        if self._rules < self.since_rules or self._rules_changed_at == event.i64(
+            layout.EVENT_LOG_INDEX
+        ):
             return
         order, market = event.i64(layout.ORDER_ID), event.i32(layout.ORDER_MARKET)
         time_in_force, intent = divmod(event.i32(layout.DELAYED_INTENT), 1 << 16)

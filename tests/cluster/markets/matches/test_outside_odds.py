@@ -125,12 +125,13 @@ POLYMARKET = {
     "sportsMarketType": "moneyline",
     "closed": False,
     "acceptingOrders": True,
-    "gameStartTime": "2027-01-01 15:10:00+00",
-    "outcomes": '["Owls", "Foxes"]',
-    "outcomePrices": '["0.5", "0.5"]',
-    "bestBid": 0.49,
-    "bestAsk": 0.51,
+    "gameStartTime": "2026-11-03 00:30:00+00",
+    "outcomes": '["Hawks", "Pacers"]',
+    "outcomePrices": '["0.785", "0.215"]',
+    "bestBid": 0.78,
+    "bestAsk": 0.79,
 }
+"""The fields that matter of a real market, recorded in armaan-crypto/polysim-lab on GitHub."""
 PRICES = [{"name": "Draw", "price": 4}, {"name": "A/B", "price": 4}, {"name": "Owls", "price": 2}]
 ODDS_API = {
     "commence_time": at(0),
@@ -143,9 +144,9 @@ ODDS_API = {
 @pytest.mark.parametrize(
     ("example", "entry", "chances"),
     [
-        ("mlb", POLYMARKET, [(0.5, 0.5)]),
-        ("riot", POLYMARKET, [(0.5, 0.5)]),
-        ("riot", POLYMARKET | {"sportsMarketType": "map_handicap"}, []),
+        ("mlb", POLYMARKET, [(0.785, 0.215)]),
+        ("riot", POLYMARKET, [(0.785, 0.215)]),
+        ("riot", POLYMARKET | {"sportsMarketType": "totals"}, []),
         ("riot", POLYMARKET | {"bestBid": 0.01, "bestAsk": 0.99}, [()]),
         ("espn", ODDS_API, [(0.5, 0.25)]),
         ("espn", ODDS_API | {"bookmakers": []}, [()]),

@@ -18,6 +18,7 @@ from quorumbook.cluster.local.side_processes import found
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.node.domain.terms import Intent, MarketState, TimeInForce
 from tests.cluster.markets.test_up_markets import started
+from tests.support.league import League
 from tests.support.markets import USDC, serving
 from tests.support.sports import TOKEN, VARIABLES, Game, Provider, State, settings
 from tests.support.terminal import Terminal, settle
@@ -32,13 +33,14 @@ BUYING_SECONDS = 20
 
 
 @contextmanager
-def providing(provider: Provider) -> Iterator[str]:
+def providing(provider: Provider | League) -> Iterator[str]:
     """Serve a provider from a thread, and yield its address."""
     urls: list[str] = []
     ended = threading.Event()
 
     async def answer(request: web.Request) -> web.Response:
-        return provider.answer(request)
+        found = provider.answer(request)
+        return found if isinstance(found, web.Response) else web.json_response(found)
 
     async def serve() -> None:
         async with serving(answer) as url:
