@@ -99,6 +99,9 @@ _DATABASE: Final = """
 # QUORUMBOOK_HISTORY, if the database is not the SQLite file.
 EnvironmentFile=-/etc/quorumbook/history.env
 ReadWritePaths=-/var/lib/quorumbook/history"""
+_TRACING: Final = """
+# OTEL_EXPORTER_OTLP_ENDPOINT turns tracing on.
+EnvironmentFile=-/etc/quorumbook/tracing.env"""
 _LOW_PRIORITY: Final = """
 # A node comes first, also when memory runs out.
 IOSchedulingPriority=7
@@ -114,7 +117,7 @@ NODE: Final = ProgramKind(
     job="quorumbook",
     hung_seconds=60,
     after="time-sync.target",
-    unit="""
+    unit=f"""{_TRACING}
 # Wrong settings (2) and damage (70) need somebody who reads the log first.
 Restart=on-failure
 RestartPreventExitStatus=2 70
@@ -171,7 +174,7 @@ SETTLER: Final = ProgramKind(
     port_step=PORTS_PER_NODE,
     job="quorumbook-settler",
     after="quorumbook-node@%i.service quorumbook-signer.service",
-    unit="ReadWritePaths=/var/lib/quorumbook/settler-%i",
+    unit=f"ReadWritePaths=/var/lib/quorumbook/settler-%i{_TRACING}",
 )
 CLAIMER: Final = ProgramKind(
     name="claimer",
@@ -223,6 +226,18 @@ PUBLISHER: Final = ProgramKind(
     job="quorumbook-history",
     unit=_DATABASE,
 )
+EXPORTER: Final = ProgramKind(
+    name="exporter",
+    title="exporter of Parquet files",
+    page="exchange/parquet-pipeline.md",
+    command=f"history export fills {{data}}/exports/fills --follow {_SERVING}",
+    port=16,
+    job="quorumbook-history",
+    unit_options="$OPTIONS",
+    unit=f"""{_DATABASE}
+StateDirectory=quorumbook/exports
+StateDirectoryMode=0700""",
+)
 WEB: Final = ProgramKind(
     name="web",
     title="web process",
@@ -237,7 +252,7 @@ WEB: Final = ProgramKind(
     port_step=1,
     job="quorumbook-web",
     hung_seconds=60,
-    unit="""
+    unit=f"""{_TRACING}
 RestartSec=1s
 LimitNOFILE=65536
 # The second folder has the server key and the copy of keys and logins, the third a SQLite database.
@@ -401,7 +416,7 @@ OF_SETTLEMENT: Final = (CHAIN, SETTLER)
 OF_MARKETS: Final = (SCHEDULER, RESOLVER, MAKER)
 PROGRAMS: Final = (
     *(NODE, SIGNER, *OF_SETTLEMENT, CLAIMER, RECORDER, PUBLISHER, WEB, GRANTER, PAYER, BACKUP),
-    *(*OF_MARKETS, AUDIT, AGENT),
+    *(*OF_MARKETS, AUDIT, AGENT, EXPORTER),
 )
 """In the order of their start. A web process tells users of the claimer, and needs the database."""
 MARKETS_FOLDERS: Final = tuple(one.pattern for one in OF_MARKETS)

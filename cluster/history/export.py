@@ -18,6 +18,7 @@ import msgspec
 
 from quorumbook.client.history import History
 from quorumbook.client.history.records import FillRecord, PastOrder, StatementEntry, TradeRecord
+from quorumbook.cluster.history.parquet_files import code_names, require_parquet, write_parquet
 from quorumbook.cluster.output import csv_text
 from quorumbook.cluster.output.failure import DeploymentError
 
@@ -120,40 +121,20 @@ class ParquetOutput:
 
     def __init__(self, target: Path, record: type[Any], state: State) -> None:
         """Continue behind `state.size` files."""
-        try:
-            import pyarrow as pa
-            import pyarrow.parquet as pq
-        except ImportError as error:
-            raise DeploymentError(
-                "Parquet needs a library: pip install 'quorumbook[parquet]'"
-            ) from error
-        self._pa, self._pq = pa, pq
+        require_parquet()
+        self._record = record
         self._target = target
         self._draft = target.with_name(f"{target.name}.part")
         self._draft.mkdir(exist_ok=True)
         self._count = state.size
         for file in sorted(self._draft.glob("part-*.parquet"))[state.size :]:
             file.unlink()  # Of an export that was killed, or of another one.
-        self._schema = pa.schema(
-            [
-                (name, pa.timestamp("ns", tz="UTC") if name.endswith("_ns") else pa.int64())
-                for name in record._fields
-            ]
-        )
 
     def write(self, records: Sequence[Any]) -> int:
         """Write a file with these rows."""
-        columns = zip(*records, strict=True) if records else [[] for _ in self._schema]
-        arrays = [
-            self._pa.array(list(column), type=field.type)
-            for column, field in zip(columns, self._schema, strict=True)
-        ]
-        table = self._pa.Table.from_arrays(arrays, schema=self._schema)
         self._count += 1
-        file = self._draft / f"part-{self._count:05}.parquet"
-        self._pq.write_table(table, file, compression="zstd")
-        with file.open("rb") as written:
-            os.fsync(written.fileno())
+        names = {f"{field}_name": one for field, one in code_names(self._record, records).items()}
+        write_parquet(self._draft / f"part-{self._count:05}.parquet", self._record, records, names)
         return self._count
 
     def finish(self) -> None:
@@ -167,11 +148,13 @@ def export(
     target: Path,
     make_output: Callable[[State], Output],
     page_rows: int = PAGE_ROWS,
+    *,
+    await_window: Callable[[int], None] = lambda _until_ns: None,
 ) -> Iterator[Step]:
     """Write everything that is selected to `target`, and yield how far that is.
 
     An earlier export of the same, that was interrupted, is continued. Raises DeploymentError when
-    the target exists.
+    the target exists. `await_window` gets the window's end before any row is read, and may raise.
     """
     if target.exists():
         raise DeploymentError(f"{target} exists already; choose another name")
@@ -179,6 +162,7 @@ def export(
     rewinds = history.source().rewinds
     state = _state_of(state_file, selection, rewinds)
     selection = state.selection
+    await_window(selection.until_ns)
     output = make_output(state)
     record = KINDS[selection.kind]
     progress = _Progress(history.last_key(record), selection)

@@ -172,6 +172,9 @@ class Following:
         stream, now = self._streams[MARKET_DATA], time.monotonic()
         if not stream.is_live or not stream.is_empty or now - self._confirmed_at < CONFIRM_SECONDS:
             return 0
+        venue = self._streams[VENUE]
+        if not venue.is_live or not venue.is_empty:
+            return 0  # Exports take this feed's position for the end of the log at that time.
         self._confirmed_at = now
         return time.time_ns() - int(stream.freshness.age_seconds * 1e9)
 

@@ -380,6 +380,14 @@ groups:
           summary: "{{ if $labels.instance }}The recorder or publisher {{ $labels.instance }} does not answer{{ else }}No recorder writes the history{{ end }}"
           runbook_url: docs/on-call/history.md#when-it-is-behind
 
+      - alert: QuorumbookHistoryNotExported
+        expr: quorumbook_history_exporter_lag_seconds > 60
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The export to Parquet has been behind or failing for {{ $value | humanizeDuration }}"
+          runbook_url: docs/on-call/history.md#when-it-is-behind
+
       - alert: QuorumbookHistoryUnpublished
         expr: quorumbook_history_publisher_lag_seconds > 60
         for: 1m

@@ -42,7 +42,7 @@ from tests.support.terminal import Terminal, settle
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 NEEDS: Final = {
     "majority": ("node",),
-    "nodes": ("settler", "recorder", "web", "backup", "scheduler", "resolver", "maker"),
+    "nodes": ("settler", "recorder", "web", "backup", "scheduler", "resolver", "maker", "exporter"),
     "chain": ("settler", "claimer", "payer", "vault-audit"),
     "nats": ("publisher",),
     "web": ("agent",),
@@ -78,10 +78,11 @@ class Site:
         web = f"http://{LOCAL_HOST}:{programs.WEB.port_of(deployment.base_port)}"
         options = {
             programs.PUBLISHER: (nats,),
+            programs.EXPORTER: (),
             programs.AUDIT: ("--data", str(self.root)),
             programs.AGENT: ("--url", web),
         }
-        for (kind, more), port in zip(options.items(), free_ports(3), strict=True):
+        for (kind, more), port in zip(options.items(), free_ports(len(options)), strict=True):
             self.addresses[kind.name] = Endpoint(LOCAL_HOST, port)
             words = kind.words(data=self.root, metrics=self.addresses[kind.name])
             start(SideProcess(self.root / kind.name, (*words, *more)))

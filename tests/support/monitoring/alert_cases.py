@@ -243,6 +243,9 @@ CASES: Final[dict[str, Case]] = {
     "QuorumbookMakerDown": {f"up{{{_MAKER}}}": gauge(1, 0)},
     "QuorumbookMakerRejected": {f"quorumbook_maker_hindered_markets{{{_MAKER}}}": gauge(0, 3)},
     "QuorumbookHistoryStopped": {f"quorumbook_history_recording{{{_RECORDER}}}": gauge(1, 0)},
+    "QuorumbookHistoryNotExported": {
+        f"quorumbook_history_exporter_lag_seconds{{{_RECORDER}}}": gauge(1, 90)
+    },
     "QuorumbookHistoryUnpublished": {
         f"quorumbook_history_publisher_lag_seconds{{{_RECORDER}}}": gauge(1, 90)
     },

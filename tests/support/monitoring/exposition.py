@@ -14,6 +14,7 @@ from quorumbook.cluster.backups.metrics import BackupMetrics
 from quorumbook.cluster.backups.schedule import Periods, Schedule
 from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.granter import GranterStatus
+from quorumbook.cluster.history.exporter import Exporter
 from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.history.progress import Progress, PublisherProgress
 from quorumbook.cluster.markets.file import read_markets_file
@@ -75,6 +76,7 @@ def collectors(folder: Path) -> dict[str, list[Any]]:
             RecorderMetrics(Progress()),
             PublisherMetrics(PublisherProgress()),
         ],
+        "Exporters": [Exporter()],
         "Schedulers": [Scheduler(markets, unused, unused)],
         "Resolvers": [ResolverMetrics(ResolverStatus())],
         "The market maker": [MakerMetrics(MakerStatus())],
