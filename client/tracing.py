@@ -35,13 +35,19 @@ def trace_context(traceparent: str) -> Iterator[None]:
         _current.reset(token)
 
 
-def _frame_of(traceparent: str) -> bytes:
+def sampled_span(traceparent: str) -> tuple[bytes, bytes] | None:
+    """Return the trace ID and the span ID in a header; None if it is invalid or not sampled."""
     found = _TRACEPARENT.fullmatch(traceparent.strip())
     if found is None or (found["version"] == "00" and found["more"]):
-        return b""
+        return None
     if not int(found["flags"], 16) & _SAMPLED:
-        return b""
-    return encode_trace_context(bytes.fromhex(found["trace_id"]), bytes.fromhex(found["span_id"]))
+        return None
+    return bytes.fromhex(found["trace_id"]), bytes.fromhex(found["span_id"])
+
+
+def _frame_of(traceparent: str) -> bytes:
+    span = sampled_span(traceparent)
+    return encode_trace_context(*span) if span else b""
 
 
 def current_frame() -> bytes:

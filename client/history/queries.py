@@ -8,6 +8,8 @@ from pathlib import Path
 from typing import Any, Final, NamedTuple, Self, TypeVar
 
 from quorumbook.client.errors import ArgumentError
+from quorumbook.client.event_types.vault_events import BatchCut
+from quorumbook.client.history.batches import BatchTimes, read_batch_after, read_batch_times
 from quorumbook.client.history.books import levels_at
 from quorumbook.client.history.candles import (
     read_candles,
@@ -247,6 +249,38 @@ class History:
                 (recent, [account, ORDERS_SEARCHED - 1]),
             ]
         )
+
+    def find_order(self, order_id: int) -> PastOrder | None:
+        """Return an order of any account. This takes one look-up for each account."""
+        anybody = "account IN (SELECT account FROM history_accounts)"
+        return self._newest_order([(f"{anybody} AND order_id = ?", [order_id])])
+
+    def find_trade(self, fill_id: int, *, market: int = 0) -> TradeRecord | None:
+        """Return the trade with a fill ID. This reads the trades of one market, or (0) of all."""
+        order = Order(_EVENT_ORDER, oldest_first=False, cursor="")
+        where: _Where = [*_market_is(market), ("fill_id = ?", [fill_id])]
+        return next(iter(self._page(TradeRecord, "history_trades", where, order, 1).items), None)
+
+    def fills_of(
+        self, order: PastOrder, *, log_index: int = 0, limit: int = 100, cursor: str = ""
+    ) -> Page[FillRecord]:
+        """Return the fills of an order, the oldest first, in one log entry or (0) all."""
+        key = [order.account, order.market, order.order_id, int(EntryType.FILL)]
+        where: _Where = [("account = ? AND market = ? AND order_id = ? AND kind = ?", key)]
+        where += _period("stamp_ns", order.opened_ns, order.changed_ns + 1)
+        where += [("log_index = ?", [log_index])] if log_index else []
+        by_time = Order(_EVENT_ORDER, oldest_first=True, cursor=cursor)
+        return self._page(FillRecord, "history_entries", where, by_time, limit)
+
+    def batch_of(self, fill: FillRecord) -> BatchCut | None:
+        """Return the settlement batch that contains a fill; None until it is sealed."""
+        with self._reading() as transaction:
+            return read_batch_after(transaction, fill.log_index, fill.ordinal)
+
+    def batch_times(self, batch: BatchCut) -> BatchTimes:
+        """Return when a batch became posted, safe and final."""
+        with self._reading() as transaction:
+            return read_batch_times(transaction, batch)
 
     def _newest_order(self, where: _Where) -> PastOrder | None:
         order = Order(("order_id",), oldest_first=False, cursor="")

@@ -12,6 +12,7 @@ from quorumbook.cluster.chain import event_search, typed_data
 from quorumbook.cluster.chain.batch_sender import BatchSender
 from quorumbook.cluster.chain.conditions import Conditions, read_conditions
 from quorumbook.cluster.chain.funds import Funds, read_funds
+from quorumbook.cluster.chain.lookups.batch_transactions import BatchTransaction, find_transactions
 from quorumbook.cluster.chain.lookups.inbox_reader import InboxReader
 from quorumbook.cluster.chain.root_history import CHUNKS_AT_ONCE, RootHistory
 from quorumbook.cluster.chain.rpc_nodes import (
@@ -232,6 +233,12 @@ class Web3Chain:
             return await self._read(self._history.batches, first, last)
         # Not at a final block: an undo may have replaced batches since.
         return await self._nodes.ask("latest", lambda view: self._roots.batches(view, first, last))
+
+    async def transactions(self, sequences: Sequence[int]) -> dict[int, BatchTransaction]:
+        """Return the transactions that have settled some batches; none with an older vault."""
+        if not (await self._contract()).has_root:
+            return {}
+        return await self._nodes.run(find_transactions(self._settings.vault, sequences))
 
     async def chunks(self, hashes: Sequence[bytes]) -> list[bytes]:
         """Return the published chunks with these hashes."""

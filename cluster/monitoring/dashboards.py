@@ -13,6 +13,8 @@ class Query(NamedTuple):
 
     expression: str
     legend: str = _NODES
+    has_exemplars: bool = False
+    """Whether Grafana shows links to traces beside it."""
 
 
 class Panel(NamedTuple):
@@ -57,7 +59,9 @@ _LATENCY: Final = Panel(
     "Latency on the leader",
     "s",
     tuple(
-        Query(_quantile(part, "quorumbook_stage_seconds", "cluster", _TOTAL), name)
+        Query(
+            _quantile(part, "quorumbook_stage_seconds", "cluster", _TOTAL), name, has_exemplars=True
+        )
         for part, name in ((0.5, "median"), (0.99, "p99"), (0.999, "p99.9"))
     ),
     "From the first byte of the oldest command in a log entry until all its replies are written.",
@@ -278,10 +282,68 @@ _HISTORY_PAGE: Final = Dashboard(
     "",
 )
 
+
+def _summed(series: str, by: str) -> Query:
+    legend = " ".join("{{" + one + "}}" for one in by.split(", "))
+    return Query(f"sum by ({by}) (rate(quorumbook_{series}[{_RATE}]))", legend)
+
+
+def _web_latency(part: float) -> Query:
+    buckets = _summed("web_request_seconds_bucket", "method, path, le").expression
+    return Query(f"histogram_quantile({part}, {buckets})", "{{method}} {{path}}")
+
+
+_WEB_PAGE: Final = Dashboard(
+    "Web",
+    (
+        Panel("Ready processes", "none", (Query("sum(quorumbook_web_ready)"),), is_figure=True),
+        Panel("Latency, median", "s", (_web_latency(0.5),)),
+        Panel("Latency, p99", "s", (_web_latency(0.99),)),
+        Panel("Requests", "ops", (_summed("web_requests_total", "status"),)),
+        Panel("Errors", "ops", (_summed('web_requests_total{status=~"5.."}', "path, status"),)),
+        Panel(
+            "Refused by a client's quota", "ops", (_summed("web_quota_refusals_total", "quota"),)
+        ),
+        Panel("Refused by overload", "ops", (_summed("web_reads_refused_total", "instance"),)),
+    ),
+    "",
+)
+
+_PROVIDERS_PAGE: Final = Dashboard(
+    "Providers",
+    (
+        Panel(
+            "Calls",
+            "ops",
+            (_summed("chain_provider_calls_total", "provider"),),
+            "One call a second is 2.6 million a month.",
+        ),
+        Panel("Calls by program", "ops", (_summed("chain_provider_calls_total", "job"),)),
+        Panel(
+            "Programs for which it fails",
+            "none",
+            (Query("sum by (provider) (quorumbook_chain_provider_failing)", "{{provider}}"),),
+        ),
+        Panel(
+            "Programs for which it differs",
+            "none",
+            (Query("sum by (provider) (quorumbook_chain_provider_differs)", "{{provider}}"),),
+        ),
+        Panel(
+            "Wait of the oldest deposit",
+            "s",
+            (Query("quorumbook_settler_deposit_waiting_seconds"),),
+        ),
+    ),
+    "",
+)
+
 DASHBOARDS: Final = (
     _CLUSTER_PAGE,
     _TRADING_PAGE,
     _SETTLEMENT_PAGE,
     _MACHINE_PAGE,
     _HISTORY_PAGE,
+    _WEB_PAGE,
+    _PROVIDERS_PAGE,
 )

@@ -125,6 +125,7 @@ def _drawn(panel: Panel) -> dict[str, Any]:
                 "datasource": _SOURCE,
                 "expr": query.expression,
                 "legendFormat": query.legend,
+                **({"exemplar": True} if query.has_exemplars else {}),
             }
             for number, query in enumerate(panel.queries)
         ],

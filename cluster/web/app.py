@@ -52,6 +52,7 @@ from quorumbook.cluster.web.routes import (
     scores,
     series,
     session,
+    settlements,
     shares,
     statement,
     system,
@@ -67,6 +68,7 @@ _TOPICS: Final = (
     *(orders, order_checks, queue_positions, order_groups, shares),
     *(public, past_operations, past_orders, statement, account, approvals, money, relays),
     *(privacy, session, series, scores, leaderboard, play, devices, rewards),
+    settlements,
     *(requests, questions, members, webhook, public_record),
     *(access, breaks, catalogue_editing, development_wallet, operator, revenue, system),
 )

@@ -6,7 +6,12 @@ from collections.abc import Callable, Iterator
 from typing import Final
 
 from prometheus_client import CollectorRegistry, ProcessCollector
-from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.core import (
+    CounterMetricFamily,
+    GaugeMetricFamily,
+    HistogramMetricFamily,
+    Metric,
+)
 from prometheus_client.exposition import CONTENT_TYPE_PLAIN_0_0_4, generate_latest
 from prometheus_client.registry import Collector
 from starlette.requests import Request
@@ -16,10 +21,13 @@ from starlette.routing import Route
 from quorumbook.cluster.service.provider_metrics import ProviderMetrics
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.http_protocol import WebProtocol
+from quorumbook.node.telemetry.histogram import cumulative
 
 PREFIX: Final = "quorumbook_web"
 _FOR_ORDERS: Final = ("exchange", "accounts", "permissions")
 """The checks without which no order is accepted. With only others failing, trading goes on."""
+_DURATION_BUCKETS: Final = range(19, 35)
+"""From half a millisecond to 17 seconds."""
 _UNCACHED: Final = {"Cache-Control": "no-store"}
 _FORWARDED: Final = ("x-forwarded-for", "forwarded", "x-real-ip")
 
@@ -69,7 +77,7 @@ class WebMetrics(Collector):
         counts = {("", 500): 0, ("", 503): 0, **services.counters.requests}
         for (path, status), count in counts.items():
             requests.add_metric([path, str(status)], count)
-        yield requests
+        yield from (requests, self._durations())
         yield CounterMetricFamily(
             f"{PREFIX}_fast_path_requests",
             "Answers to HTTP requests that took the fast path",
@@ -102,6 +110,13 @@ class WebMetrics(Collector):
             used.add_metric([name], count)
             most.add_metric([name], limit)
         yield from (used, most)
+
+    def _durations(self) -> Metric:
+        text = "Time from a request's arrival to its answer"
+        family = HistogramMetricFamily(f"{PREFIX}_request_seconds", text, labels=["method", "path"])
+        for labels, one in self._services.counters.durations.items():
+            family.add_metric(labels, *cumulative(one.counts, one.total, 1e-9, _DURATION_BUCKETS))
+        return family
 
     def _of_shares(self) -> Iterator[Metric]:
         services = self._services

@@ -14,6 +14,7 @@ from picows.common import WSUpgradeResponse
 
 from quorumbook.cluster.service.memory import keep_freeing_memory
 from quorumbook.cluster.service.running import patiently
+from quorumbook.cluster.service.traces import exporting_traces
 from quorumbook.cluster.web.app import fast_endpoints, make_app
 from quorumbook.cluster.web.fairness.metering import metered_task
 from quorumbook.cluster.web.polymarket.sockets import ClobStreams
@@ -27,6 +28,7 @@ from quorumbook.cluster.web.stream.connection import headers_of
 from quorumbook.cluster.web.stream.handshake import Handshake
 from quorumbook.cluster.web.stream.hub import Hub
 from quorumbook.cluster.web.stream.trading_connection import TradingConnection
+from quorumbook.cluster.web.tracing import RequestTracer
 from quorumbook.node.watchdog import watching_loop
 
 PAGES: Final = Path(__file__).parent / "page" / "dist"
@@ -57,7 +59,10 @@ async def run(settings: WebSettings, ready: Callable[[str], None] = lambda _: No
     Returns True if it has ended because the cluster was restored: run it again.
     Raises OSError when the address is in use, ClientError for keys or a database that fail.
     """
-    return await serve(Services(settings), ready)
+    with exporting_traces("web", settings.listen) as exporter:
+        services = Services(settings)
+        services.tracer = RequestTracer(exporter) if exporter else None
+        return await serve(services, ready)
 
 
 async def serve(services: Services, ready: Callable[[str], None]) -> bool:

@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Coroutine, Iterable, Mapping
 from contextlib import suppress
 from functools import partial
@@ -45,6 +45,7 @@ from quorumbook.cluster.web.play import Play
 from quorumbook.cluster.web.retries import Retries, follow_orders
 from quorumbook.cluster.web.rewards import Rewards
 from quorumbook.cluster.web.settings import WebSettings, endpoint_of
+from quorumbook.cluster.web.tracing import RequestTracer
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
 from quorumbook.cluster.web.venue.chain import Chain
 from quorumbook.cluster.web.venue.exchange import Exchange
@@ -58,6 +59,7 @@ from quorumbook.cluster.web.venue.past import LIMITS as HISTORY_LIMITS
 from quorumbook.cluster.web.venue.past import Past
 from quorumbook.cluster.web.venue.pauses import Pauses
 from quorumbook.cluster.web.venue.queue_feed import follow_queues
+from quorumbook.node.telemetry.histogram import Histogram
 
 VAULT_SECONDS: Final = 10.0
 RECENT_EVENTS: Final = 500
@@ -75,6 +77,14 @@ class Counters:
         """Of those, how many took the fast path."""
         self.connections: Callable[[], int] = int
         """Returns how many are open, WebSockets included."""
+        self.durations: defaultdict[tuple[str, str], Histogram] = defaultdict(Histogram)
+        """In ns, by method and path."""
+
+    def count(self, method: str, path: str, status: int) -> None:
+        """Count the answer to the running request, with its duration."""
+        self.requests[path, status] += 1
+        if Meter.running is not None:
+            self.durations[method, path].observe(time.monotonic_ns() - Meter.running.began_ns)
 
 
 class Services:
@@ -133,6 +143,7 @@ class Services:
         self.admission: Final = Admission(settings, self.store, client.queries)
         self.chain: Final = Chain(settings.chain) if settings.chain else None
         self.latency: Final = RecentLatency()
+        self.tracer: RequestTracer | None = None
         self.counters: Final = Counters()
         self.shared_answers: Final = SharedAnswers(clock)
         self._vault: VaultRecord | None = None

@@ -46,6 +46,10 @@ class ChainSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Whether two providers must agree on a login. Of three or more, two always must."""
     deposits: Deposits = "final"
     """What the settlers have. With `fast`, the page tells users that trades can be undone."""
+    explorer: Annotated[str, Meta(pattern=r"^(https?://\S+)?$")] = ""
+    """A block explorer with pages at `/tx/HASH`. On Arbitrum, the default is Arbiscan."""
+    funding_url: Annotated[str, Meta(pattern=r"^(https://[\w.-]+([/?#]\S*)?)?$")] = ""
+    """A bridge or an on-ramp that the deposit form links to. `{address}` becomes the user's."""
 
     @property
     def deposit_wait(self) -> int:

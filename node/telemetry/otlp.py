@@ -42,6 +42,10 @@ class Span(NamedTuple):
     attributes: Attributes
     links: Sequence[Link] = ()
 
+    def spans(self) -> tuple["Span"]:
+        """Return itself, so that an exporter takes a single span as it takes a trace."""
+        return (self,)
+
 
 def encode_span(span: Span) -> bytes:
     """Return the field `spans` of ScopeSpans with one span."""

@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Iterable
+from contextlib import suppress
 from http.client import HTTPException, responses
 from typing import Final, Protocol
 
@@ -13,6 +14,7 @@ from quorumbook.node.telemetry.otlp import Attributes, Span, encode_request, enc
 _PATH: Final = "/v1/traces"
 _TIMEOUT_SECONDS: Final = 5.0
 _PREFIX: Final = "OTEL_EXPORTER_OTLP_"
+_RATIO: Final = "OTEL_TRACES_SAMPLER_ARG"
 _INSTALL: Final = "pip install 'quorumbook[opentelemetry]'"
 
 log = structlog.get_logger("traces")
@@ -40,6 +42,16 @@ def is_tracing_on(endpoint: str) -> bool:
     return bool(endpoint or _variable("ENDPOINT")) and not is_off
 
 
+def chosen_ratio(default: float) -> float:
+    """Return the part of all commands to trace. OpenTelemetry's variable overrides `default`."""
+    if text := os.environ.get(_RATIO, "").strip():
+        with suppress(ValueError):
+            if 0 <= float(text) <= 1:
+                return float(text)
+        log.warning("trace_variable_invalid", one_of=[_RATIO])
+    return default
+
+
 def open_sender(endpoint: str, resource: Attributes) -> Sender:
     """Return OpenTelemetry's exporter if it is installed, else a plain sender.
 
@@ -52,10 +64,14 @@ def open_sender(endpoint: str, resource: Attributes) -> Sender:
     try:
         from quorumbook.node.telemetry.opentelemetry_sender import OpenTelemetrySender  # noqa: PLC0415 - optional
     except ImportError as error:
+        names = {name for name in os.environ if name.startswith(_PREFIX)}
         if not url:
-            raise ValueError(f"{_PREFIX}ENDPOINT needs another package: {_INSTALL}") from error
-        if names := sorted(name for name in os.environ if name.startswith(_PREFIX)):
-            log.warning("trace_variables_ignored", variables=names, advice=_INSTALL)
+            url = os.environ.get(f"{_PREFIX}TRACES_ENDPOINT", "")
+            url = url or _variable("ENDPOINT").rstrip("/") + _PATH
+            if others := sorted(one for one in names if not one.endswith(("ENDPOINT", "PROTOCOL"))):
+                raise ValueError(f"{others[0]} needs another package: {_INSTALL}") from error
+        elif names:
+            log.warning("trace_variables_ignored", variables=sorted(names), advice=_INSTALL)
         return PlainSender(url, resource)
     return OpenTelemetrySender(url, resource)
 

@@ -6,7 +6,8 @@ from collections import deque
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final, NamedTuple
 
-from quorumbook.node.telemetry.otlp import INTERNAL, SPAN_ID_SIZE, TRACE_ID_SIZE, Link, Span
+from quorumbook.node.telemetry.otlp import INTERNAL, TRACE_ID_SIZE, Link, Span
+from quorumbook.node.telemetry.traced_fills import TracedFills, span_of_batch
 
 if TYPE_CHECKING:
     from quorumbook.node.engine.records.vault import Vault
@@ -17,7 +18,6 @@ if TYPE_CHECKING:
 MOST_LINKS: Final = 128
 """Links of one batch, as many as receivers usually take."""
 _BATCHES_KEPT: Final = 64
-_IDS_SIZE: Final = TRACE_ID_SIZE + SPAN_ID_SIZE
 
 
 class _SealedBatch(NamedTuple):
@@ -66,24 +66,32 @@ class TracedBatches:
         self._surroundings = surroundings
         self._commands: list[Link] = []
         self._sealed: deque[_SealedBatch] = deque(maxlen=_BATCHES_KEPT)
+        self._fills = TracedFills(surroundings)
         self._last = -1
         """The last batch that was seen sealed; -1 before the first look."""
 
-    def add(self, command: Link) -> None:
-        """Note a traced command that was executed."""
-        if len(self._commands) < MOST_LINKS:
+    def add(self, command: Link, order_id: int = 0) -> None:
+        """Note a traced command that was executed. An order belongs to the batches of its fills."""
+        if order_id:
+            self._fills.add(order_id, command)
+        elif len(self._commands) < MOST_LINKS:
             self._commands.append(command)
 
     def applied(self, venue: Venue) -> None:
         """Look whether the last log entry has sealed a batch, or shown that some are posted."""
         vault = venue.state.vault
+        for span in self._fills.spans(venue):
+            if vault and self._last != vault.sequence < int(span.attributes["quorumbook.batch"]):
+                self._seal(vault)  # This log entry has sealed a batch before the fill.
+            self._exporter.put(span)
+            self.add(Link(span.trace_id, span.parent))
         if vault is None:
             self._commands.clear()
             return
         if vault.sequence != self._last:
             self._seal(vault)
         while self._sealed and self._sealed[0].sequence <= vault.posted:
-            ids = self._surroundings.random_bytes(_IDS_SIZE)
+            ids = b"".join(span_of_batch(vault.chain_id, vault.address, self._sealed[0].sequence))
             now_ns = self._surroundings.wall_ns()
             self._exporter.put(BatchTrace(self._sealed.popleft(), ids, now_ns))
 

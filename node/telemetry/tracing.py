@@ -16,12 +16,14 @@ from quorumbook.node.domain.commands import COMMAND_SEQUENCE, FRAME_TYPE, RECORD
 from quorumbook.node.domain.replies import (
     REPLY_CODE,
     REPLY_LOG_INDEX,
+    REPLY_RESULT,
     REPLY_SEQUENCE,
     REPLY_SIZE,
 )
 from quorumbook.node.protocol.fields import field_i16, field_i32, field_i64
 from quorumbook.node.protocol.messages import CONTEXT_SIZE, CONTEXT_SPAN_ID, CONTEXT_TRACE_ID
 from quorumbook.node.telemetry.otlp import INTERNAL, SERVER, SPAN_ID_SIZE, TRACE_ID_SIZE, Link, Span
+from quorumbook.node.telemetry.trace_senders import chosen_ratio
 from quorumbook.node.telemetry.traced_batches import TracedBatches
 
 if TYPE_CHECKING:
@@ -35,6 +37,7 @@ TRACES_A_SECOND: Final = 200
 _SPACING_NS: Final = 1_000_000_000 // TRACES_A_SECOND
 _BURST_NS: Final = 20 * _SPACING_NS
 _NEVER: Final = 1 << 62
+_PLACING: Final = (CommandType.PLACE, CommandType.PLACE_WITH_TERMS, CommandType.REPLACE)
 _STAGES: Final = 4
 _QUORUM: Final = 2
 """The place of this stage."""
@@ -72,6 +75,8 @@ class CommandTrace(NamedTuple):
     replied_ns: int
     wall_ns: int
     """What to add to the other times to get ns since 1970."""
+    order_id: int = 0
+    """Of the order that the command has placed."""
 
     def spans(self) -> Iterator[Span]:
         """Yield a span for the command, and one below it for each stage."""
@@ -87,6 +92,7 @@ class CommandTrace(NamedTuple):
                 "quorumbook.sequence": self.sequence,
                 "quorumbook.log_index": self.log_index,
                 "quorumbook.code": Code(self.code).name,
+                **({"quorumbook.order": str(self.order_id)} if self.order_id else {}),
             },
         )
         if group is None:
@@ -144,6 +150,7 @@ class Tracer:
         self._stages = stages
         self._surroundings = surroundings
         self._now_ns = surroundings.monotonic_ns
+        sample_ratio = chosen_ratio(sample_ratio)
         self._interval = 1 / sample_ratio if sample_ratio else 0.0
         self._until_next = self._next_interval()
         self._room_at_ns = 0
@@ -214,7 +221,9 @@ class Tracer:
         span_id = self._surroundings.random_bytes(SPAN_ID_SIZE)
         group, log_index = self._stages.times(), field_i64(reply, REPLY_LOG_INDEX)
         self._stages.link(command.trace_id.hex(), wall_ns)
-        self.batches.add(Link(command.trace_id, span_id))
+        is_order = command.kind in _PLACING and field_i32(reply, REPLY_CODE) == Code.OK
+        order_id = field_i64(reply, REPLY_RESULT) if is_order else 0
+        self.batches.add(Link(command.trace_id, span_id), order_id)
         self._exporter.put(
             CommandTrace(
                 command,
@@ -227,6 +236,7 @@ class Tracer:
                 self._stored_at(log_index, group),
                 now_ns,
                 wall_ns - now_ns,
+                order_id,
             )
         )
 

@@ -51,7 +51,9 @@ def test_every_alert_rule_uses_metrics_that_exist(cluster: Terminal, tmp_path: P
 def test_every_dashboard_uses_metrics_that_exist(cluster: Terminal, tmp_path: Path) -> None:
     exposed = [*node_series(cluster), *program_series(tmp_path)]
 
-    assert [one for query in queries() for one in unmatched(query, exposed)] == []
+    # tests/cluster/web/test_order_traces.py has a web process for the others.
+    own = [query for query in queries() if "quorumbook_web_" not in query]
+    assert [one for query in own for one in unmatched(query, exposed)] == []
 
 
 def test_lost_majority_notifies_pager_and_chat_and_resolves_after_the_repair(

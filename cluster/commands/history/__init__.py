@@ -10,6 +10,7 @@ from quorumbook.cluster.commands.history import (
     revenue,
     roles,
     storage,
+    trace,
 )
 
 
@@ -27,6 +28,7 @@ def command() -> None:
 for one in (
     *queries.COMMANDS,
     revenue.revenue,
+    trace.trace,
     export.export,
     *recorder.COMMANDS,
     *storage.COMMANDS,

@@ -1,7 +1,7 @@
 """Sending the next batch to the vault, once enough replicas have signed what this one came to."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple, cast
 
@@ -87,6 +87,7 @@ class BatchSubmitter:
         """Whether the last step has settled a batch, and the next one is waiting."""
         self.late: Final = Lateness()
         """How long the next batch has been signed and is not on the chain."""
+        self.on_sent: Callable[[int, bytes], None] = lambda _sequence, _transaction: None
         self.sent = 0
         """How many batches were sent."""
         self.published_bytes = 0
@@ -245,6 +246,7 @@ class BatchSubmitter:
                 raise VaultRefusesAlarm(header.sequence, error.name) from error
             return None
         self.sent += 1
+        self.on_sent(header.sequence, transaction)
         return transaction
 
     async def _publish(self, chunks: Sequence[bytes]) -> None:

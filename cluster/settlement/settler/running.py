@@ -13,6 +13,7 @@ from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
 from quorumbook.cluster.service.running import until_stopped
+from quorumbook.cluster.service.traces import exporting_traces
 from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
 from quorumbook.cluster.settlement.settler.chain_checks import ChainChecks
@@ -21,6 +22,7 @@ from quorumbook.cluster.settlement.settler.replica_keys_copy import keep_replica
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.settlement.settler.stopper import Stopper
+from quorumbook.cluster.settlement.settler.transaction_log import TransactionLog
 from quorumbook.cluster.settlement.settler.venue_client import SdkVenueClient
 from quorumbook.cluster.settlement.signers.key_signers import open_signer, private_key
 from quorumbook.config import ConfigError, NodeConfig, SettlerConfig, fast_deposits, load_node
@@ -28,6 +30,7 @@ from quorumbook.config.settler import EVERY_MS
 from quorumbook.contracts.addresses import AddressError, parse_address
 from quorumbook.node.domain.identifiers import CLUSTER_ID_SIZE
 from quorumbook.node.membership.members_file import current_members
+from quorumbook.node.telemetry.trace_exporter import TraceExporter
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 
 _QUIET_LOOKS = 6
@@ -37,6 +40,11 @@ _log = structlog.get_logger()
 async def run(config: SettlerConfig) -> None:
     """Run a settler until SIGTERM or SIGINT. Raises SignerError, ConfigError, ClientError."""
     node = load_node(Path(config.node))
+    with exporting_traces("settler", str(node.number)) as exporter:
+        await _run(config, node, exporter)
+
+
+async def _run(config: SettlerConfig, node: NodeConfig, exporter: TraceExporter | None) -> None:
     signers = [await open_signer(one) for one in (config.signer, config.next_signer) if one]
     async with opened(config) as (chain, exchange):
         _check_deposits(config, chain)
@@ -61,6 +69,7 @@ async def run(config: SettlerConfig) -> None:
             checks=ChainChecks(chain),
             stopper=Stopper(partial(_stoppers_client, node, Path(config.stopper))),
             deposits=config.chain.deposits,
+            transactions=TransactionLog(chain, exporter),
         )
         price = GasPrice(lambda: chain.gas_price, config.chain.fee_max)
         metrics = SettlerMetrics(settler, _cluster_id(Path(node.data)), price)

@@ -32,6 +32,7 @@ from quorumbook.config.settler import Deposits
 
 if TYPE_CHECKING:
     from quorumbook.cluster.chain.lookups.inbox_reader import InboxReader
+    from quorumbook.cluster.settlement.settler.transaction_log import TransactionLog
 
 _log = structlog.get_logger()
 
@@ -85,6 +86,7 @@ class Settler:
         checks: ChainChecks | None = None,
         stopper: Stopper | None = None,
         deposits: Deposits = "final",
+        transactions: "TransactionLog | None" = None,
     ) -> None:
         """Sign with the one of `keys` that the vault accepts now.
 
@@ -113,6 +115,9 @@ class Settler:
         self.submitter: Final = BatchSubmitter(
             chain, exchange, self.verifier, addresses, self._pace.turn_s
         )
+        self._transactions: Final = transactions
+        if transactions is not None:
+            self.submitter.on_sent = transactions.note_sent
         self.proofs: Final = ProofCheck(chain, self.verifier)
         self._rotations: Final = RotationWatcher(chain, announcements)
         self._remote_signers: Final = [key for key in keys if isinstance(key, RemoteSigner)]
@@ -184,6 +189,8 @@ class Settler:
 
     async def _prove(self) -> None:
         await self.proofs.step(self.watcher.progress[0])
+        if self._transactions is not None:
+            await self._transactions.step(self.watcher.progress[0])
 
     async def _sign(self) -> None:
         others = [alarm for duty, alarm in self.alarms.items() if duty != "sign"]

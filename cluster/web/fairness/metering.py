@@ -6,7 +6,7 @@ processor clock around each step, so waiting costs a client nothing.
 
 import asyncio
 from collections.abc import Coroutine, Generator, Hashable
-from time import thread_time
+from time import monotonic_ns, thread_time
 from typing import Any, ClassVar, Final, TypeVar
 
 from quorumbook.cluster.web.fairness.processor import DEBT_SECONDS_MAX, ProcessorShare
@@ -30,7 +30,7 @@ _Result = TypeVar("_Result")
 class Meter:
     """Charges one request, or the subscriptions of one WebSocket, to a client."""
 
-    __slots__ = ("had_turn", "is_open", "processor", "share", "step_began", "wallet")
+    __slots__ = ("began_ns", "had_turn", "is_open", "processor", "share", "step_began", "wallet")
 
     running: ClassVar["Meter | None"] = None
     """The meter of the step that is running now."""
@@ -41,6 +41,7 @@ class Meter:
         self.processor = processor or share.processor
         self.wallet: Share | None = None
         """Of a wallet without an account. Its calls to the chain count for it and its address."""
+        self.began_ns = monotonic_ns()
         self.had_turn = False
         self.step_began = 0.0
         self.is_open = True

@@ -105,6 +105,10 @@ async def get_past_order(call: Call) -> RecordedOrder:
 
 
 async def _current(call: Call, find: Callable[[History], PastOrder | None]) -> RecordedOrder:
+    return _shown(await current_order(call, find))
+
+
+async def current_order(call: Call, find: Callable[[History], PastOrder | None]) -> PastOrder:
     """Return an order once the history has caught up: a bot takes 404 for "never placed"."""
     past = call.services.past
     needed = (await call.services.exchange.client.queries.status(linearizable=True)).log_index
@@ -114,7 +118,7 @@ async def _current(call: Call, find: Callable[[History], PastOrder | None]) -> R
             found = await past.ask_if_recorded(find)
             if found is None:
                 raise not_found("order")
-            return _shown(found)
+            return found
     raise refused("history_behind", "the history has not recorded the newest orders yet")
 
 

@@ -25,6 +25,7 @@ from quorumbook.cluster.web.login.logins import cookie_of
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Caller, Operation, Weight
 from quorumbook.cluster.web.serving.request_input import RequestInput, read_body
+from quorumbook.cluster.web.tracing import RequestTracer
 
 Headers = list[tuple[bytes, bytes]]
 _KEY: Final = re.compile(rb"[!-~]{1,64}")
@@ -35,6 +36,7 @@ _BEFORE_ORDERS: Final = re.compile(
 """Reads without a login that clients need to sign an order or a cancel. They never queue."""
 _IN_USDC: Final = re.compile(r"\w+ /(forkast|polymarket)/.*|POST /v1/(deposit|relay|withdrawal).*")
 """Not with play money. The formats of other exchanges would call it USDC."""
+_ID_LENGTH_MAX: Final = 66
 _JSON: Final = b"application/json"
 HEADERS: Final = [
     (b"content-type", _JSON),
@@ -132,7 +134,7 @@ class Endpoint:
             public = Content(content)
             await public.prepare(headers, next_turn)
             status, content = public.for_request(headers, extra)
-        services.counters.requests[operation.path, status] += 1
+        services.counters.count(operation.method, operation.path, status)
         return status, content
 
     def identify(
@@ -191,11 +193,13 @@ class Endpoint:
             Meter.running.processor.charge(REFUSAL_SECONDS)
         if status == 413:
             extra.append((b"connection", b"close"))  # The rest of the body is not read.
-        self.services.counters.requests[self.operation.path, status] += 1
+        self.services.counters.count(self.operation.method, self.operation.path, status)
         return status, content
 
     async def _call(self, call: Call, arguments: Mapping[str, Any]) -> bytes:
-        if self._is_write and b"traceparent" in call.headers:
+        if self._is_write and self.services.tracer is not None:
+            answer = await self._traced(self.services.tracer, call, arguments)
+        elif self._is_write and b"traceparent" in call.headers:
             with trace_context(call.headers[b"traceparent"].decode("latin-1")):
                 answer = await self.operation.handler(call, **arguments)
         else:
@@ -203,6 +207,27 @@ class Endpoint:
         if not self._is_write:
             await end_long_step()  # A long answer is encoded in a step of its own.
         return answer if type(answer) is bytes else _encode(answer)
+
+    async def _traced(
+        self, tracer: RequestTracer, call: Call, arguments: Mapping[str, Any]
+    ) -> object:
+        operation, account = self.operation, call.caller.account
+        call.span = span = tracer.begin(call.headers.get(b"traceparent", b""), account)
+        if span is None:
+            return await operation.handler(call, **arguments)
+        facts = span.attributes
+        facts |= {"http.request.method": operation.method, "http.route": operation.path}
+        facts["quorumbook.account"] = account
+        if "order_id" in call.path:
+            facts["quorumbook.order"] = str(call.path["order_id"])[:_ID_LENGTH_MAX]
+        waited_ns = time.monotonic_ns() - Meter.running.began_ns if Meter.running else 0
+        with span.running(f"{operation.method} {operation.path}", waited_ns):
+            try:
+                return await operation.handler(call, **arguments)
+            except Exception as error:
+                known = problem_of(error) if isinstance(error, ClientError) else error
+                facts["error.type"] = known.code if isinstance(known, Problem) else "internal_error"
+                raise
 
     def _check(self, caller: Caller, headers: Mapping[bytes, bytes]) -> None:
         """Raise Problem unless the caller may do this."""

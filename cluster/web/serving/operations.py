@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, Final, TypeVar, get_type_hints
 from quorumbook.cluster.web.fairness.shares import Quota
 from quorumbook.cluster.web.http.callers import Access, Caller, Weight
 from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.web.tracing import RequestSpan
 
 if TYPE_CHECKING:
     from quorumbook.cluster.web.services import Services
@@ -52,6 +53,8 @@ class Call:
     """The other end of the connection: a proxy, or the client itself."""
     turn: "Turn | None" = None
     """Of a request on a WebSocket, whose commands keep their order."""
+    span: RequestSpan | None = None
+    """Of a request that is traced."""
 
     @property
     def account(self) -> int:

@@ -109,7 +109,7 @@ class SharedEndpoint(Endpoint):
         by_origin = bool(services.settings.cors_origins)
         await content.prepare(headers, next_turn)
         status, answer = content.for_request(headers, extra, by_origin=by_origin)
-        services.counters.requests[path, status] += 1
+        services.counters.count(self.operation.method, path, status)
         return status, answer
 
     async def _charge_owner(

@@ -133,7 +133,7 @@ class Trader:
         else:
             if self._on_disconnect is not None and isinstance(command, StreamPlace):
                 self._on_disconnect.note_placed(turn, command.order, content)
-            services.counters.requests[path, 200] += 1
+            services.counters.count("WS", path, 200)
             self._peer.send_soon(_ANSWER % (encode(command.id), content))
         finally:
             meter.is_open = False

@@ -61,6 +61,8 @@ async def place_order(
         outcome = await act(call, partial(_send, account, order), order)
     except RejectedError as error:
         outcome = error
+    if call.span is not None:
+        call.span.note_order(order.market, outcome.result if isinstance(outcome, Reply) else None)
     if isinstance(outcome, ClientError) or not outcome.is_waiting:
         return await _answer(earlier, order, outcome)
     await asyncio.sleep(outcome.delay_ns / 1e9)
@@ -90,7 +92,10 @@ async def place_orders(
     for order in new:
         earlier.note_sent(order)
     outcomes = await act_many(call, lambda entry: entry.place_many(new, account=account), new)
-    pairs = zip(new, outcomes, strict=True)
+    pairs = list(zip(new, outcomes, strict=True))
+    if call.span is not None:
+        for order, reply in pairs:
+            call.span.note_order(order.market, reply.result if isinstance(reply, Reply) else None)
     results = [await _or_problem(_answer(earlier, *both)) for both in pairs]
     if _may_wait(call.services.exchange.client.orders):
         results = await asyncio.gather(*map(partial(_with_delay, call), new, results))

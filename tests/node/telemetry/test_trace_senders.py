@@ -86,11 +86,13 @@ def test_otel_variables_are_reported_when_the_exporter_is_not_installed(
 ) -> None:
     uninstall_exporter(monkeypatch)
     monkeypatch.setenv("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.endpoint)
-    with pytest.raises(ValueError, match=r"quorumbook\[opentelemetry\]"):
-        open_sender("", RESOURCE)
+    open_sender("", RESOURCE).send()  # The address alone needs no package.
     with capture_logs() as logs:
         open_sender(receiver.endpoint, RESOURCE)
     assert logs[0]["variables"] == ["OTEL_EXPORTER_OTLP_ENDPOINT"]
+    monkeypatch.setenv("OTEL_EXPORTER_OTLP_HEADERS", "Authorization=token")
+    with pytest.raises(ValueError, match=r"HEADERS .*quorumbook\[opentelemetry\]"):
+        open_sender("", RESOURCE)
 
 
 def test_otel_variables_turn_tracing_on_and_off(monkeypatch: pytest.MonkeyPatch) -> None:
