@@ -58,3 +58,9 @@ def must_agree(count: int, *, is_wanted: bool = False) -> bool:
     if not is_set and value not in {"", "0", "false", "no", "off"}:
         raise ConfigError(AGREE_VARIABLE, "Expected 1 or 0")
     return count >= ADVISED or (count > 1 and (is_wanted or is_set))
+
+
+def opinions(urls: Sequence[str]) -> int:
+    """Return how many companies a compared list asks; 1 if one of them could agree with itself."""
+    companies = [company(url) for url in independent(provider_urls(" ".join(urls)))]
+    return len(companies) if len(set(companies)) == len(companies) else 1

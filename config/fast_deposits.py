@@ -18,5 +18,5 @@ def obstacle(chain_id: int, providers: int) -> str:
     if chain_id not in _CHAINS:
         return f"fast deposits are only for Arbitrum One and test chains, not for chain {chain_id}"
     if providers <= 1:
-        return "fast deposits need two chain providers that must agree, or better three"
+        return "fast deposits need two or three providers that must agree, each of another company"
     return ""

@@ -5,6 +5,8 @@ from typing import Final, NamedTuple
 _FEE_STEP_PERCENT: Final = 125
 _RAISED_MAX: Final = 10
 """Without a limit on fees, a replacement offers at most this many times the usual offer."""
+_NEGLIGIBLE_TIP: Final = 100_000
+"""Half a percent of Arbitrum's usual price, and room for about 50 replacements."""
 _LEAST_TIP: Final = 1
 """Some nodes refuse a tip of 0. It is a constant, because one provider may invent the base fee."""
 
@@ -27,3 +29,8 @@ def usual_offer(base_fee: int, tip: int, limit: int | None) -> tuple[GasPrice, i
     fee_max = _RAISED_MAX * doubled if limit is None else limit
     fee = max(base_fee + tip, min(doubled, fee_max))
     return GasPrice(fee, min(fee, max(tip, _LEAST_TIP))), fee_max
+
+
+def highest_tip(agreed: int) -> int:
+    """Return the limit on the tip of replacements. One provider can call each offer too low."""
+    return max(_RAISED_MAX * agreed, _NEGLIGIBLE_TIP)

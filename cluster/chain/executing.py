@@ -1,8 +1,10 @@
 """Sends the transactions of a command, and waits until blocks have them."""
 
+import re
 import time
 from collections.abc import Sequence
 from typing import Final
+from weakref import WeakKeyDictionary
 
 from eth_account.signers.local import LocalAccount
 from web3 import Web3
@@ -20,8 +22,11 @@ from quorumbook.contracts.json_rpc import NodeError
 
 RECEIPT_SECONDS: Final = 120
 UNCONFIRMED_SECONDS: Final = 10
-"""The wait for a transaction that no provider has accepted."""
+"""The wait for a transaction whose nonce is used, or that its account cannot pay for."""
 _PAUSE_SECONDS: Final = 0.5
+_LASTING: Final = re.compile("nonce (is )?too low|oldnonce|insufficient funds", re.IGNORECASE)
+_used_nonces: Final = WeakKeyDictionary[Web3, dict[str, int]]()
+"""By connection and account, because a command may call `execute` several times."""
 
 
 def execute(web3: Web3, sender: LocalAccount, transactions: Sequence[Transaction]) -> list[Receipt]:
@@ -31,10 +36,13 @@ def execute(web3: Web3, sender: LocalAccount, transactions: Sequence[Transaction
     """
     # A person's key may have pending transactions of other programs.
     own, chain_id = Sender(sender, replaces=False), web3.eth.chain_id
+    used = _used_nonces.setdefault(web3, {})
+    own.used_nonces = used.get(own.address, 0)
     receipts: list[Receipt] = []
     try:
         while left := transactions[len(receipts) :]:
             receipts += _send_some(web3, own, chain_id, left[:IN_FLIGHT_MAX])
+            used[own.address] = own.used_nonces
             for one, receipt in zip(transactions, receipts, strict=False):
                 if not receipt.succeeded:
                     who = one.to or "the constructor"
@@ -68,10 +76,9 @@ def _send_some(
     try:
         sent = run(sender.send(chain_id, transactions), web3)
     except UnknownOutcomeError as error:
+        seconds = UNCONFIRMED_SECONDS if _LASTING.search(str(error)) else RECEIPT_SECONDS
         try:  # A provider may have passed them on, and lost only its answer.
-            return _await_all(
-                web3, sender, sender.pending, min(UNCONFIRMED_SECONDS, RECEIPT_SECONDS)
-            )
+            return _await_all(web3, sender, sender.pending, min(seconds, RECEIPT_SECONDS))
         except UnknownOutcomeError:
             raise error from None
     return _await_all(web3, sender, sent, RECEIPT_SECONDS)

@@ -14,7 +14,7 @@ from quorumbook.cluster.chain.http_provider import HttpProvider
 from quorumbook.cluster.chain.steps import Steps, run_async
 from quorumbook.cluster.chain.vault_chain import ChainError, Depth, RefusedError, UnconfirmedError
 from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.config.chain_providers import provider_urls
+from quorumbook.config.chain_providers import opinions, provider_urls
 from quorumbook.contracts.json_rpc import Answer, NodeError
 from quorumbook.contracts.providers import comparison
 from quorumbook.contracts.providers.provider_list import ProviderList
@@ -144,6 +144,8 @@ class RpcNodes:
             raise ChainError("no address of a node is configured")
         self.chain_id: Final = chain_id
         self.providers: Final = ProviderList(" ".join(urls), chain_id, agree=agree)
+        self.opinions: Final = opinions(urls) if self.providers.compares else 1
+        """With more than 1, an answer that `needs_two` comes from two companies."""
         if self.providers.compares:
             self._nodes = [RpcNode(self.providers, timeout_s, logs_range, needs_two=needs_two)]
             self._confirming = [RpcNode(self.providers, timeout_s, logs_range, needs_two=True)]

@@ -28,7 +28,7 @@ from quorumbook.cluster.chain.steps import (
     result_of,
 )
 from quorumbook.cluster.chain.vault_chain import ChainError, GasTooExpensiveError, RefusedError
-from quorumbook.contracts.gas_price import GasPrice, usual_offer
+from quorumbook.contracts.gas_price import GasPrice, highest_tip, usual_offer
 from quorumbook.contracts.json_rpc import NodeError
 
 IN_FLIGHT_MAX: Final = 50
@@ -36,6 +36,7 @@ IN_FLIGHT_MAX: Final = 50
 _GAS_SPARE: Final = 5
 """A fifth more than the estimate: other transactions in between may change the cost."""
 _LEAST_GAS: Final = 21_000
+_LAG_TRIES: Final = 20
 _HASHES_KEPT: Final = 10
 _FIRST_PAUSE_S: Final = 0.05
 _PAUSE_MAX_S: Final = 1.0
@@ -106,6 +107,7 @@ class _Terms(NamedTuple):
 
     balance: int
     fee_max: int
+    tip_max: int
     reserve: Reserve
 
 
@@ -131,9 +133,11 @@ class Sender:
         self._replaces: Final = replaces
         self.data_price = 0
         """What the fee for data added to each unit of gas at the last attempt, in wei."""
+        self.used_nonces = 0
+        """According to the receipts since the last call of `send`."""
         self._chain_id = 0
         self._in_flight: dict[int, _InFlight] = {}
-        self._terms = _Terms(0, 0, len)
+        self._terms = _Terms(0, 0, 0, len)
         self._signed_at, self._resend_s = 0.0, RESEND_S
 
     @property
@@ -174,13 +178,15 @@ class Sender:
             ("eth_maxPriorityFeePerGas", []),
             ("eth_getBlockByNumber", ["latest", False]),
         ]
-        first = number_of(count)
+        first = yield from self._after_lag(number_of(count))
         self._in_flight = {nonce: one for nonce, one in self._in_flight.items() if nonce >= first}
         gas = yield from self._gas(transactions)
         base_fee = int(result_of(block)["baseFeePerGas"], 16)
         limit = yield from self._limit(transactions, sum(least for _, least in gas), base_fee)
         usual, fee_max = usual_offer(base_fee, number_of(tip), limit)
-        terms = self._terms = _Terms(number_of(balance), fee_max, reserve)
+        terms = self._terms = _Terms(
+            number_of(balance), fee_max, highest_tip(number_of(tip)), reserve
+        )
         self._resend_s = RESEND_S
         attempts = [
             self._outbidding(_Attempt(nonce, one, *limits, usual), terms)
@@ -192,6 +198,17 @@ class Sender:
             if attempt.nonce not in sent:
                 sent[attempt.nonce] = yield from self._send_alone(attempt, terms)
         return dict(sorted(sent.items()))
+
+    def _after_lag(self, count: int) -> Steps[int]:
+        """Ask again for a nonce that a receipt shows as used. If it stays, its block is gone."""
+        for _ in range(_LAG_TRIES):
+            if count >= self.used_nonces:
+                break
+            yield Pause(_PAUSE_MAX_S / 2)
+            (answer,) = yield [("eth_getTransactionCount", [self.address, "latest"])]
+            count = number_of(answer)
+        self.used_nonces = 0
+        return count
 
     def receipts(self, nonces: Sequence[int] = (), seconds: float = 0) -> Steps[list[Receipt]]:
         """Return each receipt of this sender's transactions once.
@@ -209,6 +226,7 @@ class Sender:
             pause = min(1.5 * pause, _PAUSE_MAX_S)
         for one in found:  # Only now, so that a failed request loses none.
             del self._in_flight[one.nonce]
+            self.used_nonces = max(self.used_nonces, one.nonce + 1)
         return found
 
     def succeeded(self, transaction: str) -> Steps[bool | None]:
@@ -238,16 +256,20 @@ class Sender:
             return
         self._signed_at = time.monotonic()
         self._resend_s = min(2 * self._resend_s, _RESEND_MAX_S)
-        with suppress(NodeError, RefusedError):
+        first = base_fee = 0
+        with suppress(NodeError):
             count, block = yield [
                 ("eth_getTransactionCount", [self.address, "latest"]),
                 ("eth_getBlockByNumber", ["latest", False]),
             ]
             first, base_fee = number_of(count), int(result_of(block)["baseFeePerGas"], 16)
+        # A call that would now revert is not sent: somebody else may have made it meanwhile.
+        with suppress(NodeError, RefusedError):
             for nonce in sorted(one for one in self._in_flight.keys() & nonces if one >= first):
                 attempt = self._in_flight[nonce].attempt
-                # This also saves the gas of a call that somebody else has made meanwhile.
-                (limits,) = yield from self._gas([attempt.transaction])
+                limits = attempt.gas, attempt.least_gas
+                with suppress(NodeError):
+                    (limits,) = yield from self._gas([attempt.transaction])
                 yield [self._sign(self._repriced(attempt, base_fee, *limits))[1]]
 
     def _repriced(self, last: _Attempt, base_fee: int, gas: int, least_gas: int) -> _Attempt:
@@ -402,7 +424,7 @@ class Sender:
                 "data": transaction.data,
                 "gas": gas,
                 "maxFeePerGas": offer.fee,
-                "maxPriorityFeePerGas": offer.tip,
+                "maxPriorityFeePerGas": min(offer.tip, self._terms.tip_max),
             }
         )
         name, last = signed.hash.to_0x_hex(), self._in_flight.get(nonce)

@@ -54,7 +54,7 @@ from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.play_money import require_no_play_money
 from quorumbook.cluster.venue.roles import RULES
 from quorumbook.config import Endpoint, fast_deposits
-from quorumbook.config.chain_providers import independent, provider_urls
+from quorumbook.config.chain_providers import opinions, provider_urls
 from quorumbook.config.settler import EVERY_MS
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
@@ -298,7 +298,7 @@ def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
     with chain_failures_explained():
         chain_id, fee_owner = wallet.look_at_vault(wish.chain, wish.vault)
     _check_providers(wish.chain, is_new=True)
-    obstacle = fast_deposits.obstacle(chain_id, len(independent(provider_urls(wish.chain))))
+    obstacle = fast_deposits.obstacle(chain_id, opinions([wish.chain]))
     if wish.deposits == "fast" and obstacle:
         raise DeploymentError(obstacle)
     for number, signer in zip(deployment.voters, wish.signers, strict=True):

@@ -247,13 +247,27 @@ class RemovedEntryAlarm(Alarm):
         advice = (
             "Two providers agree on that, so the exchange must stay halted"
             if is_confirmed
-            else "Only one provider was asked. If another agrees, run `quorumbook pause halted`"
+            else "That is not proven yet. If another provider agrees, run `quorumbook pause halted`"
         )
         super().__init__(
             f"the chain has removed or changed the inbox up to entry {index}, which the exchange "
             f"has credited. {advice}. `quorumbook settlement repair` names the next steps"
         )
         self.is_confirmed = is_confirmed
+
+
+class UncheckedCreditAlarm(Alarm):
+    """No two providers say whether the chain still has a fast deposit."""
+
+    name = "credit_unchecked"
+    is_certain = True
+
+    def __init__(self, index: int) -> None:
+        super().__init__(
+            f"entry {index} of the inbox is credited and may not be final, and no two providers "
+            "agree whether the chain still has it. Repair them: `quorumbook doctor`. If all "
+            "settlers say so, check with other providers: `quorumbook settlement repair`"
+        )
 
 
 class CannotHaltAlarm(Alarm):

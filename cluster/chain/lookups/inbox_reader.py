@@ -37,7 +37,7 @@ class InboxReader:
         self._history: Final = history
         self.place: Final = nodes.chain_id, bytes.fromhex(vault[2:])
         """The chain's ID and the vault's address."""
-        self.compares: Final = nodes.providers.compares
+        self.opinions: Final = nodes.opinions
 
     async def peek_progress(self) -> tuple[int, int]:
         """Return the vault's last batch and its number of entries, in the newest block."""

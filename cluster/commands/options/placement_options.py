@@ -29,7 +29,7 @@ from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.play_money import DEFAULT_CURRENCY
 from quorumbook.config import fast_deposits
-from quorumbook.config.chain_providers import independent, provider_urls
+from quorumbook.config.chain_providers import opinions, provider_urls
 from quorumbook.config.settler import is_http_address
 from quorumbook.contracts.addresses import checksummed, parse_address
 
@@ -239,7 +239,7 @@ class PlacementOptions:
         if not all(map(is_http_address, urls)):  # They may contain keys, and are not repeated.
             raise DeploymentError("QUORUMBOOK_RPC must have addresses with http:// or https://")
         is_fast = self.deposits == "fast"
-        if is_fast and (obstacle := fast_deposits.obstacle(self.chain_id, len(independent(urls)))):
+        if is_fast and (obstacle := fast_deposits.obstacle(self.chain_id, opinions(urls))):
             raise DeploymentError(obstacle)
         return Vault(checksummed(parse_address(self.vault)), self.chain_id, urls, is_fast)
 

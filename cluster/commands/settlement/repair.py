@@ -34,6 +34,10 @@ if TYPE_CHECKING:
     from quorumbook.cluster.settlement.procedures.removed_deposits import InboxInBlock
 
 _PAGE: Final = "docs/on-call/removed-deposit.md"
+_NOT_HALTED: Final = (
+    "These providers do not show a credited deposit, but may only lag. If settlers alarm "
+    "other_history, or this stays so for a minute, run `quorumbook pause halted`"
+)
 
 
 @click.command("repair", short_help="guide the repair after the chain has removed a deposit")
@@ -84,9 +88,7 @@ def repair(
             resume = ["To end the halt, two operators run `quorumbook pause none`."] * is_halted
             return Result({"next": "nothing"}, "The chain has every credited deposit.", *resume)
         if not is_halted:
-            return _next(
-                "halt", "The chain lacks a credited deposit. Run `quorumbook pause halted`"
-            )
+            return _next("halt", _NOT_HALTED)
         is_decided = final.refutes(*credited)
         choice = KeyChoice(key, unverified, data)
         lost = _find_credit(store, choice, scratch, final if is_decided else latest)
@@ -147,7 +149,7 @@ def _restore_steps(lost: "LostCredit", store: str, vault: str) -> Result:
         {"next": "restore", "to_index": index, "undone_since_ns": lost.stamp_ns},
         f"The deposit that was credited at {at_text(lost.stamp_ns)} can never return. A restore "
         f"undoes all commands since then. Next, as {_PAGE} explains:",
-        "  1. Stop all programs of the exchange.",
+        "  1. Let the other operators run this command too. Then stop all programs.",
         "  2. On each signer's machine, as the signer's user:",
         f"       quorumbook settlement forget --vault {vault} --record SIGNED.DB",
         "  3. Restore the exchange. If `launch` has made it:",

@@ -204,15 +204,15 @@ class ChainWatcher:
             self._told_progress = progress
 
     def has_unreported(self, state: VaultRecord, count: int) -> bool:
-        """Return whether the venue would take a report that was not sent recently."""
-        last = min(count, state.inbox_cursor + INBOX_AHEAD)
-        return last > state.inbox_cursor and last not in self._told
+        """Return whether there is a next entry, which was not reported recently."""
+        return count > state.inbox_cursor and state.inbox_cursor + 1 not in self._told
 
     async def report_entries(
         self,
         state: VaultRecord | None,
         count: int,
         read: Callable[[int, int], Awaitable[list[Entry]]],
+        at_once: int = INBOX_AHEAD,
     ) -> None:
         """Report the entries that the venue has not processed, as fast as a majority does.
 
@@ -235,10 +235,11 @@ class ChainWatcher:
                 self._told = {
                     one.entry: one.hash for one in await self._exchange.reported_entries()
                 }
-            ahead = entries[:INBOX_AHEAD]
+            ahead = entries[:at_once]
+            _check_history(state, ahead[:1])  # Others may have credited another entry meanwhile.
             new = [entry for entry in ahead if self._told.get(entry.index) != entry.hash]
             await asyncio.gather(*(self._tell_entry(entry) for entry in new))
-            if count - state.inbox_cursor <= INBOX_AHEAD or clock() > until:
+            if count - state.inbox_cursor <= at_once or clock() > until:
                 return
             await asyncio.sleep(_LOOK_S)
             state = await self._exchange.state()

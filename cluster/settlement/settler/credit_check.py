@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.settlement.alarms import RemovedEntryAlarm
+from quorumbook.cluster.settlement.alarms import RemovedEntryAlarm, UncheckedCreditAlarm
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
 if TYPE_CHECKING:
@@ -14,6 +14,9 @@ if TYPE_CHECKING:
 
 CLOCK_MARGIN_S: Final = 10.0
 """By so much, the chain's clock may be ahead of this machine's."""
+LAG_BLOCKS_MAX: Final = 480
+"""A list drops a provider that lags by over a minute, at up to 8 blocks a second."""
+UNCHECKED_S_MAX: Final = 30.0
 _FINALITY_LOOKS: Final = 30
 """Only one of so many looks asks whether the entry has become final."""
 
@@ -28,33 +31,44 @@ class _Credit:
     block: int | None = None
     """A block that had it."""
     looks: int = 0
+    missed_in: int | None = None
+    """The first block that lacked it since then."""
     is_removed: bool = False
+    is_proven: bool = False
+    """Whether lag cannot explain the removal, even if this machine's clock is wrong."""
     is_final: bool = False
 
-    def is_refuted_by(self, found: "InboxHash") -> bool:
-        """Return whether lag cannot explain a block without this entry.
-
-        One lagging provider can make the agreed block an old one. So a shorter inbox counts only
-        in a block that is no older than one that had the entry, or was made after the credit.
-        """
-        return (
+    def compare(self, found: "InboxHash") -> None:
+        """Judge one block. A single lagging provider can make the agreed block an old one."""
+        if found.hash == self.hash:
+            self.block, self.missed_in = found.block, None
+            self.is_removed = self.is_proven = False
+            return
+        self.missed_in = found.block if self.missed_in is None else self.missed_in
+        is_newer = found.seconds > self.known_since + CLOCK_MARGIN_S
+        self.is_proven |= (
             any(found.hash)
             or (self.block is not None and found.block >= self.block)
-            or found.seconds > self.known_since + CLOCK_MARGIN_S
+            or (is_newer and found.block > self.missed_in + LAG_BLOCKS_MAX)
         )
+        self.is_removed |= self.is_proven or is_newer
 
 
 class CreditCheck:
     """A task of its own, so that no other alarm or slow request delays it."""
 
-    def __init__(self, inbox: "InboxReader", exchange: VenueClient) -> None:
+    def __init__(
+        self, inbox: "InboxReader", exchange: VenueClient, *, is_fast: bool = False
+    ) -> None:
         """Compare the settler's own node with `inbox`."""
         self._inbox: Final = inbox
         self._exchange: Final = exchange
+        self._is_fast: Final = is_fast
+        self._failing_since: float | None = None
         self._credit: _Credit | None = None
 
     async def step(self) -> None:
-        """Compare the last credit. Raises RemovedEntryAlarm, ChainError, ClientError."""
+        """Compare the last credit. Raises Alarm, ChainError, ClientError."""
         state = await self._exchange.state()
         # A settler with the wrong vault has an alarm for that, and must not halt the exchange.
         if (
@@ -63,13 +77,16 @@ class CreditCheck:
             or (state.chain_id, state.address) != self._inbox.place
         ):
             return
-        if self._credit is None or self._credit.hash != state.inbox_hash:
-            self._credit = _Credit(state.inbox_cursor, state.inbox_hash, time.time())
         credit = self._credit
+        is_hidden = credit is not None and credit.is_proven and state.inbox_cursor > credit.index
+        if credit is None or (credit.hash != state.inbox_hash and not is_hidden):
+            credit = self._credit = _Credit(state.inbox_cursor, state.inbox_hash, time.time())
         if credit.is_final:
             return
-        if credit.block is None or await self._inbox.peek_hash(credit.index) != credit.hash:
-            await self._compare(credit)
+        await self._compare(credit)
+        if credit.is_removed:
+            is_confirmed = credit.is_proven and self._inbox.opinions > 1
+            raise RemovedEntryAlarm(credit.index, is_confirmed=is_confirmed)
         if credit.looks % _FINALITY_LOOKS == 0:
             with suppress(ChainError):  # The watcher reports providers without final blocks.
                 final = await self._inbox.hash_at("finalized", credit.index)
@@ -77,9 +94,14 @@ class CreditCheck:
         credit.looks += 1
 
     async def _compare(self, credit: _Credit) -> None:
-        found = await self._inbox.hash_at("latest", credit.index)
-        if found.hash == credit.hash:
-            credit.block, credit.is_removed = found.block, False
-        elif credit.is_removed or credit.is_refuted_by(found):
-            credit.block, credit.is_removed = None, True
-            raise RemovedEntryAlarm(credit.index, is_confirmed=self._inbox.compares)
+        is_open = credit.block is None or credit.missed_in is not None
+        try:
+            if is_open or await self._inbox.peek_hash(credit.index) != credit.hash:
+                credit.compare(await self._inbox.hash_at("latest", credit.index))
+        except ChainError as error:
+            self._failing_since = self._failing_since or time.monotonic()
+            is_long = time.monotonic() >= self._failing_since + UNCHECKED_S_MAX
+            if self._is_fast and is_long and not credit.is_removed:
+                raise UncheckedCreditAlarm(credit.index) from error
+            raise
+        self._failing_since = None

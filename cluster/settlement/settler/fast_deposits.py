@@ -34,7 +34,7 @@ class FastDeposits:
         self._is_posting = True
         self._posting_checked_at = float("-inf")
         self.is_waiting = False
-        """Whether an entry is not deep enough yet, so that the next look should come sooner."""
+        """Whether an entry is on its way, so that the next look should come sooner."""
 
     @property
     def is_active(self) -> bool:
@@ -50,8 +50,10 @@ class FastDeposits:
             return
         _, count = await self._inbox.peek_progress()
         if self._watcher.has_unreported(state, count):
-            await self._watcher.report_entries(state, count, self._inbox.deep_entries)
-            self.is_waiting = self._watcher.has_unreported(state, count)
+            # The engine does not check that hashes form a chain. If reports ran ahead during a
+            # reorganisation, a new entry could be credited after a removed one, and hide it.
+            await self._watcher.report_entries(state, count, self._inbox.deep_entries, at_once=1)
+            self.is_waiting = True
 
     async def _check_posting(self) -> None:
         now = asyncio.get_running_loop().time()

@@ -92,8 +92,7 @@ async def _run(config: SettlerConfig, node: NodeConfig, exporter: TraceExporter 
 
 
 def _check_deposits(config: SettlerConfig, chain: Web3Chain) -> None:
-    compared = len(chain.providers) if chain.inbox.compares else 1
-    obstacle = fast_deposits.obstacle(config.chain.chain_id, compared)
+    obstacle = fast_deposits.obstacle(config.chain.chain_id, chain.inbox.opinions)
     if config.chain.deposits == "fast" and obstacle:
         raise ConfigError("chain.deposits", obstacle)
 

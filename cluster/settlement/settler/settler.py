@@ -105,7 +105,9 @@ class Settler:
         self.checks: Final = checks
         self.watcher: Final = ChainWatcher(chain, exchange, self.verifier, depth)
         self._stopper: Final = stopper
-        self._credits: Final = CreditCheck(inbox, exchange) if inbox else None
+        self._credits: Final = (
+            CreditCheck(inbox, exchange, is_fast=deposits == "fast") if inbox else None
+        )
         self.fast: Final = (
             FastDeposits(inbox, exchange, self.watcher, stopper)
             if inbox and stopper and deposits == "fast"

@@ -1,5 +1,6 @@
 """A whole `real` exchange with fast deposits loses one that has traded, and is repaired."""
 
+import asyncio
 import json
 import shutil
 import time
@@ -9,9 +10,12 @@ from typing import Any
 
 import pytest
 
+from quorumbook.client import Client
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.restored_data import confirmed_point, open_backups
+from quorumbook.cluster.settlement.alarms import CannotHaltAlarm
+from quorumbook.cluster.settlement.settler.stopper import Stopper
 from quorumbook.cluster.venue.clients import read
 from tests.support.arbitrum.chain import running_arbitrum
 from tests.support.arbitrum.fast_exchange import FastExchange, running_fast_exchange
@@ -99,6 +103,17 @@ def _restore(exchange: FastExchange, index: int) -> None:
     exchange.terminal("pause", "none")
 
 
+def _check_stoppers_keys(data: Path) -> None:
+    """A missing key and one with another role are alarms, and the right one ends them."""
+    names = ["stopper", "history", "missing"]
+    stopper = Stopper(lambda: Client.local(data, names.pop()))
+    while names[1:]:
+        with pytest.raises(CannotHaltAlarm):
+            asyncio.run(stopper.check())
+    asyncio.run(stopper.check())
+    assert stopper.is_ready
+
+
 def test_exchange_halts_by_itself_and_the_repair_leaves_every_balance_right(
     tmp_path_factory: pytest.TempPathFactory,
 ) -> None:
@@ -143,3 +158,7 @@ def test_exchange_halts_by_itself_and_the_repair_leaves_every_balance_right(
         # The fee account, Alice and Bob after two trades, and the wallet that filled the inbox.
         assert [one.cash for one in accounts] == [0, 82 * USDC, 98 * USDC, USDC]
         assert not exchange.is_paused()
+
+        exchange.hold_finality(chain.web3.eth.block_number)
+        _open_account(exchange, "carol", 6)  # The restored exchange is fast again.
+        _check_stoppers_keys(exchange.terminal.data)

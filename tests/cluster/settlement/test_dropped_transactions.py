@@ -10,16 +10,18 @@ import pytest
 from eth_account.typed_transactions.typed_transaction import TypedTransaction
 from hexbytes import HexBytes
 
-from quorumbook.cluster.chain import sender
+from quorumbook.cluster.chain import executing, sender
 from quorumbook.cluster.chain.executing import execute
 from quorumbook.cluster.chain.sender import Sender, Transaction
 from quorumbook.cluster.chain.steps import run
+from quorumbook.cluster.chain.vault_chain import GasTooExpensiveError
 from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import CHAIN_ID, development_keys
 from tests.support.arbitrum.provider import ArbitrumProvider, three_providers, urls_of
 from tests.support.settlement.development_chain import Development
 from tests.support.settlement.root_settlers import quiet_chain
+from tests.support.settlement.rpc_provider import refused
 
 pytestmark = pytest.mark.integration
 PAYER = deploy.local_account(development_keys()[7])
@@ -112,3 +114,29 @@ def test_settler_sends_again_through_its_second_provider(url: str, providers: Pr
             await chain.close()
 
     assert asyncio.run(asyncio.wait_for(publish(), 120))
+
+
+def test_provider_that_calls_every_offer_too_low_gets_no_real_tip(providers: Providers) -> None:
+    liar, true_answer = providers[0], providers[0].answer
+    liar.answer = lambda method, values: (
+        refused(-1, "underpriced") if "sendRaw" in method else true_answer(method, values)
+    )
+    sent = _falsify_first_base_fee(liar, 1)
+    with deploy.connect(liar.url) as web3, pytest.raises(GasTooExpensiveError):
+        run(Sender(PAYER, 10**11).send(CHAIN_ID, [_payment()]), web3)
+    assert max(one["maxPriorityFeePerGas"] for one in sent) == 100_000
+
+
+def test_command_outlasts_errors_and_a_node_that_lags_behind_its_receipt(
+    providers: Providers, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(executing, "UNCONFIRMED_SECONDS", 0)
+    true_answer = providers[0].answer
+    first: dict[str, list[Any]] = {"eth_sendRawTransaction": [refused(-1, "deadline exceeded")] * 2}
+    providers[0].answer = lambda method, values: (
+        first[method].pop() if first.get(method) else true_answer(method, values)
+    )
+    with deploy.connect(providers[0].url) as web3:
+        (receipt,) = execute(web3, PAYER, [_payment()])
+        first["eth_getTransactionCount"] = [hex(receipt.nonce)]
+        assert execute(web3, PAYER, [_payment()])[0].nonce == receipt.nonce + 1

@@ -6,22 +6,27 @@ from contextlib import closing
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 from msgspec.structs import replace
 
 from quorumbook.cluster.chain.lookups.inbox_reader import FAST_BLOCKS, InboxReader
 from quorumbook.cluster.chain.vault_chain import ChainError
+from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.alarms import RemovedEntryAlarm
+from quorumbook.cluster.settlement.alarms import RemovedEntryAlarm, UncheckedCreditAlarm
 from quorumbook.cluster.settlement.procedures.removed_deposits import Forgotten, forget_dead_batches
 from quorumbook.cluster.settlement.settler import credit_check
+from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
 from quorumbook.cluster.settlement.settler.credit_check import CreditCheck
 from quorumbook.cluster.settlement.settler.fast_deposits import UNPOSTED_MAX_S, FastDeposits
+from quorumbook.cluster.settlement.settler.settler import Settler
 from quorumbook.cluster.settlement.signers.remote_signer import Request
 from quorumbook.cluster.settlement.signers.signed_batches import SignedBatches
 from quorumbook.cluster.settlement.signers.signers import Vault
+from quorumbook.config.chain_providers import opinions
 from quorumbook.contracts.deploy import DeploymentRefusedError
 from tests.support.arbitrum.provider import DOWN, ArbitrumProvider, three_providers, urls_of
 from tests.support.settlement.development_chain import Development
@@ -125,8 +130,38 @@ def test_settler_that_never_saw_the_deposit_notices_its_loss(
     check = credited.check()
     credited.run(check.step())  # So far, the providers may only lag.
     monkeypatch.setattr(credit_check, "CLOCK_MARGIN_S", -3_600)
-    with pytest.raises(RemovedEntryAlarm):
+    monkeypatch.setattr(credit_check, "LAG_BLOCKS_MAX", 2)
+    for halts in (False, True):  # This machine's clock alone must not halt the exchange.
+        with pytest.raises(RemovedEntryAlarm) as caught:
+            credited.run(check.step())
+        assert caught.value.is_confirmed == halts
+        credited.mine(3)
+
+
+def test_fast_credit_that_no_two_providers_confirm_is_an_alarm(
+    credited: Credited, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(credit_check, "UNCHECKED_S_MAX", 0)
+    check = CreditCheck(credited.inbox(), credited, is_fast=True)  # type: ignore[arg-type]
+    credited.run(check.step())
+    credited.remove()
+    credited.providers[1].outage = credited.providers[2].outage = DOWN
+    with pytest.raises(UncheckedCreditAlarm):
         credited.run(check.step())
+
+
+@pytest.mark.parametrize("is_confirmed", [False, True])
+def test_only_a_confirmed_removal_halts(*, is_confirmed: bool) -> None:
+    settler, stopper = Settler(AsyncMock(), AsyncMock(), [AsyncMock()]), AsyncMock()
+    settler.alarms["credits"] = RemovedEntryAlarm(1, is_confirmed=is_confirmed)
+    asyncio.run(settler._halt(stopper))
+    assert stopper.halt.called == is_confirmed
+
+
+def test_company_that_could_agree_with_itself_is_one_opinion() -> None:
+    assert opinions(["https://a.example", "https://b.example"]) == 2
+    assert opinions(["https://a.example/1", "https://a.example/2"]) == 1
+    assert opinions(["https://x.a.example", "https://y.a.example", "https://b.example"]) == 1
 
 
 def test_settler_with_the_wrong_vault_reports_no_removal(credited: Credited) -> None:
@@ -195,25 +230,33 @@ def test_one_provider_makes_no_signer_forget(credited: Credited, tmp_path: Path)
 def test_fast_deposit_needs_its_depth_two_providers_a_stopper_and_a_posting_sequencer(
     credited: Credited,
 ) -> None:
-    inbox, index = credited.inbox(), credited.index
+    inbox, index, block = credited.inbox(), credited.index, credited.chain.web3.eth.block_number
+    credited.chain.deposit(4, 100)
+    exchange, before = AsyncMock(), credited.chain.vault.functions.inboxHash(index - 1).call()
+    exchange.reported_entries.return_value = []
 
-    def is_active(*, has_stopper: bool = True) -> bool:
-        others: Any = SimpleNamespace(
-            state=credited.state, is_ready=has_stopper, has_checked_vault=False
-        )
-        fast = FastDeposits(inbox, others, others, others)
-        credited.run(fast.step())
-        return fast.is_active
+    def reported(*, has_stopper: bool = True) -> list[int]:
+        """Return what a settler reports while the exchange credits nothing."""
+        exchange.reset_mock()
+        exchange.state.side_effect = [
+            SimpleNamespace(inbox_cursor=index - 1, inbox_hash=before),
+            None,
+        ]
+        watcher = ChainWatcher(AsyncMock(), exchange, AsyncMock(), "finalized")
+        watcher._contract = contract_of(3)
+        credited.run(FastDeposits(inbox, exchange, watcher, AsyncMock(is_ready=has_stopper)).step())
+        return [call.args[0] for call in exchange.report_inbox_entry.call_args_list]
 
-    credited.mine(FAST_BLOCKS - 1)
-    assert credited.run(inbox.deep_entries(index, index)) == []
+    credited.mine(block + FAST_BLOCKS - 1 - credited.chain.web3.eth.block_number)
+    assert reported() == []
     credited.mine(1)
-    assert [one.hash for one in credited.run(inbox.deep_entries(index, index))] == [credited.hash]
-    assert is_active()
-    assert not is_active(has_stopper=False)
+    assert reported() == [index]
+    credited.mine(5)
+    assert reported() == [index]  # The second one is deep enough, and waits for the first.
+    assert reported(has_stopper=False) == []
     credited.chain.ask("evm_increaseTime", UNPOSTED_MAX_S + 1)
     credited.mine(1)
-    assert not is_active()
+    assert reported() == []
     credited.providers[1].outage = credited.providers[2].outage = DOWN
     with pytest.raises(ChainError):
         credited.run(inbox.deep_entries(index, index))
