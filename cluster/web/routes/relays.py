@@ -3,11 +3,16 @@
 import asyncio
 import ipaddress
 import secrets
+import time
 from typing import Any, Final, Literal
 
 import msgspec
+import structlog
 
+from quorumbook.client.record_types.vault_records import VaultRecord
+from quorumbook.cluster.chain.lookups.batch_transactions import HASH
 from quorumbook.cluster.chain.relaying import (
+    EXPIRED,
     Authorization,
     Obstacle,
     Progress,
@@ -30,9 +35,11 @@ from quorumbook.node.wallet.signature import SIGNATURE_SIZE, V_FIRST
 
 operations: Final = Operations("Deposits and withdrawals")
 VALID_SECONDS: Final = 600
+_CLOCKS_DIFFER_SECONDS: Final = 60
 _RETRY_MS: Final = 2_000
 _IPV6_PREFIX: Final = 56
 """What one household usually has."""
+_log = structlog.get_logger()
 
 
 class RelayTerms(msgspec.Struct, frozen=True):
@@ -78,7 +85,8 @@ class Relay(msgspec.Struct, frozen=True):
     """`waiting` and `sent`: ask again. `done`: it is in a block. `failed`: no money has moved.
 
     A failure has a `code` and a `message`. `transaction` is null if its hash is not known. An
-    authorization that the wallet has cancelled at USDC is `done`, too.
+    authorization that the wallet has cancelled at USDC is `done`, too. A signed transfer that the
+    relayer refuses stays `waiting`, with a `code`, until its signature has expired.
     """
 
     state: Literal["waiting", "sent", "done", "failed"]
@@ -95,7 +103,7 @@ async def get_wallet(call: Call) -> WalletView:
     usdc = parse_address(await chain.usdc(vault.address))
     (word,), terms, record = await asyncio.gather(
         chain.call(usdc, [usdc_interface().call("balanceOf", owner)]),
-        _terms(call, owner, vault.address),
+        _terms(call, owner, vault),
         call.services.exchange.client.vault.state(),
     )
     relay = None
@@ -124,12 +132,15 @@ async def prepare_relay(call: Call, body: RelayPreparation) -> PreparedRelay:
     _require_unlisted(call, owner, to)
     if chain.relayer is None:
         raise Problem(409, "relayer_missing", "this exchange pays no gas: use /v1/deposits/prepare")
-    terms = await _terms(call, owner, vault.address)
+    terms = await _terms(call, owner, vault)
     if terms is None:
         raise _unavailable(REFUSED)
     ends, nonce = terms.time + VALID_SECONDS, secrets.token_bytes(32)
     one = Authorization(body.to is None, owner, to, amount, ends, nonce)
     state = await chain.run(read_state(terms.token.address, vault.address, one))
+    if terms.time > max(state.time, time.time()) + _CLOCKS_DIFFER_SECONDS:
+        _log.warning("relayer_not_believed", reason="it names a time in the future")
+        raise _unavailable(REFUSED)
     if obstacle := state.obstacle(one, terms):
         raise Problem(422, *obstacle)
     return PreparedRelay(msgspec.json.encode(one).decode(), one.typed_data(terms.token))
@@ -157,30 +168,63 @@ async def relay(call: Call, body: SignedRelay) -> Relay:
         signature = signature[:-1] + bytes([signature[-1] + V_FIRST])
     relayer = _chain(call).relayer
     answer = await relayer.send(SendRequest(one, signature, _network(call))) if relayer else None
-    progress = answer or await _outcome_on_chain(call, one)
+    progress = await _checked(call, one, signature, answer)
     code, message = progress.obstacle or (None, None)
     return Relay(progress.state, code, message, progress.transaction, progress.entry)
 
 
-async def _outcome_on_chain(call: Call, one: Authorization) -> Progress:
-    """Return how a payment has ended, without the relayer. Raises Problem if it has not."""
+async def _checked(
+    call: Call, one: Authorization, signature: bytes, told: Progress | None
+) -> Progress:
+    """Return how far a payment is. Only the chain can say that a valid transfer has ended.
+
+    The relayer has the signature. If it could call a transfer failed and still send it, the user
+    would sign another one, and pay twice. A second deposit would stay the user's money.
+    """
+    name = told.transaction if told and HASH.fullmatch(told.transaction or "") else None
+    is_refused = (
+        told and told.state == "failed" and told.obstacle and told.obstacle.code != EXPIRED.code
+    )
+    if told and is_refused and (one.is_deposit or await _is_unsigned(call, one, signature)):
+        return Progress("failed", told.obstacle)
+    is_open = is_refused or (told and told.state in {"waiting", "sent"})
+    if (not is_open or time.time() > one.valid_before) and (
+        outcome := await _outcome_on_chain(call, one, name)
+    ):
+        return outcome
+    if told is None:
+        raise _unavailable(UNKNOWN)
+    if told.state in {"sent", "done"}:
+        return Progress("sent", transaction=name)
+    return Progress("waiting", told.obstacle if is_refused else None)
+
+
+async def _is_unsigned(call: Call, one: Authorization, signature: bytes) -> bool:
+    terms = await _terms(call, one.wallet, await require_vault(call))
+    return terms is not None and not one.is_signed(terms.token, signature)
+
+
+async def _outcome_on_chain(call: Call, one: Authorization, name: str | None) -> Progress | None:
+    """Return how a payment has ended, if it has. Raises Problem."""
     vault, chain = await require_vault(call), _chain(call)
     try:
         usdc = parse_address(await chain.usdc(vault.address))
-        outcome = (await chain.run(read_state(usdc, vault.address, one))).outcome(one)
+        return (await chain.run(read_state(usdc, vault.address, one))).outcome(one, name)
     except ChainError as error:
         raise _unavailable(UNKNOWN) from error
-    if outcome is None:
-        raise _unavailable(UNKNOWN)
-    return outcome
 
 
-async def _terms(call: Call, owner: bytes, vault: bytes) -> Terms | None:
-    relayer = _chain(call).relayer
+async def _terms(call: Call, owner: bytes, vault: VaultRecord) -> Terms | None:
+    """Return the relayer's terms; None without an answer, or with one about another token."""
+    chain = _chain(call)
+    relayer = chain.relayer
     terms = await relayer.terms(TermsRequest(owner, _network(call))) if relayer else None
-    if terms and terms.vault != vault:  # As after a move to a new vault.
+    if terms and not await chain.is_vaults_token(terms.token, vault.chain_id, vault.address):
+        _log.warning("relayer_not_believed", reason="it names another chain or token")
+        return None
+    if terms and terms.vault != vault.address:  # As after a move to a new vault.
         other = Obstacle("relayer_unavailable", "the exchange's relayer serves another vault")
-        return msgspec.structs.replace(terms, vault=vault, obstacle=other)
+        return msgspec.structs.replace(terms, vault=vault.address, obstacle=other)
     return terms
 
 

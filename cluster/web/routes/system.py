@@ -28,7 +28,8 @@ class VaultView(msgspec.Struct, frozen=True):
     Withdrawals of `claimed_from` USDC or more arrive by themselves; null if none do. The vault
     keeps each withdrawal for `withdrawal_seconds`; null if the server cannot tell. A deposit takes
     about `deposit_seconds`. With `relays`, the exchange pays for the gas of `POST /v1/relays`.
-    USDC that is sent straight to `address` is lost.
+    USDC that is sent straight to `address` is lost. With `fast_deposits`, trades are undone if the
+    chain removes a deposit. `funding_url` is a bridge or an on-ramp; fill in its `{address}`.
     """
 
     chain_id: int
@@ -39,6 +40,8 @@ class VaultView(msgspec.Struct, frozen=True):
     withdrawal_seconds: int | None = None
     deposit_seconds: int = 0
     relays: bool = False
+    fast_deposits: bool = False
+    funding_url: str | None = None
 
 
 class PlayMoney(msgspec.Struct, frozen=True):
@@ -95,7 +98,13 @@ async def get_status(call: Call) -> Status:
         view = VaultView(vault.chain_id, checksummed(vault.address), usdc, rpc, claimed, delay)
         if chain is not None:
             wait, relays = chain.settings.deposit_wait, chain.relayer is not None
-            view = msgspec.structs.replace(view, deposit_seconds=wait, relays=relays)
+            view = msgspec.structs.replace(
+                view,
+                deposit_seconds=wait,
+                relays=relays,
+                fast_deposits=chain.settings.deposits == "fast",
+                funding_url=chain.settings.funding_url or None,
+            )
     return Status(
         accepts_orders=services.exchange.is_connected and not services.permissions.is_outdated,
         live=services.markets.is_live,

@@ -8,6 +8,7 @@ from weakref import WeakValueDictionary
 
 import structlog
 
+from quorumbook.cluster.chain.relaying import Token
 from quorumbook.cluster.chain.steps import Result, Steps, run_async
 from quorumbook.cluster.web.fairness.metering import Meter
 from quorumbook.cluster.web.fairness.shares import Quota, Share
@@ -50,6 +51,7 @@ class Chain:
         self._usdc = settings.usdc
         self._is_logged = is_logged
         self._delay: int | None = None
+        self._token: Token | None = None
         self._threads = ThreadPoolExecutor(_THREADS_MAX, "chain")
         providers = ProviderList(settings.url, agree=settings.agree, tries=2)
         # A silent provider must leave time for the next.
@@ -85,6 +87,18 @@ class Chain:
                 raise self.failure("has no vault at the vault's address")
             self._usdc = checksummed(word[-20:])
         return self._usdc
+
+    async def is_vaults_token(self, token: Token, chain_id: int, vault: bytes) -> bool:
+        """Return whether a domain for signatures is that of a vault's USDC. Raises ChainError."""
+        if (token.chain_id, "0x" + token.address.hex()) != (
+            chain_id,
+            (await self.usdc(vault)).lower(),
+        ):
+            return False
+        if token != self._token:
+            (separator,) = await self.call(token.address, [keccak(b"DOMAIN_SEPARATOR()")[:4]])
+            self._token = token if separator == token.separator() else None
+        return token == self._token
 
     async def withdrawal_delay(self, vault: bytes) -> int:
         """Return for how many seconds a vault keeps a withdrawal. Raises ChainError."""

@@ -1,10 +1,12 @@
 """The trading page with a wallet that is as strict as MetaMask."""
 
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
 from playwright.sync_api import expect
 
+from quorumbook.cluster.local.side_processes import stop_side_processes
 from tests.cluster.web.test_page import Visitor, chromium, visitor
 from tests.support.web.strict_wallet import MAINNET, StrictWallet
 
@@ -48,6 +50,33 @@ def test_network_is_added_and_switched_before_the_wallet_signs(visitor: Visitor)
     mint = f"0x40c10f19{wallet.address[2:]:0>64}{5_000_000:064x}"
     wallet.forward(SEND, [{"to": usdc, "data": mint}])
     expect(page.get_by_text("holds 9,805")).to_be_visible()
+
+
+def test_any_wallet_sees_its_address_and_moves_its_usdc_in_with_one_tap(visitor: Visitor) -> None:
+    page, status = visitor.page, visitor.venue.reader("GET", "/v1/status").json
+    status["vault"] |= {"fast_deposits": True, "funding_url": "https://bridge.example/{address}"}
+    page.route("**/v1/status*", lambda route: route.fulfill(json=status))
+    wallet = connect(visitor)
+    expect(page.get_by_role("img", name="QR code of your address")).to_be_visible()
+    expect(page.locator("wallet-address code")).to_have_text(wallet.address, ignore_case=True)
+    link = page.get_by_role("link", name="Get USDC at bridge.example")
+    expect(link).to_have_attribute(
+        "href", f"https://bridge.example/{wallet.address}", ignore_case=True
+    )
+    expect(page.get_by_text("all trades since then are undone")).to_be_visible()
+
+    stop_side_processes(visitor.venue.terminal.data, ["settler-1", "settler-2"])
+    try:
+        page.get_by_role("button", name="Move in all $10,000.00").click()
+        expect(page.get_by_role("button", name="The exchange books it")).to_be_visible()
+        page.reload()
+        expect(page.get_by_role("heading", name="Depositing $10,000.00")).to_be_visible()
+        page.screenshot(path="/tmp/ch_dep.png", full_page=True)
+    finally:
+        with ThreadPoolExecutor(1) as thread:  # Playwright's event loop runs in this one.
+            thread.submit(visitor.venue.terminal, "up", "--detach").result()
+    expect(page.get_by_text("$10,000.00 is in your cash.")).to_be_visible()
+    expect(page.get_by_role("button", name="Waiting for USDC to arrive")).to_be_disabled()
 
 
 def test_wallet_refusals_and_account_changes_are_explained(visitor: Visitor) -> None:

@@ -11,7 +11,7 @@ import { date, decimal, dollars, fee, hour, read, shares, shortAddress, typed } 
 import { onDemand } from './on-demand';
 import { tabs } from './tabs';
 import { View } from './view';
-import { deposit, depositWait, send, Step, steps, usdcOf } from './transfers';
+import { deposit, depositWait, noteBooked, send, Step, steps, unbooked, usdcOf } from './transfers';
 import { currentWallet, isContract, isTestWallet, passkeyWallet, type Wallet, walletTrouble } from './wallet';
 import { withdrawWithKey } from './withdrawal-key';
 
@@ -27,8 +27,10 @@ const NOT_RELAYED = [
 const PAID_SHOWN = 3;
 const EVERY_MS = 2_000;
 const APPROVALS_EVERY_MS = 15_000;
+const SERVER_EVERY_MS = 5_000;
 const TERMS_EVERY_MS = 10_000;
 
+const FAST_RISK = 'Deposits count before they are final. If the network ever removes one, all trades since then are undone.';
 const UNSURE = 'The connection broke, and your withdrawal may have gone through. Check your cash before you try again.';
 
 /** Until then, a withdrawal without an answer may still be executed. */
@@ -93,6 +95,8 @@ export class MoneyPanel extends View {
   #isContract?: boolean;
   #approvalsDue = 0;
   #termsDue = 0;
+  #serverDue = 0;
+  #holdsByServer?: number;
   #loadTrouble = '';
   #forms?: typeof import('./relay-forms');
   #withdrawals: Withdrawal[] = [];
@@ -112,7 +116,7 @@ export class MoneyPanel extends View {
   /** Reads what the wallet holds and which withdrawals are on their way, and does so again after the answers. */
   async #look(): Promise<void> {
     await Promise.all([
-      this.#readWallet(),
+      this.#readWallet().then(() => this.#askServer()),
       this.#readWithdrawals(),
       this.#readApprovals(),
       this.#loadForms(),
@@ -124,6 +128,7 @@ export class MoneyPanel extends View {
 
   async #loadForms(): Promise<void> {
     const vault = exchange.status?.vault;
+    if (vault) void import('./wallet-address').catch(() => undefined); // the form works without it
     if (this.#forms || !vault || !(vault.relays || hasPasskey())) return;
     this.#forms = await onDemand(import('./relay-forms')).catch(
       (error) => void (this.#loadTrouble = walletTrouble(error)),
@@ -143,6 +148,23 @@ export class MoneyPanel extends View {
     }
     if (!this.#isElsewhere) this.#isContract ??= await isContract(wallet, owner).catch(() => undefined);
     this.requestUpdate();
+  }
+
+  /** Asks the server only for what the wallet cannot tell, because that costs a call to the chain. */
+  async #askServer(): Promise<void> {
+    const isWanted = this.#holds === undefined || unbooked().length;
+    if (!isWanted || !this.#showsAddress() || this.works || document.hidden || elapsed() < this.#serverDue) return;
+    this.#serverDue = elapsed() + SERVER_EVERY_MS;
+    const view = await get<Schemas['WalletView']>('/v1/wallet').catch(() => undefined);
+    this.#holdsByServer = view && Number(view.usdc);
+    const isBooked = view && unbooked().some(({ entry }) => entry <= view.booked_entry);
+    if (isBooked && !exchange.session?.account) await exchange.checkLogin();
+    if (isBooked && exchange.session?.account) this.done = `${dollars(noteBooked(view.booked_entry))} is in your cash.`;
+    this.requestUpdate();
+  }
+
+  #showsAddress(): boolean {
+    return this.tab === 'deposit' && !hasPasskey() && Boolean(exchange.session?.address && exchange.status?.vault);
   }
 
   async #readApprovals(): Promise<void> {
@@ -217,7 +239,8 @@ export class MoneyPanel extends View {
       ${this.#isElsewhere ? html`<small>Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.</small>` : ''}
       ${this.#isContract && approvals()?.available === false ? html`<p>A contract wallet cannot withdraw on this page. It withdraws all its cash by calling <code>requestExit</code> on the vault, ${status.vault.address}. Never send USDC to that address: it would be lost.</p>` : ''}
       ${this.#isListOld ? html`<small>The state of your withdrawals cannot be read at the moment.</small>` : ''}
-      ${this.#onTheWay()} ${this.#arrived()} ${this.#limit()}
+      ${this.tab === 'deposit' && status.vault.fast_deposits ? html`<small>${FAST_RISK}</small>` : ''}
+      ${this.#showsAddress() ? this.#receiving() : ''} ${this.#onTheWay()} ${this.#arrived()} ${this.#limit()}
     </section>`;
   }
 
@@ -268,6 +291,34 @@ export class MoneyPanel extends View {
       </button>`;
   }
 
+  /** Earlier deposits on their way, the wallet's address, and one tap for what has arrived there. */
+  #receiving(): TemplateResult {
+    const { chain_id: chain, relays } = exchange.status!.vault!;
+    const holds = this.#holds ?? this.#holdsByServer;
+    const moveAll = (event: Event): void => {
+      this.amount = typed(holds!);
+      this.querySelector('.money')?.scrollIntoView(); // the progress is above
+      void this.#submit(event, holds);
+    };
+    return html`${(this.works ? [] : unbooked()).map(
+        ({ amount }) => html`<div class="under">
+          <h2>Depositing ${dollars(amount)}</h2>
+          ${steps([...STEPS.slice(0, -1), depositWait()], Step.Exchange)}
+        </div>`,
+      )}
+      <div class="under">
+        <h2>From an exchange or another wallet</h2>
+        <p>
+          Send <b>USDC on ${networkName(chain)}</b> to your address, then move it in here.
+          ${relays && !this.#isContract ? '' : 'Your wallet needs a little ETH for that.'}
+        </p>
+        <wallet-address address=${exchange.session!.address!}></wallet-address>
+        <button ?disabled=${!holds || this.works || this.#forms?.isPaying() || !currentWallet()} @click=${moveAll}>
+          ${holds ? `Move in all ${dollars(Math.floor(holds * 100 + 1e-6) / 100)}` : holds === 0 ? 'Waiting for USDC to arrive' : 'Reading your wallet…'}
+        </button>
+      </div>`;
+  }
+
   #withdraw(): TemplateResult {
     const cash = Number(exchange.balances?.cash ?? 0);
     const [minimum, charge] = [Number(this.#terms?.minimum ?? 0), Number(this.#terms?.fee ?? 0)];
@@ -299,9 +350,9 @@ export class MoneyPanel extends View {
       </button>`;
   }
 
-  readonly #submit = async (event: SubmitEvent): Promise<void> => {
+  readonly #submit = async (event: Event, amount = read(this.amount)): Promise<void> => {
     event.preventDefault();
-    const [wallet, amount] = [currentWallet(), read(this.amount)];
+    const wallet = currentWallet();
     const { session, status } = exchange;
     if (!wallet || !amount || !session?.address || !status?.vault) return;
     this.trouble = this.done = '';

@@ -7,7 +7,6 @@ import type { Schemas } from './contract';
 import { exchange } from './exchange';
 import { networkName } from './network';
 import { decimal, dollars, read, shortAddress, typed } from './numbers';
-import { qrCode } from './qr-code';
 import { hasSavedWords, showWords } from './recovery-words';
 import {
   isHeld,
@@ -24,6 +23,7 @@ import {
 import { depositWait, steps } from './transfers';
 import { View } from './view';
 import { currentWallet, isTestWallet, passkeyWallet, type Wallet, wallets, walletTrouble } from './wallet';
+import './wallet-address';
 import { checksummed, isAddress } from './wallet-keys';
 
 export { forgetNews, isPaying, pay } from './relays';
@@ -70,7 +70,6 @@ abstract class Form extends View {
 /** A passkey wallet's address, and the button that deposits what has arrived there. */
 @customElement('passkey-deposit')
 export class PasskeyDeposit extends Form {
-  @state() private isCopied = false;
   @state() private access?: string;
 
   override connectedCallback(): void {
@@ -115,22 +114,10 @@ export class PasskeyDeposit extends Form {
     // The words were saved with this address's own passkey, so a server cannot put another address here.
     const address = checksummed(owner());
     return html`<p>Send <b>USDC on ${network()}</b> to your address. Nothing else counts here, and you need no ETH.</p>
-      ${qrCode(address, 'QR code of your address')}
-      <p class="address">
-        <code translate="no">${address}</code>
-        <button @click=${this.#copy}>${this.isCopied ? '✓ Copied' : 'Copy'}</button>
-      </p>`;
+      <wallet-address address=${address}></wallet-address>`;
   }
 
   readonly #words = (): Promise<void> => this.attempt(confirming(), () => showWords(owner()));
-
-  readonly #copy = async (): Promise<void> => {
-    getSelection()?.selectAllChildren(this.querySelector('code')!); // for browsers that refuse the clipboard
-    this.isCopied = await navigator.clipboard.writeText(checksummed(owner())).then(
-      () => true,
-      () => false,
-    );
-  };
 
   #fill(tester: Wallet): Promise<void> {
     const words = [owner().slice(2), (TEST_USDC * 1e6).toString(16)].map((word) => word.padStart(64, '0'));
@@ -221,7 +208,7 @@ function progress(payment: Payment): TemplateResult {
               The exchange has not confirmed this. It is sent once at most, and expires ten minutes after you signed.
             </p>
             <button @click=${() => sendAgain(payment)}>Send again</button>`
-        : html`<small>${hint}</small>`
+        : html`<small>${payment.refusal ? `${sentence(payment.refusal)} It can still be sent until ten minutes after you signed.` : hint}</small>`
     }
   </div>`;
 }

@@ -29,6 +29,8 @@ export interface Payment {
   signedAt: number;
   wait: 'waiting' | 'sent' | 'unreachable' | 'booking';
   entry?: number;
+  /** Why the relayer does not send a transfer whose signature is still valid. */
+  refusal?: string | null;
   /** Of a transfer that the server has not acknowledged. */
   tappedAt?: number;
 }
@@ -143,7 +145,7 @@ async function ask(whose: string, signed: Payment, isFirst: boolean): Promise<bo
   }
   if (relay.state === 'failed') return end(`${sentence(relay.message!)} Your money is still in your wallet.`);
   if (relay.state !== 'done') {
-    keep(whose, { ...payment, wait: relay.state, tappedAt: undefined });
+    keep(whose, { ...payment, wait: relay.state, tappedAt: undefined, refusal: relay.message });
     return false;
   }
   await readWallet().catch(() => undefined); // or the form would offer the same money again

@@ -5,28 +5,34 @@ import { post } from './api';
 import type { Schemas, Transaction } from './contract';
 import { exchange } from './exchange';
 import { chainIdOf, isOn, prepareWallet } from './network';
+import { listIn, stored } from './storage';
 import type { Wallet } from './wallet';
 
 export const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1_000));
 
-async function succeeded(wallet: Wallet, hash: unknown): Promise<boolean> {
+interface Receipt {
+  status: string;
+  logs?: { topics: string[] }[];
+}
+
+async function receiptOf(wallet: Wallet, hash: unknown): Promise<Receipt> {
   for (;;) {
     // The transaction is sent. A failed look must not be reported as a failed transaction.
     const receipt = (await wallet
       .request({ method: 'eth_getTransactionReceipt', params: [hash] })
-      .catch(() => null)) as { status: string } | null;
-    if (receipt) return Number(receipt.status) === 1;
+      .catch(() => null)) as Receipt | null;
+    if (receipt) return receipt;
     await pause();
   }
 }
 
 /**
  * Has the wallet send what the server prepares, one transaction after the other, each once the one before is in a
- * block. `confirmed` is called when the wallet has nothing more to ask.
+ * block. `confirmed` is called when the wallet has nothing more to ask. Returns the last receipt.
  */
-export async function send(wallet: Wallet, path: string, body: object, confirmed?: () => void): Promise<void> {
+export async function send(wallet: Wallet, path: string, body: object, confirmed?: () => void): Promise<Receipt | undefined> {
   const prepared = await post<Schemas['Transactions']>(path, body);
-  await transact(wallet, prepared.chain_id, prepared.transactions, confirmed);
+  return transact(wallet, prepared.chain_id, prepared.transactions, confirmed);
 }
 
 /** Does the same with transactions that are prepared. */
@@ -35,16 +41,19 @@ export async function transact(
   chain: number,
   transactions: Transaction[],
   confirmed?: () => void,
-): Promise<void> {
+): Promise<Receipt | undefined> {
+  let receipt;
   const [from, chainId] = [exchange.session!.address!, chainIdOf(chain)];
   for (const [index, { to, data }] of transactions.entries()) {
     await prepareWallet(wallet, from, chain);
     const hash = await wallet.request({ method: 'eth_sendTransaction', params: [{ from, to, data, chainId }] });
     if (index === transactions.length - 1) confirmed?.();
-    if (!(await succeeded(wallet, hash))) {
+    receipt = await receiptOf(wallet, hash);
+    if (Number(receipt.status) !== 1) {
       throw new Error('The network refused the transaction. Your money is still in your wallet.');
     }
   }
+  return receipt;
 }
 
 /** A list of waits, with the one that goes on now. */
@@ -53,8 +62,9 @@ export const steps = (names: string[], now: number): TemplateResult =>
     ${names.map((name, index) => html`<li class=${index < now ? 'done' : ''} aria-current=${index === now ? 'step' : nothing}>${name}</li>`)}
   </ol>`;
 
-/** The last wait of a deposit: the exchange books it only once the network cannot undo it. */
+/** The last wait of a deposit: the exchange books it once enough blocks follow it. */
 export function depositWait(): string {
+  if (exchange.status!.vault!.fast_deposits) return 'The exchange books it, usually within seconds';
   const minutes = Math.round(exchange.status!.vault!.deposit_seconds / 60);
   return `The exchange books it ${minutes > 1 ? `in about ${minutes} minutes` : 'within a minute or so'}`;
 }
@@ -66,18 +76,34 @@ export enum Step {
   Exchange,
 }
 
+const ENTERED = '0x2325351ac6ca09ffaaeb2d36a648492404681bcbd8f3d337e277c5678bc479c1'; // the vault's event for a new entry of its inbox
+const unbookedKey = (): string => `deposits ${exchange.session?.address}`;
+
+/** The deposits that the wallet has sent itself, and that are in a block. They outlast a reload. */
+export const unbooked = (): { amount: string; entry: number }[] => listIn(stored[unbookedKey()]);
+
+/** Forgets the deposits up to an entry of the inbox, and returns their sum. */
+export function noteBooked(booked: number): number {
+  const all = unbooked();
+  if (all.length) stored[unbookedKey()] = JSON.stringify(all.filter(({ entry }) => entry > booked));
+  return all.reduce((sum, { amount, entry }) => sum + (entry > booked ? 0 : Number(amount)), 0);
+}
+
 /** Deposits `amount`, and returns once it is in the cash. The first deposit opens the account. */
 export async function deposit(wallet: Wallet, amount: string, reached: (step: Step) => void): Promise<void> {
   reached(Step.Wallet);
   const arrived = exchange.session?.account ? exchange.next('deposited') : undefined;
-  await withTerms(() => send(wallet, '/v1/deposits/prepare', { amount }, () => reached(Step.Network)));
+  const receipt = await withTerms(() => send(wallet, '/v1/deposits/prepare', { amount }, () => reached(Step.Network)));
   reached(Step.Exchange);
-  if (arrived) return arrived;
+  const entry = Number(receipt?.logs?.find(({ topics }) => topics[0] === ENTERED)?.topics[1] ?? 0);
+  if (entry) stored[unbookedKey()] = JSON.stringify([...unbooked(), { amount, entry }]);
+  await arrived;
   // The deposit is in a block, so a lost request must not look like its failure.
   for (; !exchange.session?.account; await exchange.checkLogin()) {
     if (!exchange.session?.address) throw new Error('Your deposit is on its way. Log in again to see it.');
     await pause();
   }
+  noteBooked(entry);
 }
 
 const BALANCE_OF = '0x70a08231';
