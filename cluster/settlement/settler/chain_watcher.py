@@ -69,6 +69,11 @@ class ChainWatcher:
         """Whether the vault is known to be that of the venue."""
         return self._contract is not None
 
+    @property
+    def has_waiting_entries(self) -> bool:
+        """Whether the last look found entries that the venue has not processed."""
+        return bool(self._counted_at)
+
     async def step(self) -> None:
         """Report all news. Raises Alarm, ChainError, ClientError."""
         state = await self._exchange.state()

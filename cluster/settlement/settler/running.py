@@ -14,6 +14,7 @@ from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
 from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
 from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.service.traces import exporting_traces
+from quorumbook.cluster.settlement.settler import idling
 from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
 from quorumbook.cluster.settlement.settler.chain_checks import ChainChecks
@@ -28,6 +29,7 @@ from quorumbook.cluster.settlement.signers.key_signers import open_signer, priva
 from quorumbook.config import ConfigError, NodeConfig, SettlerConfig, fast_deposits, load_node
 from quorumbook.config.settler import EVERY_MS
 from quorumbook.contracts.addresses import AddressError, parse_address
+from quorumbook.contracts.devchain.accounts import CHAIN_ID
 from quorumbook.node.domain.identifiers import CLUSTER_ID_SIZE
 from quorumbook.node.membership.members_file import current_members
 from quorumbook.node.telemetry.trace_exporter import TraceExporter
@@ -49,7 +51,9 @@ async def _run(config: SettlerConfig, node: NodeConfig, exporter: TraceExporter 
     async with opened(config) as (chain, exchange):
         _check_deposits(config, chain)
         ledger = Path(config.ledger) if config.ledger else None
-        pace = PollIntervals(every_s=config.every_ms / 1_000)
+        every_s = config.every_ms / 1_000
+        is_local = config.chain.chain_id == CHAIN_ID and config.chain.deposits == "final"
+        pace = PollIntervals(every_s, idles=is_local and every_s < idling.LOOK_S)
         if config.every_ms == EVERY_MS:  # Other values keep the timing that was chosen with them.
             pace = PollIntervals(pace.every_s, quiet_looks=_QUIET_LOOKS)
         announcements = Path(config.announcements)

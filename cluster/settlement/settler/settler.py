@@ -21,6 +21,7 @@ from quorumbook.cluster.settlement.settler.chain_checks import ChainChecks
 from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
 from quorumbook.cluster.settlement.settler.credit_check import CreditCheck
 from quorumbook.cluster.settlement.settler.fast_deposits import LOOK_S, FastDeposits
+from quorumbook.cluster.settlement.settler.idling import Idling
 from quorumbook.cluster.settlement.settler.proof_check import ProofCheck
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
@@ -62,6 +63,8 @@ class PollIntervals(msgspec.Struct, frozen=True):
     """How long a settler has for sending a batch before the next one sends it too."""
     quiet_looks: int = 3
     """Factor by which requests to the chain are rarer while no batch is waiting to be sent."""
+    idles: bool = False
+    """Whether tasks sleep while all is final. It costs a call to the chain each second."""
 
 
 class Settler:
@@ -113,6 +116,9 @@ class Settler:
             if inbox and stopper and deposits == "fast"
             else None
         )
+        self._idling: Final = (
+            Idling(inbox, exchange, self._is_done) if inbox and self._pace.idles else None
+        )
         addresses = [key.address for key in keys]
         self.submitter: Final = BatchSubmitter(
             chain, exchange, self.verifier, addresses, self._pace.turn_s
@@ -158,6 +164,12 @@ class Settler:
                 group.create_task(self._repeat("signer", self._check_signers, _SIGNER_S))
             for duty in self._deposit_duties():
                 group.create_task(self._repeat(*duty))
+            if self._idling:
+                group.create_task(self._idling.run())
+
+    def _is_done(self, sequence: int) -> bool:
+        is_final = self.watcher.has_checked_vault and self.watcher.progress[2] == sequence
+        return is_final and not self.alarms and not self.unanswered
 
     def _deposit_duties(self) -> Iterator[tuple[str, Callable[[], Awaitable[None]], float]]:
         """Yield the tasks for deposits that are not final, with their intervals."""
@@ -214,11 +226,15 @@ class Settler:
             await asyncio.sleep(0 if duty == "send" and self.submitter.has_more else pause)
             if duty == "watch" and done:
                 await self._stay_quiet()
+            if self._idling and usual <= _NODE_S:
+                await self._idling.sleep()
 
     async def _stay_quiet(self) -> None:
         """Wait longer as long as the vault has every batch: plans limit requests by the month."""
         for _ in range(self._pace.quiet_looks - 1):
-            if self.verifier.sequence > self.watcher.progress[0]:
+            if self.verifier.sequence > self.watcher.progress[0] or (
+                self._idling and self.watcher.has_waiting_entries
+            ):
                 return
             await asyncio.sleep(self._pace.every_s)
 
