@@ -5,7 +5,7 @@ from collections import defaultdict
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import BACKUP_TRIAL, NODE, PROGRAMS, ProgramKind
+from quorumbook.cluster.deploy.programs import BACKUP_TRIAL, EXPORTER, NODE, PROGRAMS, ProgramKind
 from quorumbook.cluster.deploy.units import unit_name, unit_text
 from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST, PORTS_PER_NODE
 
@@ -65,9 +65,10 @@ def _row(kind: ProgramKind) -> str:
         port += f" (unit: {kind.unit_port})" if kind.unit_port.isdecimal() else ""
         health = f"`{kind.health}`" if kind.health else "the port is open"
     start = kind.command.partition(" --")[0].replace("{chain}", "devchain")
+    start += " --follow" * (kind is EXPORTER)
     cells = (
         f"[{kind.title}{' N' * kind.is_numbered}](../{kind.page})",
-        f"`{start.format(n='N', markets='FILE')}`",
+        f"`{start.format(n='N', markets='FILE', data='DATA')}`",
         kind.folder and f"`{kind.folder.format(n='N')}`",
         kind.role,
         port,

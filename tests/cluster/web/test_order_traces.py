@@ -39,8 +39,8 @@ def _transactions_in_spans(receiver: TraceReceiver, request: ReceivedSpan) -> li
         for name in ("quorumbook.order", "quorumbook.account", "quorumbook.market"):
             assert fill.attributes[name] == request.attributes[name]
         (link,) = fill.links
-        (batch,) = _below(receiver, (link[0], b""), "settlement batch")
-        assert (command.trace_id, command.span_id) in batch.links
+        batch = _below(receiver, (link[0], b""), "settlement batch")[0]  # Each past leader has one.
+        assert batch.attributes["quorumbook.batch"] == fill.attributes["quorumbook.batch"]
         sent = _below(receiver, (batch.trace_id, batch.span_id), "settlement transaction")[0]
         hashes.append(str(sent.attributes["quorumbook.transaction"]))
     return hashes

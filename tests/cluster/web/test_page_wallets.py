@@ -71,7 +71,6 @@ def test_any_wallet_sees_its_address_and_moves_its_usdc_in_with_one_tap(visitor:
         expect(page.get_by_role("button", name="The exchange books it")).to_be_visible()
         page.reload()
         expect(page.get_by_role("heading", name="Depositing $10,000.00")).to_be_visible()
-        page.screenshot(path="/tmp/ch_dep.png", full_page=True)
     finally:
         with ThreadPoolExecutor(1) as thread:  # Playwright's event loop runs in this one.
             thread.submit(visitor.venue.terminal, "up", "--detach").result()

@@ -30,7 +30,8 @@ const APPROVALS_EVERY_MS = 15_000;
 const SERVER_EVERY_MS = 5_000;
 const TERMS_EVERY_MS = 10_000;
 
-const FAST_RISK = 'Deposits count before they are final. If the network ever removes one, all trades since then are undone.';
+const FAST_RISK =
+  'Deposits count before they are final. If the network ever removes one, all trades since then are undone.';
 const UNSURE = 'The connection broke, and your withdrawal may have gone through. Check your cash before you try again.';
 
 /** Until then, a withdrawal without an answer may still be executed. */
@@ -301,10 +302,11 @@ export class MoneyPanel extends View {
       void this.#submit(event, holds);
     };
     return html`${(this.works ? [] : unbooked()).map(
-        ({ amount }) => html`<div class="under">
-          <h2>Depositing ${dollars(amount)}</h2>
-          ${steps([...STEPS.slice(0, -1), depositWait()], Step.Exchange)}
-        </div>`,
+        ({ amount }) =>
+          html`<div class="under">
+            <h2>Depositing ${dollars(amount)}</h2>
+            ${steps([...STEPS.slice(0, -1), depositWait()], Step.Exchange)}
+          </div>`,
       )}
       <div class="under">
         <h2>From an exchange or another wallet</h2>

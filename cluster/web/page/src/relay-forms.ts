@@ -208,7 +208,9 @@ function progress(payment: Payment): TemplateResult {
               The exchange has not confirmed this. It is sent once at most, and expires ten minutes after you signed.
             </p>
             <button @click=${() => sendAgain(payment)}>Send again</button>`
-        : html`<small>${payment.refusal ? `${sentence(payment.refusal)} It can still be sent until ten minutes after you signed.` : hint}</small>`
+        : html`<small
+            >${payment.refusal ? `${sentence(payment.refusal)} It can still be sent until ten minutes after you signed.` : hint}</small
+          >`
     }
   </div>`;
 }

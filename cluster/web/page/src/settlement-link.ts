@@ -10,9 +10,12 @@ import { View } from './view';
 type Settlement = Schemas['FillSettlement'];
 
 function shown({ state, batch, transaction, explorer_url: url }: Settlement): TemplateResult {
-  if (!transaction) return html`${state === 'posted' || state === 'final' ? `Settled in batch ${batch}.` : 'Not on the chain yet.'}`;
+  if (!transaction)
+    return html`${state === 'posted' || state === 'final' ? `Settled in batch ${batch}.` : 'Not on the chain yet.'}`;
   return url
-    ? html`<a href=${url} title=${transaction} target="_blank" rel="noopener noreferrer">Transaction ${shortAddress(transaction)}</a>`
+    ? html`<a href=${url} title=${transaction} target="_blank" rel="noopener noreferrer"
+        >Transaction ${shortAddress(transaction)}</a
+      >`
     : html`Transaction <code translate="no">${transaction}</code>`;
 }
 

@@ -30,7 +30,12 @@ async function receiptOf(wallet: Wallet, hash: unknown): Promise<Receipt> {
  * Has the wallet send what the server prepares, one transaction after the other, each once the one before is in a
  * block. `confirmed` is called when the wallet has nothing more to ask. Returns the last receipt.
  */
-export async function send(wallet: Wallet, path: string, body: object, confirmed?: () => void): Promise<Receipt | undefined> {
+export async function send(
+  wallet: Wallet,
+  path: string,
+  body: object,
+  confirmed?: () => void,
+): Promise<Receipt | undefined> {
   const prepared = await post<Schemas['Transactions']>(path, body);
   return transact(wallet, prepared.chain_id, prepared.transactions, confirmed);
 }
