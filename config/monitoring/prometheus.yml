@@ -28,7 +28,7 @@ scrape_configs:
 
   # - job_name: quorumbook-history
   #   static_configs:
-  #     - targets: ["127.0.0.1:7404", "127.0.0.1:9101"]
+  #     - targets: ["127.0.0.1:7404", "127.0.0.1:9101", "127.0.0.1:7416"]
 
   # - job_name: quorumbook-web
   #   static_configs:

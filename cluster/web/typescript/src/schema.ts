@@ -1428,6 +1428,23 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/orders/{order_id}/settlements': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List an order's fills with the transactions that have settled them, the oldest first */
+    get: operations['list_settlements'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/moderation': {
     parameters: {
       query?: never;
@@ -3123,7 +3140,8 @@ export interface components {
      * @description `waiting` and `sent`: ask again. `done`: it is in a block. `failed`: no money has moved.
      *
      *     A failure has a `code` and a `message`. `transaction` is null if its hash is not known. An
-     *     authorization that the wallet has cancelled at USDC is `done`, too.
+     *     authorization that the wallet has cancelled at USDC is `done`, too. A signed transfer that the
+     *     relayer refuses stays `waiting`, with a `code`, until its signature has expired.
      */
     Relay: {
       /** @enum {unknown} */
@@ -3498,6 +3516,33 @@ export interface components {
     Referred: {
       /** @default accepted */
       status: string;
+    };
+    /**
+     * Page[FillSettlement]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_FillSettlement_: {
+      data: components['schemas']['FillSettlement'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * FillSettlement
+     * @description How far a fill is on its way to the vault.
+     *
+     *     It is `pending` until its `batch` is `sealed`, and `posted` once a block has that batch. From
+     *     then on it has a `transaction`, unless the vault is older than version 3. The chain can still
+     *     replace that transaction until the state is `final`.
+     */
+    FillSettlement: {
+      fill_id: string;
+      log_index: number;
+      time: number;
+      /** @enum {unknown} */
+      state: 'final' | 'pending' | 'posted' | 'sealed';
+      batch: number | null;
+      transaction: string | null;
+      explorer_url: string | null;
     };
     /**
      * OwnRole
@@ -4040,7 +4085,8 @@ export interface components {
      *     Withdrawals of `claimed_from` USDC or more arrive by themselves; null if none do. The vault
      *     keeps each withdrawal for `withdrawal_seconds`; null if the server cannot tell. A deposit takes
      *     about `deposit_seconds`. With `relays`, the exchange pays for the gas of `POST /v1/relays`.
-     *     USDC that is sent straight to `address` is lost.
+     *     USDC that is sent straight to `address` is lost. With `fast_deposits`, trades are undone if the
+     *     chain removes a deposit. `funding_url` is a bridge or an on-ramp; fill in its `{address}`.
      */
     VaultView: {
       chain_id: number;
@@ -4055,6 +4101,10 @@ export interface components {
       deposit_seconds: number;
       /** @default false */
       relays: boolean;
+      /** @default false */
+      fast_deposits: boolean;
+      /** @default null */
+      funding_url: string | null;
     };
     /**
      * PlayMoney
@@ -7612,6 +7662,41 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['Referred'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_settlements: {
+    parameters: {
+      query?: {
+        log_index?: number;
+        cursor?: string;
+        limit?: number;
+      };
+      header?: never;
+      path: {
+        order_id: number;
+      };
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_FillSettlement_'];
         };
       };
       /** @description Not done */

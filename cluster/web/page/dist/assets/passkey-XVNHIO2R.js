@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-AZHL63EL.js";import"./chunk-P6BPEKVM.js";import"./chunk-APHMPWI7.js";import"./chunk-37ZAXZML.js";import"./chunk-W6SE7CYO.js";import"./chunk-6YXEL2WO.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
