@@ -168,6 +168,14 @@ def requests_about(transaction: Transaction, subject: str, action: str) -> list[
     return [one for one in found if one.action == action]
 
 
+def is_replaced(transaction: Transaction, decision: Request) -> bool:
+    """Return whether a later decision has proposed another result."""
+    return any(
+        one.asked_ns > decision.asked_ns and one.state != "failed" and one.progress.get("proposed")
+        for one in _requests(transaction, "subject = ?", (decision.subject,))
+    )
+
+
 def last_hiding_ns(transaction: Transaction, subject: str) -> int:
     """Return when a moderator last hid the earlier texts of a question; 0 if nobody has."""
     condition = (

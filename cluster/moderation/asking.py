@@ -94,18 +94,22 @@ async def _differences(job: Job, question: Question, asked: QuestionEdit) -> lis
     """Return each field that an edit changes, with its text before and after."""
     event = question.entry_of(question.event) | {"title": question.title_of(question.event)}
     answers = {one.number: question.title_of(one) for one in question.markets}
-    found = [
-        (name, event.get(name, ""), text.strip())
+    found: list[tuple[str, str, str, int | None]] = [
+        (name, event.get(name, ""), text.strip(), None)
         for name, text in msgspec.structs.asdict(asked).items()
         if isinstance(text, str)
     ]
     new_answers = {one.market: one.title for one in asked.answers}
-    found += [("answer", answers[market], title) for market, title in new_answers.items()]
+    found += [("answer", answers[market], title, market) for market, title in new_answers.items()]
     if asked.closes_at is not None and question.trading:
         times = await job.client.queries.market_times(question.trading[0].number)
         closes_at = times.closes_at_ns // 10**6 if times else 0
-        found.append(("closes_at", str(closes_at or ""), str(asked.closes_at or "")))
-    return [{"field": name, "before": old, "after": new} for name, old, new in found if old != new]
+        found.append(("closes_at", str(closes_at or ""), str(asked.closes_at or ""), None))
+    return [
+        {"field": name, "before": old, "after": new, "market": market}
+        for name, old, new, market in found
+        if old != new
+    ]
 
 
 def _write_texts(transaction: Transaction, question: Question, asked: QuestionEdit) -> None:

@@ -10,16 +10,21 @@ import msgspec
 from quorumbook.client import RejectedError
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.catalogue.cancellation import CANCELLED
-from quorumbook.cluster.catalogue.moderation_tables import REFUND_FROM, RIGHTS_ENDED, find_request
+from quorumbook.cluster.catalogue.moderation_tables import (
+    REFUND_FROM,
+    RIGHTS_ENDED,
+    find_request,
+    is_replaced,
+)
 from quorumbook.cluster.catalogue.questions import QuestionResult
 from quorumbook.cluster.catalogue.refunds import refunds_of
 from quorumbook.cluster.catalogue.tables import write_evidence
 from quorumbook.cluster.markets.model import evidence_hash
 from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
+from quorumbook.cluster.moderation.payments import amount_text
 from quorumbook.cluster.moderation.question import Question, question_of
 from quorumbook.cluster.moderation.refunding import refund
 from quorumbook.cluster.moderation.stakes import accounts_of_person, note_stake
-from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.venue.results import Step, proposed_price, steps_for, take
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
@@ -82,7 +87,9 @@ async def cancel(job: Job) -> None:
     markets = [one.number for one in question.markets]
     await refund(job, markets)
     if (returned := await _own_refund(job, markets)) > 0:
-        summary = f"{job.request.progress['summary']}, and got a loss of {usdc(returned)} back"
+        summary = (
+            f"{job.request.progress['summary']}, and got a loss of {amount_text(returned)} back"
+        )
         if "returned" not in job.request.progress:
             await job.save(summary=summary, returned=returned)
 
@@ -95,6 +102,8 @@ async def suspend(job: Job) -> None:
     proposed = set(decision.progress.get("proposed", ())) if decision else set()
     if decision is None or not proposed:
         raise RequestError("no result was proposed")
+    if await job.store.read(partial(is_replaced, decision=decision)):
+        raise RequestError("another moderator has replaced the result")
     # A cancellation that has paid a market at its last price must go on to the refund.
     if REFUND_FROM in decision.progress or proposed - {one.number for one in question.unsettled}:
         raise RequestError(_FINAL)

@@ -1,15 +1,13 @@
 """What the granter does to members' accounts: bans and gifts."""
 
 from collections.abc import Mapping
-from functools import partial
 from typing import Final
 
 from quorumbook.client import RejectedError
-from quorumbook.cluster.catalogue.member_tables import state_of
 from quorumbook.cluster.moderation import payments
 from quorumbook.cluster.moderation.jobs import Action, Job, NotYetError, RequestError
+from quorumbook.cluster.moderation.payments import amount_text
 from quorumbook.cluster.moderation.top_up import top_up
-from quorumbook.cluster.output.console import usdc
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Scope, StopReason
@@ -32,19 +30,10 @@ async def take_back(job: Job) -> None:
     if not payments.is_planned(job):
         await payments.await_turn(job)
         await payments.plan(job, {account: -amount})
-    address = bytes.fromhex(job.request.arguments["address"])
-    is_banned = await job.store.read(partial(state_of, address=address)) != "active"
-    try:
-        if is_banned:  # The engine lets no money leave a stopped account.
-            await payments.await_history(job)
-            await resume(job)
-        await payments.pay(job)
-    finally:
-        if is_banned:
-            await stop(job)
+    await payments.pay(job)
     kept = job.request.progress["kept"]
-    rest = f"; the other {usdc(kept)} are spent" if kept else ""
-    await job.save(summary=f"took {usdc(amount - kept)} back from account {account}{rest}")
+    rest = f"; the other {amount_text(kept)} are spent" if kept else ""
+    await job.save(summary=f"took {amount_text(amount - kept)} back from account {account}{rest}")
 
 
 async def stop(job: Job) -> None:

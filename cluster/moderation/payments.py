@@ -6,8 +6,8 @@ paid. Only one request pays at a time, so none takes another's payment for its o
 
 import asyncio
 from collections.abc import Mapping
+from decimal import Decimal
 from functools import partial
-from itertools import product
 from typing import Final
 
 from quorumbook.client import Client, RejectedError
@@ -15,9 +15,8 @@ from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.source import read_source, require_readable
 from quorumbook.cluster.catalogue.moderation_tables import REFUND_FROM, waiting_requests
+from quorumbook.cluster.moderation.collecting import collect, release_member
 from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
-from quorumbook.cluster.moderation.stakes import accounts_of_person
-from quorumbook.node.domain.codes import Code
 from quorumbook.node.protocol.messages import EXECUTIONS
 
 AT_ONCE: Final = 50
@@ -25,8 +24,6 @@ AT_ONCE: Final = 50
 _LOOK_SECONDS: Final = 0.05
 _LOOKS: Final = 100
 _BEHIND: Final = "the history is behind: `quorumbook status` shows whether its recorder runs"
-_OUT_OF_REACH: Final = frozenset({Code.ACCOUNT_STOPPED, Code.TOO_MANY_WITHDRAWALS})
-"""The member keeps the gain. Waiting would hold up all other payments."""
 
 
 def is_planned(job: Job) -> bool:
@@ -67,6 +64,7 @@ async def position(job: Job) -> dict[str, int]:
 
 async def pay(job: Job) -> None:
     """Pay the next part of the plan. Raises NotYetError until all is paid."""
+    await release_member(job)  # After a crash.
     client, progress = job.client, job.request.progress
     if not progress["due"]:
         return
@@ -83,12 +81,14 @@ async def pay(job: Job) -> None:
                 partial(_sent, account=account, amount=amount, after=progress["after_index"])
             )
             if amount < 0:
-                kept += -amount - (sent or await _request_cash(client, account, -amount))
+                kept += -amount - (sent or await collect(job, account, -amount))
                 await _confirm_one(client, account, progress["after_withdrawal"])
+                await release_member(job)
             elif not sent:
                 cursor += 1
                 await client.admin.deposit(account, amount, cursor)
     except RejectedError as error:  # To fail would leave some members paid, and others not.
+        await release_member(job)
         raise NotYetError(error.explanation) from error
     rest = progress["due"][AT_ONCE:]
     await job.save(due=rest, kept=kept)
@@ -96,67 +96,14 @@ async def pay(job: Job) -> None:
         raise NotYetError(paid_before(rest[0][0]))
 
 
+def amount_text(micro: int) -> str:
+    """Return an amount for the record, with two decimals."""
+    return f"{Decimal(micro).scaleb(-6):,.2f}"
+
+
 def paid_before(account: int) -> str:
     """Return what a long payment waits for."""
     return f"the payments have reached account {account:,}"
-
-
-async def _request_cash(client: Client, account: int, most: int) -> int:
-    """Request a withdrawal of up to `most`, and return its amount."""
-    if any(await client.queries.withdrawal_terms()):  # A gain may be below the usual minimum.
-        await client.admin.set_withdrawal_terms(minimum=0, fee=0, per_day=0)
-    try:
-        if amount := min(most, await _free_cash(client, account, most)):
-            await client.accounts.request_withdrawal(amount, account=account)
-    except RejectedError as error:
-        if error.code not in _OUT_OF_REACH:
-            raise
-        return 0
-    return amount
-
-
-async def _free_cash(client: Client, account: int, wanted: int) -> int:
-    """Bring an account's free cash up to `wanted` as far as possible, and return it.
-
-    It takes the free cash of the person's other accounts first. Only then does it cancel orders.
-    """
-    cash = await _cash_of(client, account)
-    accounts = await accounts_of_person(client, account) if cash < wanted else []
-    for cancels, source in product((False, True), accounts):
-        if cancels:
-            await _cancel_orders(client, source)
-        if source != account:
-            await _transfer(client, source, account, wanted - cash)
-        if (cash := await _cash_of(client, account)) >= wanted:
-            break
-    return cash
-
-
-async def _cash_of(client: Client, account: int) -> int:
-    record = await client.queries.account(account)
-    return record.cash_free if record else 0
-
-
-async def _cancel_orders(client: Client, account: int) -> None:
-    """Cancel the orders of an account that has locked cash, and wait briefly for that cash."""
-    for look in range(_LOOKS):
-        record = await client.queries.account(account)
-        if not (record and record.orders and record.cash_locked):
-            return
-        await client.orders.cancel_all(account=account)
-        await asyncio.sleep(_LOOK_SECONDS if look else 0)
-
-
-async def _transfer(client: Client, source: int, target: int, most: int) -> None:
-    if not (amount := min(most, await _cash_of(client, source))):
-        return
-    owner = min(await accounts_of_person(client, source))  # It is older than its subaccounts.
-    last = max(one.last_transfer for one in await client.queries.subaccounts(owner))
-    try:
-        await client.accounts.transfer(target, amount, last + 1, account=source)
-    except RejectedError as error:
-        if error.code not in _OUT_OF_REACH:
-            raise
 
 
 async def _confirm_one(client: Client, account: int, after: int) -> None:

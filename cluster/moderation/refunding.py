@@ -15,8 +15,8 @@ from quorumbook.cluster.catalogue import refunds
 from quorumbook.cluster.catalogue.moderation_tables import REFUND_FROM, REFUND_START, find_request
 from quorumbook.cluster.moderation import payments
 from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
+from quorumbook.cluster.moderation.payments import amount_text
 from quorumbook.cluster.moderation.question import market_of
-from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.market_table import RESOLVED
 
 PAGE: Final = 1_000
@@ -43,7 +43,7 @@ async def refund(job: Job, markets: Sequence[int]) -> None:
     if progress[REFUND_FROM]:
         raise NotYetError(payments.paid_before(progress[REFUND_FROM]))
     if progress["kept"]:
-        kept = f"; gains of {usdc(progress['kept'])} could not be taken back"
+        kept = f"; gains of {amount_text(progress['kept'])} could not be taken back"
         await job.save(summary=progress.get("summary", "refunded").removesuffix(kept) + kept)
 
 

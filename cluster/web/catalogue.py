@@ -176,6 +176,15 @@ class Catalogue:
             if self._sizes == self._sizes_now():
                 return
 
+    async def newest(self) -> None:
+        """Wait briefly for a reading that begins after this call. Concurrent callers share it."""
+        called_at = self._clock()
+        if self._reading and not self._reading.done():
+            await asyncio.wait([self._reading], timeout=max(0, self._awaited_until - called_at))
+        if self._read_at <= called_at:
+            self.expire()
+        await self.fresh()
+
     def expire(self) -> None:
         """Make the next call of `fresh` read the changes, however recent the last reading is."""
         self._read_at = float("-inf")

@@ -4,6 +4,8 @@ import time
 from collections.abc import Iterable
 from typing import Final
 
+import msgspec
+
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.catalogue.moderation_tables import (
     FOUNDER,
@@ -22,7 +24,10 @@ from quorumbook.node.domain.units import MICRO_USDC_PER_USDC, NANOSECONDS_PER_SE
 DAYS: Final = 30
 GRANTS_FROM_A_MODERATOR: Final = 5
 INVITATIONS: Final = 200
-GRANTS_OF_LIQUIDITY: Final = 10
+GRANTS_OF_LIQUIDITY: Final = 5
+"""For each answer of one question."""
+LIQUIDITY_BUDGET: Final = 60
+"""All questions of a moderator together may have this many times the limit of one answer."""
 
 
 def is_founder(transaction: Transaction, who: bytes) -> bool:
@@ -64,12 +69,38 @@ def require_invitation_allowed(transaction: Transaction, by: bytes) -> None:
         raise Problem(403, "too_many_invitations", message)
 
 
-def require_liquidity_allowed(transaction: Transaction, by: bytes, liquidity: int) -> None:
+def require_liquidity_allowed(transaction: Transaction, by: bytes, question: NewQuestion) -> None:
     """Raise Problem for too much liquidity: a friend who knows the answer can win all of it."""
+    if is_founder(transaction, by):
+        return
     grants = GRANTS_OF_LIQUIDITY * read_settings(transaction).grant // MICRO_USDC_PER_USDC
     most = max(grants, NewQuestion("").liquidity)
-    if liquidity > most and not is_founder(transaction, by):
+    if question.liquidity > most:
         raise invalid("liquidity", f"only the founder may set a liquidity above {most:,}")
+    earlier = requests_by(transaction, by, "ask", _period_start_ns())
+    asked = [question, *(msgspec.convert(one.arguments["body"], NewQuestion) for one in earlier)]
+    if sum(one.liquidity * max(1, len(one.answers)) for one in asked) > LIQUIDITY_BUDGET * most:
+        message = (
+            f"a moderator's questions may have a liquidity of {LIQUIDITY_BUDGET * most:,} in "
+            f"{DAYS} days: choose less under More options, or ask the founder"
+        )
+        raise invalid("liquidity", message)
+
+
+def require_refund_allowed(transaction: Transaction, by: bytes) -> None:
+    """Raise Problem if a moderator's refunds have created too much money.
+
+    A refund returns every loss, even if the winner has spent the gain on shares.
+    """
+    refunds = requests_by(transaction, by, "cancel", _period_start_ns())
+    kept = sum(one.progress.get("kept", 0) for one in refunds)
+    most = GRANTS_FROM_A_MODERATOR * read_settings(transaction).grant
+    if kept >= most and not is_founder(transaction, by):
+        message = (
+            f"your refunds of the last {DAYS} days have left {money_text(kept)} with winners: "
+            "ask the founder to cancel this question"
+        )
+        raise Problem(403, "founder_required", message)
 
 
 def _period_start_ns() -> int:

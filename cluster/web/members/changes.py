@@ -101,6 +101,7 @@ def take_gift_back(
 def add_recovery_link(transaction: Transaction, by: bytes, member: Target) -> tuple[str, int]:
     """Return the path and the end of a link that replaces a member's devices. Raises Problem."""
     transaction.lock(SCHEMA)
+    require_rights(transaction, by)
     _require_member(transaction, member)
     if by not in {FOUNDER, member.address} and role_of(transaction, member.address) == "founder":
         raise Problem(403, "operator_required", "only the command line changes a founder")

@@ -66,10 +66,5 @@ def _is_unpaid(transaction: Transaction, decision: Request) -> bool:
     """Return whether a result still waits for its payout, and nobody has replaced it."""
     if decision.state == "waiting":
         return REFUND_FROM not in decision.progress
-    return decision.progress.get("final_at_ns", 0) > time.time_ns() and not any(
-        one.asked_ns > decision.asked_ns
-        and one.state != "failed"
-        and (one.progress.get("proposed") or one.state == "waiting")
-        for action in DECISIONS
-        for one in tables.requests_about(transaction, decision.subject, action)
-    )
+    is_pending: bool = decision.progress.get("final_at_ns", 0) > time.time_ns()
+    return is_pending and not tables.is_replaced(transaction, decision)

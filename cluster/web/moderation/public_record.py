@@ -11,8 +11,15 @@ from quorumbook.client.history.database import Transaction
 from quorumbook.client.record_types.records import EventRecord
 from quorumbook.cluster.catalogue import moderation_tables as tables
 from quorumbook.cluster.catalogue.moderation_tables import Request
-from quorumbook.cluster.catalogue.questions import all_subjects, is_about, subject_of, texts_subject
+from quorumbook.cluster.catalogue.questions import (
+    all_subjects,
+    has_parts,
+    is_about,
+    subject_of,
+    texts_subject,
+)
 from quorumbook.cluster.catalogue.tables import Kind
+from quorumbook.cluster.parsing.titles import name_key
 from quorumbook.cluster.web.fairness.long_work import parts_of
 from quorumbook.cluster.web.http.lists import Page
 from quorumbook.cluster.web.members.bettors import count_bettors
@@ -44,13 +51,22 @@ class HeldShares(msgspec.Struct, frozen=True):
     shares: str
 
 
+class QuestionTerms(msgspec.Struct, frozen=True):
+    """What a question was asked with. Bettors can win up to `liquidity` for each answer."""
+
+    chance: int
+    liquidity: int
+    challenge_seconds: int
+
+
 class QuestionAction(msgspec.Struct, frozen=True):
     """What a moderator did: `ask`, `edit`, `close`, `resolve`, `correct`, `cancel` or `suspend`.
 
     `suspend` stops the unpaid result of a dismissed moderator. `market` is set if the action was
     about one market of several. `winner` is the market whose YES wins, or 0 for NO. `held` is what
     the moderator held then; it is null for `ask`, and for actions of version 0.5.0. `returned` is
-    the moderator's own loss that a cancellation has refunded.
+    the moderator's own loss that a cancellation has refunded, and `kept` the gains that it could
+    not take back. `is_complete` is false for an action that has only begun, or has failed halfway.
     """
 
     time: int
@@ -62,6 +78,9 @@ class QuestionAction(msgspec.Struct, frozen=True):
     hides_earlier: bool
     held: list[HeldShares] | None
     returned: str | None
+    kept: str | None
+    terms: QuestionTerms | None
+    is_complete: bool
 
 
 class QuestionsQuery(msgspec.Struct, frozen=True):
@@ -116,15 +135,22 @@ async def list_question_history(call: Call, query: RecordQuery) -> Page[Question
     services = call.services
     await require_play_money(services)
     event = await find_event(services, call.path["event"])
-    subjects = all_subjects(event, services.markets.of_event[event.number])
+    numbers = services.markets.of_event[event.number]
+    subjects = all_subjects(event, numbers)
+    titles = {name_key(services.catalogue.title(services.markets.markets[one])) for one in numbers}
 
     def read(transaction: Transaction) -> Page[QuestionAction]:
         found = tables.page_of_requests(transaction, PAGE + 1, query.cursor, subjects=subjects)
         hidden_ns = tables.last_hiding_ns(transaction, texts_subject(event.number))
         actions = [
-            _action(one, person_name(services, transaction, one.asked_by), hidden_ns)
+            _action(
+                one,
+                person_name(services, transaction, one.asked_by),
+                _changes(one, hidden_ns, titles),
+                has_parts=has_parts(event),
+            )
             for one in found[:PAGE]
-            if is_about(one, event) and "summary" in one.progress
+            if is_about(one, event) and one.progress.keys() & {"summary", "held"}
         ]
         return Page(actions, _next_cursor(found))
 
@@ -175,7 +201,9 @@ def _people(
     return found
 
 
-def _action(request: Request, by: str, hidden_ns: int) -> QuestionAction:
+def _action(
+    request: Request, by: str, changes: list[EditedField], *, has_parts: bool
+) -> QuestionAction:
     body, progress = request.arguments["body"], request.progress
     held = [
         HeldShares(market, Outcome(outcome), shares_text(lots))
@@ -185,23 +213,35 @@ def _action(request: Request, by: str, hidden_ns: int) -> QuestionAction:
         time=request.asked_ns // MS,
         by=by,
         action=request.action,
-        market=body["market"] if " market " in request.subject else None,
+        market=body.get("market") if has_parts else None,
         winner=body.get("winner"),
-        changes=_changes(request, hidden_ns),
+        changes=changes,
         hides_earlier=body.get("hide_earlier", False),
         held=held if "held" in progress else None,
         returned=money_text(progress["returned"]) if "returned" in progress else None,
+        kept=money_text(progress["kept"]) if progress.get("kept") else None,
+        terms=msgspec.convert(body, QuestionTerms) if request.action == "ask" else None,
+        is_complete="summary" in progress and request.state != "failed",
     )
 
 
-def _changes(edit: Request, hidden_ns: int) -> list[EditedField]:
-    """Return what an edit changed, without the texts that the edit at `hidden_ns` has hidden."""
-    changes = [EditedField(**one) for one in edit.progress.get("changes", ())]
-    if edit.asked_ns > hidden_ns:
-        return changes
+def _changes(edit: Request, hidden_ns: int, titles: set[str]) -> list[EditedField]:
+    """Return what an edit changed, without the texts that the edit at `hidden_ns` has hidden.
+
+    A text that is one of today's `titles` is public anyway. So hiding cannot cover up a swap.
+    """
+
+    def shown(text: str, *, is_hidden: bool) -> str | None:
+        return None if is_hidden and name_key(text) not in titles else text
+
     return [
-        one
-        if one.field == "closes_at"
-        else EditedField(one.field, None, one.after if edit.asked_ns == hidden_ns else None)
-        for one in changes
+        EditedField(**one)
+        if one["field"] == "closes_at"
+        else EditedField(
+            one["field"],
+            shown(one["before"], is_hidden=edit.asked_ns <= hidden_ns),
+            shown(one["after"], is_hidden=edit.asked_ns < hidden_ns),
+            one.get("market"),
+        )
+        for one in edit.progress.get("changes", ())
     ]

@@ -20,7 +20,6 @@ from quorumbook.cluster.catalogue.questions import (
 from quorumbook.cluster.catalogue.tables import write_picture
 from quorumbook.cluster.parsing.titles import name_key
 from quorumbook.cluster.web.http.problems import Problem, invalid
-from quorumbook.cluster.web.members.allowances import require_liquidity_allowed
 from quorumbook.cluster.web.moderation.requests import (
     ModerationRequest,
     find_event,
@@ -50,9 +49,8 @@ class StoredPicture(msgspec.Struct, frozen=True):
 @operations.post("/v1/moderation/questions")
 async def ask_question(call: Call, body: NewQuestion) -> ModerationRequest:
     """Ask a question. Once it is done, its `subject` names the new event."""
-    by = await require_moderator(call)
+    await require_moderator(call)
     await _check(call, body, body.answers)
-    await call.services.play.read(lambda one: require_liquidity_allowed(one, by, body.liquidity))
     if len(body.answers) == 1:
         raise invalid("answers", "give at least two answers, or none for yes or no")
     if body.answers and body.chance != NewQuestion("").chance:

@@ -15,9 +15,13 @@ from quorumbook.client.record_types.records import EventRecord
 from quorumbook.cluster.catalogue import moderation_tables as tables
 from quorumbook.cluster.catalogue.member_tables import state_of
 from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request, Role, State
-from quorumbook.cluster.catalogue.questions import Number, all_subjects, texts_subject
+from quorumbook.cluster.catalogue.questions import NewQuestion, Number, all_subjects, texts_subject
 from quorumbook.cluster.catalogue.tables import Kind
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, invalid, not_found
+from quorumbook.cluster.web.members.allowances import (
+    require_liquidity_allowed,
+    require_refund_allowed,
+)
 from quorumbook.cluster.web.members.changes import left_of_gift
 from quorumbook.cluster.web.members.dismissal import require_rights
 from quorumbook.cluster.web.routes.play import require_play_money
@@ -43,6 +47,7 @@ class EditedField(msgspec.Struct, frozen=True):
     field: Literal["title", "answer", "description", "category", "picture", "closes_at"]
     before: str | None
     after: str | None
+    market: int | None = None
 
 
 class ModerationRequest(msgspec.Struct, frozen=True):
@@ -180,9 +185,15 @@ async def submit(
 
     def add(transaction: Transaction) -> str:
         require_rights(transaction, who)
-        if seen_at is not None and not tables.find_request(transaction, request_id):
-            subjects = [subject, texts_subject(arguments["event"])]
-            _require_nothing_newer(call, transaction, subjects, seen_at)
+        if not tables.find_request(transaction, request_id):
+            if action == "ask":
+                question = msgspec.convert(arguments["body"], NewQuestion)
+                require_liquidity_allowed(transaction, who, question)
+            if action == "cancel":
+                require_refund_allowed(transaction, who)
+            if seen_at is not None:
+                subjects = [subject, texts_subject(arguments["event"])]
+                _require_nothing_newer(call, transaction, subjects, seen_at)
         one = tables.add_request(
             transaction, who, action, subject, arguments, request_id=request_id
         )
@@ -191,7 +202,7 @@ async def submit(
             raise Problem(422, "idempotency_key_reused", "this key was used for another request")
         return one.id
 
-    return await outcome_of(call, await call.services.store.write(add))
+    return await outcome_of(call, await call.services.play.write(add))
 
 
 def _require_nothing_newer(

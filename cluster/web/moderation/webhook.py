@@ -9,6 +9,7 @@ from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.catalogue.moderation_tables import add_request
 from quorumbook.cluster.catalogue.webhook import is_of_chat, read_webhook, set_webhook
 from quorumbook.cluster.web.http.problems import invalid
+from quorumbook.cluster.web.members.dismissal import require_rights
 from quorumbook.cluster.web.moderation.requests import require_founder
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.settings import origin_of
@@ -49,6 +50,7 @@ async def change_webhook(call: Call, body: WebhookRequest) -> WebhookView:
         )
 
     def change(transaction: Transaction) -> None:
+        require_rights(transaction, who)
         set_webhook(transaction, url, origin_of(call.services.settings.url))
         record = {"summary": "set the webhook" if url else "removed the webhook"}
         add_request(transaction, who, "webhook", "", record, state="done")

@@ -8,19 +8,24 @@ from quorumbook.cluster.catalogue.tables import Kind
 from quorumbook.cluster.web.http.problems import Problem
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from quorumbook.cluster.web.services import Services
 
 
-async def refusal_after_edit(services: Services, market: int, last_edit: int) -> Problem | None:
+async def read_texts(services: Services, markets: Iterable[int]) -> None:
+    """Read the newest texts. While the database is down, the last ones stay. Raises ClientError."""
+    if unknown := [one for one in markets if one not in services.markets.markets]:
+        await services.markets.load_markets(unknown)
+    await services.catalogue.newest()
+
+
+def refusal_after_edit(services: Services, market: int, last_edit: int) -> Problem | None:
     """Return the rejection if a market or its event was edited after `last_edit`, a time in ms.
 
-    While the database is down, the texts that were last read count. Raises ClientError.
+    Call `read_texts` first.
     """
     catalogue, known = services.catalogue, services.markets
-    if market not in known.markets:
-        await known.load_markets([market])
-    catalogue.expire()
-    await catalogue.fresh()
     record = known.markets.get(market)
     event = known.events.get(record.event) if record else None
     if record is None or event is None:

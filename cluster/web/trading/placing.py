@@ -17,7 +17,7 @@ from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer, problem_of
 from quorumbook.cluster.web.retries import EarlierOrders
 from quorumbook.cluster.web.trading.acting import act, act_many, refusal_of
-from quorumbook.cluster.web.trading.edited_texts import refusal_after_edit
+from quorumbook.cluster.web.trading.edited_texts import read_texts, refusal_after_edit
 from quorumbook.cluster.web.venue.account_feed import FILLS_SECONDS
 from quorumbook.cluster.web.views.delay_results import after_delay
 from quorumbook.cluster.web.views.meaning import Order, OrderTerms
@@ -51,6 +51,8 @@ async def place_order(
     With `last_edit`, the order is rejected if its market's texts were edited after that time.
     """
     account = call.account
+    if last_edit is not None:
+        await read_texts(call.services, [order.market])
     earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
     before = await _answer_without_sending(call, earlier, order, last_edit, is_own_id=is_own_id)
     if before is not None:
@@ -81,6 +83,8 @@ async def place_orders(
 ) -> list[Placed | ProblemAnswer]:
     """Do the same for orders that are sent together, and return the answer to each."""
     account = call.account
+    if any(one is not None for one in last_edits):
+        await read_texts(call.services, [one.market for one in orders])
     earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
     answers = [
         await _or_problem(_answer_without_sending(call, earlier, order, edit, is_own_id=is_own_id))
@@ -133,7 +137,7 @@ async def _answer_without_sending(
     if refusal is None and call.services.admission.has_rules:
         refusal = await refusal_of(call, order)
     if refusal is None and last_edit is not None:
-        refusal = await refusal_after_edit(call.services, order.market, last_edit)
+        refusal = refusal_after_edit(call.services, order.market, last_edit)
     if refusal is None:
         return None
     before = await earlier.answer_before_refusal(order, is_own_id=is_own_id)

@@ -9,6 +9,7 @@ from quorumbook.client.history.database import Database, Transaction
 from quorumbook.cluster.catalogue import moderation_tables as tables
 from quorumbook.cluster.catalogue import play_tables
 from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request
+from quorumbook.cluster.catalogue.questions import NewQuestion
 from quorumbook.cluster.catalogue.webhook import read_webhook, set_webhook
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.members import allowances
@@ -60,11 +61,22 @@ def test_invitations_and_liquidity_are_no_way_around_the_cap(members: Transactio
     for _ in range(allowances.INVITATIONS):
         tables.add_request(members, MONA, "invite", "", {}, state="done")
     allowances.require_invitation_allowed(members, OTTO)
-    allowances.require_liquidity_allowed(members, FOUNDER, 10**7)
+    allowances.require_liquidity_allowed(members, FOUNDER, NewQuestion("", liquidity=10**7))
     with pytest.raises(Problem, match="200 invitations"):
         allowances.require_invitation_allowed(members, MONA)
     with pytest.raises(Problem, match="only the founder"):
-        allowances.require_liquidity_allowed(members, MONA, 2_001)
+        allowances.require_liquidity_allowed(members, MONA, NewQuestion("", liquidity=2_001))
+    for _ in range(3):
+        tables.add_request(members, MONA, "ask", "", {"body": {"title": "", "answers": ["a"] * 20}})
+    with pytest.raises(Problem, match="120,000 in 30 days"):
+        allowances.require_liquidity_allowed(members, MONA, NewQuestion(""))
+
+
+def test_refunds_that_leave_gains_with_winners_are_capped(members: Transaction) -> None:
+    finish(members, tables.add_request(members, MONA, "cancel", "event 1", {}), kept=5 * GRANT)
+    allowances.require_refund_allowed(members, OTTO)
+    with pytest.raises(Problem, match="ask the founder"):
+        allowances.require_refund_allowed(members, MONA)
 
 
 def test_no_more_than_a_gift_is_ever_taken_back(members: Transaction) -> None:

@@ -2,6 +2,7 @@
 
 import base64
 import re
+from concurrent.futures import ThreadPoolExecutor
 from io import BytesIO
 from typing import Any
 
@@ -48,18 +49,20 @@ def test_answers_that_were_swapped_and_swapped_back_leave_a_trace(
 
     asked, swapped, restored = history(exchange, event)
     assert (asked["action"], asked["by"]) == ("ask", f"account {account(moderator.browser)}")
-    assert swapped["changes"][0] == {"field": "answer", "before": "Kim", "after": "Lee"}
+    assert swapped["changes"][0] == {
+        "field": "answer",
+        "before": "Kim",
+        "after": "Lee",
+        "market": kim,
+    }
     assert restored["held"] == [{"market": lee, "outcome": "yes", "shares": "100"}]
     soon(lambda: moderator.shown(event, "text_changes")[0][0]["previous"] == "Lee")
 
-    moderator.do("edit", event, hide_earlier=True)
-    assert history(exchange, event)[1]["changes"][0] == {
-        "field": "answer",
-        "before": None,
-        "after": None,
-    }
-    record = moderator.browser("GET", f"{RECORD}?event={event}").json["data"]
-    assert record[2]["changes"] == swapped["changes"], "colleagues still see what was hidden"
+    moderator.do("edit", event, description="Rude")
+    moderator.do("edit", event, description="", hide_earlier=True)
+    assert "Rude" not in str(history(exchange, event))
+    assert history(exchange, event)[1] == swapped, "hiding covers up no swap"
+    assert "Rude" in str(moderator.browser("GET", f"{RECORD}?event={event}").json)
 
 
 def test_order_on_old_words_is_rejected_but_a_retry_gets_its_first_answer(
@@ -147,6 +150,32 @@ def test_gift_stays_on_the_record_and_can_be_taken_back(
     soon(lambda: mona("GET", RECORD).json["data"][0]["state"] == "done" and cash(friend) == 1_000)
     assert buy(friend, market, "yes", 10) == ("account_stopped" if is_banned else "ok")
     assert exchange.user()("GET", "/v1/play/gifts").json["data"][0]["taken_back"] == "600"
+
+
+def test_neither_a_ban_nor_a_bot_that_locks_cash_again_protects_a_gain(
+    exchange: PlayExchange, moderator: Moderator
+) -> None:
+    banned, greedy, other = exchange.user(), exchange.user(), new_market(exchange)
+    event, (market,) = moderator.ask("Who keeps it?", challenge_seconds=1)
+    for one in (banned, greedy):
+        bet(one, market)
+    moderator.do("resolve", event, winner=market)
+    soon(lambda: cash(banned) > 1_000 and cash(greedy) > 1_000)
+    change(moderator.browser, banned, "ban")
+    shares = int(2 * cash(greedy))
+    assert buy(greedy, other, "yes", shares) == "ok"
+
+    with ThreadPoolExecutor(1) as pool:
+        cancelling = pool.submit(moderator.do, "cancel", event)
+        while not cancelling.done():
+            buy(greedy, other, "yes", shares)
+
+    soon(lambda: cash(banned) == cash(greedy) == 1_000)
+    soon(
+        lambda: (
+            [buy(one, other, "yes", 10) for one in (banned, greedy)] == ["account_stopped", "ok"]
+        )
+    )
 
 
 def test_dismissal_ends_invitations_and_stops_unpaid_results(

@@ -3595,6 +3595,8 @@ export interface components {
       field: 'answer' | 'category' | 'closes_at' | 'description' | 'picture' | 'title';
       before: string | null;
       after: string | null;
+      /** @default null */
+      market: number | null;
     };
     /**
      * NewQuestion
@@ -3804,7 +3806,8 @@ export interface components {
      *     `suspend` stops the unpaid result of a dismissed moderator. `market` is set if the action was
      *     about one market of several. `winner` is the market whose YES wins, or 0 for NO. `held` is what
      *     the moderator held then; it is null for `ask`, and for actions of version 0.5.0. `returned` is
-     *     the moderator's own loss that a cancellation has refunded.
+     *     the moderator's own loss that a cancellation has refunded, and `kept` the gains that it could
+     *     not take back. `is_complete` is false for an action that has only begun, or has failed halfway.
      */
     QuestionAction: {
       time: number;
@@ -3816,6 +3819,9 @@ export interface components {
       hides_earlier: boolean;
       held: components['schemas']['HeldShares'][] | null;
       returned: string | null;
+      kept: string | null;
+      terms: components['schemas']['QuestionTerms'] | null;
+      is_complete: boolean;
     };
     /**
      * HeldShares
@@ -3825,6 +3831,15 @@ export interface components {
       market: number;
       outcome: components['schemas']['Outcome'];
       shares: string;
+    };
+    /**
+     * QuestionTerms
+     * @description What a question was asked with. Bettors can win up to `liquidity` for each answer.
+     */
+    QuestionTerms: {
+      chance: number;
+      liquidity: number;
+      challenge_seconds: number;
     };
     /**
      * Page[Gift]
