@@ -178,10 +178,16 @@ def _listed(services: Services, query: EventsQuery) -> list[Row]:
     series = [index.current(periods) for periods in index.series().values()]
     others = [*series[SERIES_FIRST:], *(row for row in index.rows() if row.period is None)]
     matches = _in_play(others)
-    first = [*series[:1], *matches[:1], *series[1:SERIES_FIRST], *matches[1:]]
+    # The page features the first two cards, and the shortest period moves the most.
+    lead = sorted(series[:SERIES_FIRST], key=_period_length)
+    first = [*lead[:1], *matches[:1], *lead[1:], *matches[1:]]
     return first + sorted(
         (row for row in others if row not in matches), key=lambda row: -row.volume
     )
+
+
+def _period_length(row: Row) -> int:
+    return row.period.ends_at - row.period.starts_at if row.period else 0
 
 
 def _in_play(rows: Iterable[Row]) -> list[Row]:

@@ -30,7 +30,6 @@ def event_requests(event: int, began_ms: int, now_ms: int) -> list[str]:
     candles = f"/v1/candles?markets={_listed(markets_of(event)[:LINES])}"
     paths = [
         f"/v1/events/event-{event}-{event}?max_age=2",
-        preview_request(event),
         f"{candles}&interval=1d&from={(now_ms // _DAY_MS - 3_650) * _DAY_MS}&max_age=30",
     ]
     finest = next(

@@ -10,6 +10,8 @@ from PIL import Image
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Route, expect
 
+from tests.cluster.moderation.test_questions import bet, cash
+from tests.cluster.play.test_members import change
 from tests.cluster.play.test_page import Phone
 from tests.cluster.web.test_page import chromium
 from tests.support.web.browser import Browser
@@ -138,3 +140,68 @@ def test_member_sees_no_tools_and_downloads_none(
         assert scripts
         assert not any(QUESTIONS in one or "Close betting" in one for one in scripts)
         expect(page.locator("question-tools")).to_have_count(0)
+
+
+def test_open_page_never_bets_on_old_words_and_shows_the_history(
+    exchange: PlayExchange, chromium: Chromium, tmp_path: Path
+) -> None:
+    mona, member = Moderator(exchange), exchange.user()
+    mona.browser("PUT", "/v1/leaderboard/me", {"name": "Mona"})
+    event, (market,) = mona.ask("Will it rain?")
+    bet(mona.browser, market, "no")
+
+    def edit_first(route: Route) -> None:
+        mona.do("edit", event, title="Will it stay dry?")
+        route.continue_()
+
+    with phone_of(member, exchange, chromium) as phone:
+        page = phone.page
+        page.goto("/")
+        card = page.locator(".card", has_text="Will it rain?")
+        expect(card).to_contain_text("1 bettor · by Mona")
+        phone.tap(card.get_by_role("link", name="YES"))
+        page.route("**/v1/orders", edit_first, times=1)
+        phone.tap("Buy YES for")
+        expect(page.locator("#ticket .answer")).to_contain_text("was edited a moment ago")
+        assert cash(member) == 1_000
+        phone.tap("Change the order")
+        expect(page.locator("#ticket h2")).to_have_text("Will it stay dry?")
+        check(phone, tmp_path, "edited")
+        phone.tap("Show what changed")
+        entry = page.locator("#history li").first
+        expect(entry).to_contain_text("Will it rain? → Will it stay dry?")
+        expect(entry).to_contain_text("Held 100 NO")
+        check(phone, tmp_path, "history")
+        phone.tap("Buy YES")
+        phone.tap("Buy YES for")
+        phone.expect_bet()
+
+
+def test_moderator_keeps_a_draft_takes_a_gift_back_and_is_warned_of_a_colleague(
+    exchange: PlayExchange, chromium: Chromium, tmp_path: Path
+) -> None:
+    colleague, friend = Moderator(exchange), exchange.user()
+    event, _ = colleague.ask("Still waiting?")
+    colleague.do("close", event)
+    change(colleague.browser, friend, "give", "50")
+    with phone_of(Moderator(exchange).browser, exchange, chromium) as phone:
+        page = phone.page
+        page.goto("/moderate/new")
+        phone.tap(page.get_by_text("Several answers"))
+        page.get_by_label("Answers, one").fill("Half\nwritten")
+        phone.tap(page.get_by_role("link", name="Moderate"))
+        page.go_back()
+        expect(page.get_by_label("Answers, one")).to_have_value("Half\nwritten")
+        expect(page.get_by_label("Answers, one")).to_be_visible()
+
+        page.go_forward()
+        phone.tap("Take back")
+        phone.tap("Confirm")
+        expect(page.get_by_text(re.compile(r"Took 50\.00 back"))).to_be_visible()
+
+        phone.tap(page.locator(".awaiting").get_by_role("link", name="Still waiting?"))
+        phone.tap("Resolve")
+        colleague.do("resolve", event, winner=0)
+        expect(page.locator("dialog .warning")).to_contain_text('resolved "Still waiting?": No')
+        expect(page.get_by_role("button", name="Confirm")).to_have_count(0)
+        check(phone, tmp_path, "meanwhile")

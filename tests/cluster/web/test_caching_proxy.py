@@ -187,7 +187,7 @@ def test_proxy_may_keep_all_that_the_page_asks_for_but_who_the_visitor_is(
             page.get_by_role("link", name="Shared v Kept").click()
 
     shared = [url for url, one in lifetimes.items() if "s-maxage" in one or "immutable" in one]
-    assert {urlsplit(one).path for one in lifetimes.keys() - shared} - {"/v1/orders/preview"} == {
+    assert {urlsplit(one).path for one in lifetimes.keys() - shared} == {
         "/v1/session",
         "/v1/access",
     }

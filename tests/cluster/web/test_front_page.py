@@ -71,7 +71,6 @@ def test_visitor_buys_in_two_clicks_and_the_series_moves_on(
     page.get_by_role("button", name="Buy YES with play money").click()
     expect(page.get_by_role("heading", name="✓ Bought 200 YES")).to_be_visible()
     page.get_by_role("button", name="Close").click()
-    expect(page.get_by_label("Hour", exact=True)).to_be_checked()
     expect(page.get_by_text("You hold 200 YES")).to_be_visible()  # The account's stream is open.
 
     resolve_yes(venue, first)
@@ -88,6 +87,8 @@ def test_visitor_buys_in_two_clicks_and_the_series_moves_on(
     page.goto("/?state=over&search=gold")
     expect(page.locator(".card .result")).to_have_text("Result: YES")
     page.get_by_role("link", name="Portfolio").click()
+    expect(page.locator(".totals div", has_text="Profit")).to_contain_text("+$100.00")
+    page.get_by_role("tab", name="History").click()
     expect(page.get_by_role("img", name=re.compile(r"Profit: .* to \+\$100.00"))).to_be_visible()
 
     page.get_by_role("link", name="Leaders").click()

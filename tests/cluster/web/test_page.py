@@ -14,6 +14,7 @@ from quorumbook.cluster.web.http.read_queue import ReadQueue
 from tests.cluster.web.conftest import Venue
 from tests.support.web import slow_network, strict_wallet
 from tests.support.web.browser import Browser, Wallet
+from tests.support.web.chromium import FLAGS
 from tests.support.web.strict_wallet import StrictWallet
 
 pytestmark = pytest.mark.slow
@@ -41,7 +42,7 @@ def chromium() -> Iterator[Chromium]:
     if program is None:
         pytest.skip("needs Debian's package chromium")
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
+        browser = playwright.chromium.launch(executable_path=program, args=FLAGS)
         yield browser
         browser.close()
 
@@ -180,6 +181,7 @@ def test_limit_order_rests_and_can_be_cancelled_on_the_page(visitor: Visitor) ->
     market = venue.open_market("Fog on Tuesday")
     page.goto(f"/events/{venue.event}?market={market}")
     visitor.log_in()
+    page.get_by_role("button", name="More options").click()
     page.locator("form.ticket").get_by_text("Limit", exact=True).click()
     page.get_by_label("Limit price").fill("25¢")
     page.get_by_role("button", name="Buy YES for $100.00").click()

@@ -145,7 +145,7 @@ def test_page_shows_the_terms_first_and_lets_a_blocked_user_sell(
         expect(page.get_by_role("button", name="You can only sell")).to_be_disabled()
         check_looks(page, tmp_path, "blocked")
         expect(page.get_by_text("You hold 200 YES")).to_be_visible()
-        page.locator("#ticket").get_by_text("Sell", exact=True).click()
+        page.get_by_role("button", name="Sell", exact=True).click()
         page.get_by_role("button", name="Sell YES for $80.00").click()
         expect(page.get_by_role("heading", name="✓ Sold 200 YES")).to_be_visible()
 

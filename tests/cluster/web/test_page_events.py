@@ -93,18 +93,27 @@ def buy(page: Page, answer: str) -> None:
     page.get_by_role("button", name="Close").click()
 
 
-def test_new_market_has_a_chart_line_in_every_time_range(visitor: Visitor) -> None:
+def test_new_market_has_a_chart_line_and_no_ranges_that_are_longer_than_its_life(
+    visitor: Visitor,
+) -> None:
     venue, page = visitor.venue, visitor.page
     match = Match(venue, "Bergen v Oslo")
     offer(venue.trader(), match.home, "yes", "0.6", "10")
     settle(lambda: bool(venue.reader("GET", f"/v1/markets/{match.home}/candles").json["data"]))
     page.goto(f"/events/{match.event}?market={match.home}")
-    expect(page.get_by_label("Hour", exact=True)).to_be_checked()
-    for name in ("Day", "Week", "Month", "All", "Hour"):
-        with page.expect_response("**/v1/candles?*interval=1s*"):
-            page.get_by_text(name, exact=True).click()
-        page.wait_for_function(HAS_LINE)
-        expect(page.get_by_role("img", name="Home: from 60%")).to_be_visible()
+    page.wait_for_function(HAS_LINE)
+    expect(page.get_by_role("img", name="Home: from 60%")).to_be_visible()
+    expect(page.get_by_role("group", name="Time shown")).to_have_count(0)
+
+    candle = [int(time.time() - 3 * 86_400) * 1_000, *["0.5"] * 4, "1"]
+    page.route(
+        "**/v1/candles?*", lambda route: route.fulfill(json={"data": {match.home: [candle]}})
+    )
+    page.reload()
+    ranges = page.get_by_role("group", name="Time shown").locator("label")
+    ranges.first.click()
+    expect(ranges).to_have_text(["Hour", "Day", "All"])
+    page.wait_for_function(HAS_LINE)
 
 
 @pytest.mark.slow

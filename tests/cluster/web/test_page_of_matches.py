@@ -14,6 +14,7 @@ from quorumbook.cluster.web.processes import find_web
 from tests.cluster.markets.matches.test_weekend import providing
 from tests.cluster.markets.test_up_markets import started
 from tests.support.sports import TOKEN, VARIABLES, Game, Provider, State, settings
+from tests.support.web.chromium import FLAGS
 
 pytestmark = pytest.mark.slow
 TEAMS = ("Northern Lights Esports Academy", "Red Pandas")
@@ -55,15 +56,15 @@ def await_text(page: Page, text: str) -> None:
 def test_sides_have_the_names_of_the_teams(site: tuple[str, Provider]) -> None:
     url, provider = site
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(
-            executable_path=shutil.which("chromium"), args=["--no-sandbox"]
-        )
+        browser = playwright.chromium.launch(executable_path=shutil.which("chromium"), args=FLAGS)
         page = browser.new_page()
         page.set_default_timeout(PATIENCE_MS)
         page.goto(url)
         provider.games[0] = provider.games[0].then(0, status="postponed")
         await_text(page, "postponed")
-        expect(page.locator(".card .both .button")).to_contain_text(TEAMS, timeout=PATIENCE_MS)
+        expect(page.locator(".card:has-text('Pandas') .picks .button")).to_contain_text(
+            TEAMS, timeout=PATIENCE_MS
+        )
         look(page, "cards")
         page.get_by_role("link", name=" v ".join(TEAMS)).click()
         expect(page.locator("order-ticket")).to_contain_text(TEAMS[1], timeout=PATIENCE_MS)

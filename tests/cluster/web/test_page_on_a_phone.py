@@ -133,7 +133,8 @@ def test_order_keeps_the_price_of_the_sums_that_are_shown(phone: Visitor) -> Non
     other = phone.venue.trader()
     offer(phone.venue.trader(), market, "no", "0.2")
     offer(other, market, "yes", "0.5")
-    expect(page.get_by_label("Worst price")).to_have_value("82¢")
+    expect(page.locator(".sides .yes")).to_contain_text("80¢")
+    expect(page.locator(".worst")).to_contain_text("52¢")
     buy(page)
     expect(page.get_by_role("heading", name="✕ Not filled")).to_be_visible()
 
@@ -182,7 +183,7 @@ def test_order_works_without_storage_with_a_wrong_clock_and_on_a_new_network(
     market = open_ticket(phone, "All at once?")
     page.evaluate("silence()")
     offer(phone.venue.trader(), market, "no", "0.6")
-    expect(page.get_by_label("Worst price")).to_have_value("42¢")
+    expect(page.locator(".worst")).to_contain_text("42¢")
 
     began_ms = time.time() * 1_000
     with page.expect_request("**/v1/orders") as order:

@@ -16,6 +16,7 @@ from tests.cluster.web.test_page import PATIENCE_MS
 from tests.cluster.web.test_site import SVG, write
 from tests.support.terminal import Terminal, settle
 from tests.support.web.browser import Browser
+from tests.support.web.chromium import FLAGS
 
 pytestmark = pytest.mark.slow
 
@@ -66,7 +67,7 @@ def test_founders_site_is_shown_installable_and_changed_without_a_rebuild(
         playwright.chromium.launch_persistent_context(
             tmp_path / "profile",
             executable_path=shutil.which("chromium"),
-            args=["--no-sandbox"],
+            args=FLAGS,
             viewport={"width": 390, "height": 800},
         ) as context,
     ):

@@ -84,6 +84,7 @@ def test_worst_price_follows_the_market_until_it_is_edited(phone: Visitor) -> No
     market, path = new_market(phone.venue, "Frost tonight?")
     offer(maker, market, "no", "0.5")
     page.goto(f"{path}&side=yes")
+    page.get_by_role("button", name="More options").click()
     worst = page.get_by_label("Worst price")
     expect(worst).to_have_value("52¢")
     page.get_by_role("button", name="50", exact=True).click()
@@ -122,6 +123,7 @@ def test_order_that_fills_in_part_says_so(
     market, path = new_market(phone.venue, f"Thin book {len(choices)}?")
     offer(phone.venue.trader(), market, "no", "0.5", "40")
     page.goto(f"{path}&side=yes")
+    page.get_by_role("button", name="More options").click()
     for choice in choices:
         page.locator(".ticket").get_by_text(choice, exact=True).click()
     page.get_by_role("button", name="Buy YES for").click()
@@ -241,7 +243,7 @@ def test_numbers_are_written_and_read_in_the_visitors_locale(
     page.goto(path)
     visitor.log_in()
     expect(page.locator(".cash")).to_contain_text(cash)
-    expect(page.get_by_label("Worst price")).to_have_value(price)
+    expect(page.locator(".worst")).to_contain_text(price)
 
     for written, meant in amounts.items():
         with page.expect_request(partial(has_body, f'"spend":"{meant}"')):

@@ -129,6 +129,15 @@ export function getShared<T>(path: string, seconds: number): Promise<T> {
   return answer as Promise<T>;
 }
 
+/** Asks the process of `quorumbook demo`, which has an address of its own. It is never repeated. */
+export async function askDemo<T>(method: 'GET' | 'POST', url: string, token = ''): Promise<T> {
+  const headers = { Authorization: `Bearer ${token}` };
+  const response = await fetch(url, { method, headers, signal: AbortSignal.timeout(PATIENCE_MS) });
+  const answer = await response.json();
+  if (!response.ok) throw new Error(answer.message);
+  return answer;
+}
+
 /** Numbers as an address has them. Equal sets give equal addresses. */
 export const ascending = (numbers: number[]): number[] => numbers.toSorted((a, b) => a - b);
 

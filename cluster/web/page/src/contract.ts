@@ -27,8 +27,11 @@ export type Pause = Schemas['PauseView'];
 export type PlacedOrder = Schemas['Placed'];
 export type PlayTerms = Schemas['PlayTerms'];
 export type Position = Schemas['Position'];
-export type Preview = Schemas['Previewed'];
+export type Preview = Pick<Schemas['Previewed'], 'code' | 'message' | 'filled' | 'rests' | 'cost' | 'fee' | 'total'> & {
+  fills: { price: Decimal }[];
+};
 export type Profit = Schemas['Profit'];
+export type Score = Schemas['Score'];
 export type Series = Schemas['SeriesView'];
 export type Session = Schemas['Session'];
 export type Side = Schemas['Side'];
@@ -42,4 +45,4 @@ export type Withdrawal = Schemas['Withdrawal'];
 export type Ticker = Pick<Schemas['TickerView'], 'market' | 'state' | 'bid' | 'ask' | 'last_price' | 'volume'>;
 
 /** The short form of an event, with its likeliest markets. A whole event can stand for it. */
-export type Card = Omit<Schemas['Card'], 'market_count'> & { market_count?: number };
+export type Card = Omit<Schemas['Card'], 'market_count' | 'match_markets'> & Partial<Schemas['Card']>;

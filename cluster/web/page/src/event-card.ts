@@ -1,7 +1,8 @@
 // An event on the front page.
 import { html, type TemplateResult } from 'lit';
+import { now } from './clock';
 import type { Card, CardMarket, Outcome } from './contract';
-import { withImpliedProposals } from './event-result';
+import { leaderOf, withImpliedProposals } from './event-result';
 import { exchange } from './exchange';
 import {
   answerOf,
@@ -17,10 +18,12 @@ import {
   titleOf,
   winnerOf,
 } from './market-words';
+import { type MatchResult, resultsOf, scoreboard } from './match';
 import { chance, date, volume } from './numbers';
+import { peopleView } from './question-people';
 import { eventPath, seriesPath } from './routes';
 import { periodView, resultSigns, seriesOf } from './series';
-import { sparkline } from './sparklines';
+import { coinSparkline, sparkline } from './sparklines';
 
 const ANSWERS_SHOWN = 2;
 const RESULTS_SHOWN = 6;
@@ -33,22 +36,24 @@ export function cardView(listed: Card, follows: boolean): TemplateResult {
   const event: Card = series?.current ?? listed;
   const path: Path = (more) => (name ? seriesPath(name, more) : eventPath(event.slug, more));
   // The order is that of the time of loading: rows must not move under a finger.
-  const shown = likeliestFirst(event.markets)
-    .slice(0, ANSWERS_SHOWN)
-    .map((market) => exchange.fresh((!name && exchange.markets.get(market.id)) || market));
+  const shown = (
+    event.match_markets?.length ? event.match_markets : likeliestFirst(event.markets).slice(0, ANSWERS_SHOWN)
+  ).map((market) => exchange.fresh((!name && exchange.markets.get(market.id)) || market));
   if (!name) exchange.learnResults(shown);
   const others = (event.market_count ?? event.markets.length) - shown.length;
   const traded = event.markets.length === 1 ? shown[0]!.volume : event.volume;
-  return html`<li class="card">
+  const results = resultsOf(event.name, withImpliedProposals(shown));
+  const isLive = follows && Boolean(name || (results && (shown[0]!.starts_at ?? Infinity) <= now()));
+  return html`<li class="card" ?data-live=${isLive}>
     <header>
       ${pictureView(event)}
       <h2><a href=${path()}>${titleOf(event)}</a></h2>
     </header>
     ${name && shown[0] ? periodView(event, shown[0]) : ''}
-    ${event.markets.length === 1 ? oneAnswer(shown[0]!, path) : severalAnswers(withImpliedProposals(shown), path)}
+    ${results ? matchView(event, results, path) : event.markets.length === 1 ? oneAnswer(shown[0]!, path, Boolean(name)) : severalAnswers(withImpliedProposals(shown), path)}
     <footer>
-      <span>${volume(traded)} traded${others ? ` · ${others} more` : ''}</span>
-      ${name ? resultSigns(series?.past ?? [], RESULTS_SHOWN, shown[0]) : html`<span>${timeWords(event, shown, date)}</span>`}
+      <span>${peopleView(event) ?? volume(traded)}${others ? ` · ${others} more` : ''}</span>
+      ${name ? resultSigns(series?.past ?? [], RESULTS_SHOWN, shown[0]) : html`<span>${results ? event.category : timeWords(event, shown, date)}</span>`}
     </footer>
   </li>`;
 }
@@ -58,7 +63,22 @@ const chanceText = (market: CardMarket): string => {
   return price ? chance(price) : '–';
 };
 
-function oneAnswer(market: CardMarket, path: Path): TemplateResult {
+function matchView(event: Card, results: MatchResult[], path: Path): TemplateResult {
+  const markets = results.map(({ market }) => market);
+  const winner = results.length > 2 && leaderOf(markets);
+  const button = ({ name, market, outcome, look }: MatchResult): TemplateResult =>
+    html`<a class="button ${look}" href=${path({ market: market.id, side: outcome })}
+      ><span>${name}</span> <b class="live">${priceText(market, outcome)}</b></a
+    >`;
+  const below = !markets.every(isOver)
+    ? html`<div class="picks">${results.map(button)}</div>`
+    : winner && !isCancelled(winner)
+      ? html`<p class="result">${winner.result ? 'Result' : 'Proposed'}: ${winner.name}</p>`
+      : resultView(markets[0]!, 'Result: ');
+  return html`${scoreboard(event, results)}${below}`;
+}
+
+function oneAnswer(market: CardMarket, path: Path, drawsCoin: boolean): TemplateResult {
   if (isOver(market)) return html`${sparkline([market])}${resultView(market, 'Result: ')}`;
   const button = (outcome: Outcome): TemplateResult =>
     html`<a class="button ${outcome}" href=${path({ side: outcome })}
@@ -72,7 +92,7 @@ function oneAnswer(market: CardMarket, path: Path): TemplateResult {
     : 'No price yet';
   return html`<div class="trend">
       <p><b class="live">${chanceText(market)}</b><small>${words}</small></p>
-      ${sparkline([market])}
+      ${drawsCoin ? coinSparkline(market) : sparkline([market])}
     </div>
     <div class="both">${button('yes')}${button('no')}</div>`;
 }

@@ -2,13 +2,14 @@ import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { getShared } from './api';
 import { elapsed, now as serverTime } from './clock';
+import { coinChart } from './coin-chart';
 import type { Candle, Market } from './contract';
 import { exchange } from './exchange';
 import { answerOf, chanceOf, changeView, isOver, sideName } from './market-words';
 import { chance } from './numbers';
 import './price-chart';
 import { resumptions } from './resuming';
-import { choice } from './tabs';
+import { choice, rangeChoice } from './tabs';
 import type { Point } from './tickers';
 import { View } from './view';
 
@@ -34,7 +35,9 @@ const NO_CANDLES: Candles = { step: MINUTE_MS, loadedAt: 0, data: {} };
 export class EventChart extends View {
   @property({ attribute: false }) markets: Market[] = [];
   @property({ attribute: false }) chosen!: Market;
-  @state() private range?: Range; // none until somebody chooses: then the whole life is loaded
+  @state() private range: Range = 'All';
+  @state() private subject: 'price' | 'chance' = 'price';
+  #age = 0; // of the oldest point
   @state() private candles = NO_CANDLES;
   #wanted = '';
 
@@ -50,7 +53,7 @@ export class EventChart extends View {
     if (wanted === this.#wanted) return;
     this.#wanted = wanted;
     const end = endOf(this.chosen);
-    void loadCandles(ids, end - RANGES[this.range ?? 'All'], end, isOver(this.chosen) && end === this.chosen.closes_at)
+    void loadCandles(ids, end - RANGES[this.range], end, isOver(this.chosen) && end === this.chosen.closes_at)
       .catch(() => {
         if (exchange.status?.history) setTimeout(() => wanted === this.#wanted && (this.#wanted = ''), ASK_AGAIN_MS);
         return NO_CANDLES; // the last trades are drawn
@@ -75,20 +78,24 @@ export class EventChart extends View {
       .map((market) => ({
         name: market.name,
         chosen: market === chosen,
-        points: pointsOf(market, this.candles, RANGES[this.range ?? 'All']),
+        points: pointsOf(market, this.candles, RANGES[this.range]),
       }));
-    const ranges: Record<Range, string> = { Hour: 'Hour', Day: 'Day', Week: 'Week', Month: 'Month', All: 'All' };
-    const age = endOf(chosen) - Math.min(...lines.map(({ points }) => points[0]?.[0] ?? Infinity));
-    const fitting = (Object.keys(RANGES) as Range[]).find((range) => age <= RANGES[range]) ?? 'All';
-    return html`<section aria-label="Chance over time">
+    if (this.range === 'All')
+      this.#age = endOf(chosen) - Math.min(...lines.map(({ points }) => points[0]?.[0] ?? Infinity));
+    const coin = coinChart(chosen);
+    const showsCoin = coin && this.subject === 'price';
+    return html`<section aria-label="${showsCoin ? 'Price' : 'Chance'} over time">
       <div class="bar">
         ${markets.length > 1 ? html`<h2>Chances</h2>` : now}
-        ${choice<Range>('range', 'Time shown', ranges, this.range ?? fitting, (range) => (this.range = range))}
+        ${showsCoin ? '' : rangeChoice<Range>('range', RANGES, this.#age, this.range, (range) => (this.range = range))}
+        ${coin ? choice('subject', 'Chart of', { price: 'Price', chance: 'Chance' }, this.subject, (one) => (this.subject = one)) : ''}
       </div>
       ${
-        lines.some(({ points }) => points.length)
-          ? html`<price-chart .lines=${lines}></price-chart>`
-          : html`<p class="empty">No trades yet</p>`
+        showsCoin
+          ? coin
+          : lines.some(({ points }) => points.length)
+            ? html`<price-chart .lines=${lines}></price-chart>`
+            : html`<p class="empty">No trades yet</p>`
       }
     </section>`;
   }

@@ -6,9 +6,9 @@ import type { Card, List, Schemas } from './contract';
 import { cardView } from './event-card';
 import { Loading } from './loading';
 import { moderatorBar } from './moderator-parts';
-import { dollars } from './numbers';
+import { dollars, playCurrency } from './numbers';
 import { entitle, go, parameter } from './routes';
-import { hasOwnName, site } from './site';
+import { site } from './site';
 import { choice } from './tabs';
 import { View } from './view';
 
@@ -131,15 +131,14 @@ export class EventList extends View {
     };
     return html`<form class="find" role="search" @submit=${(event: SubmitEvent) => event.preventDefault()}>
         <div class="intro">
-          ${hasOwnName ? html`<b class="site-name">${site.name}</b>` : ''}
           <h1>${site.headline || 'What will happen?'}</h1>
-          <p>
-            ${site.description || `Buy shares in the answer you believe. Each pays ${dollars(1)} if you are right.`}
+          <p class=${site.description ? '' : 'usual'}>
+            ${site.description || (playCurrency ? `Bet ${playCurrency} on the answer you believe.` : `Buy shares in the answer you believe. Each pays ${dollars(1)} if you are right.`)}
           </p>
         </div>
         <input
           type="search"
-          placeholder="Search events"
+          placeholder="Search"
           aria-label="Search events"
           value=${parameter('search')}
           @input=${search}
@@ -186,7 +185,12 @@ export class EventList extends View {
       parameter('search') || parameter('category')
         ? [`No ${isOpen ? 'open ' : ''}event matches`, 'Try fewer words, or all categories.']
         : isOpen
-          ? ['No events are open', 'They appear here as soon as the operator opens one.']
+          ? [
+              'No events are open',
+              playCurrency
+                ? 'They appear here as soon as a moderator asks a question.'
+                : 'They appear here as soon as one opens.',
+            ]
           : ['Nothing here yet', 'Events move here when their trading has ended.'];
     return html`<div class="empty panel">
       <h2>${title}</h2>

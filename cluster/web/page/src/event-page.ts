@@ -2,9 +2,11 @@ import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { getShared } from './api';
 import './catalogue-editor';
-import type { Described, Event, Market, Outcome, Series } from './contract';
+import { elapsed } from './clock';
+import type { Event, Market, Outcome, Series } from './contract';
 import './event-chart';
-import { leaderOf, resultView, sourceView, withImpliedProposals } from './event-result';
+import { leaderOf, resultView, withImpliedProposals } from './event-result';
+import { rulesView, summaryView } from './event-rules';
 import { evidenceView } from './evidence';
 import { exchange, RELOAD_MS } from './exchange';
 import { holdingsView } from './holdings';
@@ -22,18 +24,25 @@ import {
   titleOf,
   tradedIn,
 } from './market-words';
-import { moderatorActions } from './moderator-parts';
-import { closing, dollars, shares, shortTime } from './numbers';
+import { type MatchResult, resultsOf, scoreboard } from './match';
+import { moderatorActions, questionHistory } from './moderator-parts';
+import { closing, playCurrency, shares, shortTime } from './numbers';
 import './open-orders';
 import './order-book';
 import './order-ticket';
 import type { OrderTicket } from './order-ticket';
+import { peopleView } from './question-people';
 import { entitle, eventPath, parameter, seriesPath } from './routes';
 import { loadSeries, periodView, resultLinks, seriesOf } from './series';
 import './share';
-import { changesView, rulesOf } from './text-changes';
+import { draftOf, keepDraft } from './storage';
+import { changesView, lastEditOf } from './text-changes';
 import { choice } from './tabs';
 import { View } from './view';
+
+/** How often an open event is read again, for edited texts. Moderators edit more often than operators. */
+const REREAD_MS = { play: 5_000, real: 20_000 };
+type Chosen = { market: number; outcome: Outcome };
 
 /** One event: its answers, the chart, the book and the trades of the chosen answer, and the order ticket. */
 @customElement('event-page')
@@ -46,6 +55,7 @@ export class EventPage extends View {
   #leave?: () => void;
   #timer?: ReturnType<typeof setInterval>;
   #hasEdited = false;
+  #readAt = 0;
   readonly #event = new Loading(() => this.#load());
   readonly #reload = (): void => {
     this.#hasEdited = true;
@@ -54,11 +64,13 @@ export class EventPage extends View {
 
   override connectedCallback(): void {
     super.connectedCallback();
+    addEventListener('texts-changed', this.#reload);
     this.#timer = setInterval(() => this.#refresh(), RELOAD_MS);
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
+    removeEventListener('texts-changed', this.#reload);
     clearInterval(this.#timer);
     this.#leave?.();
     this.#leave = undefined;
@@ -67,8 +79,14 @@ export class EventPage extends View {
   protected override willUpdate(changes: PropertyValues<this>): void {
     if (!changes.has('slug')) return this.#moveOn();
     this.#event.value = undefined;
-    this.#outcome = parameter('side') === 'no' ? 'no' : 'yes';
+    this.#outcome = (parameter('side') || this.#draft?.outcome) === 'no' ? 'no' : 'yes';
     void this.#event.start();
+  }
+
+  /** What was chosen when the user left this page. A link to another answer comes first. */
+  get #draft(): Chosen | undefined {
+    const draft = draftOf<Chosen>(`event ${this.slug}`);
+    return [0, draft?.market].includes(Number(parameter('market'))) ? draft : undefined;
   }
 
   /** Shows the newest that is known of a series, which may be its next period. */
@@ -83,6 +101,7 @@ export class EventPage extends View {
   }
 
   async #fetch(): Promise<Event> {
+    this.#readAt = elapsed();
     const isEditor = this.#hasEdited || exchange.session?.scopes.includes('operator'); // who must see what was just saved
     if (this.follows) return (await loadSeries(this.slug, isEditor ? 0 : 1)).current;
     const path = `/v1/events/${encodeURIComponent(this.slug)}`;
@@ -92,10 +111,13 @@ export class EventPage extends View {
     return named && !event.markets.some(({ id }) => id === named) ? getShared<Event>(path, 0) : event;
   }
 
-  /** Loads closing times, proposals and results. A failure leaves the page as it is. */
+  /** Loads edited texts, closing times, proposals and results. A failure leaves the page as it is. */
   async #refresh(): Promise<void> {
     const shown = this.#event.value;
-    if (this.follows || !shown?.markets.some((market) => isOutdated(market, exchange.fresh(market)))) return;
+    if (this.follows || !shown) return;
+    const isDue = !document.hidden && elapsed() - this.#readAt > REREAD_MS[playCurrency ? 'play' : 'real'];
+    if (!shown.markets.some((market) => (isDue && !isOver(market)) || isOutdated(market, exchange.fresh(market))))
+      return;
     const event = await this.#fetch().catch(() => shown);
     if (this.#event.value === shown) this.#event.value = event;
     this.requestUpdate();
@@ -103,7 +125,7 @@ export class EventPage extends View {
 
   async #load(): Promise<Event> {
     const event = await this.#fetch();
-    const wanted = this.#event.value ? this.#chosen : Number(parameter('market'));
+    const wanted = this.#event.value ? this.#chosen : Number(parameter('market')) || this.#draft?.market;
     const first = event.markets.find(({ id }) => id === wanted) ?? likeliestFirst(event.markets)[0];
     if (first && this.isConnected) this.#choose(first.id);
     return event;
@@ -111,6 +133,7 @@ export class EventPage extends View {
 
   #choose(market: number, outcome = this.#outcome): void {
     this.#outcome = outcome;
+    keepDraft(`event ${this.slug}`, { market, outcome });
     if (market !== this.#chosen || !this.#leave) {
       this.#leave?.();
       this.#leave = exchange.follow(market);
@@ -138,55 +161,25 @@ export class EventPage extends View {
     if (!market)
       return html`<h1>${event.name}</h1>
         <p class="empty">This event has no answers yet.</p>`;
-    const [yes, no] = [sideName(market, 'yes'), sideName(market, 'no')];
-    const several = markets.length > 1;
-    const facts = [subtitleOf(event), timeWords(event, markets, closing), tradedIn(markets)];
+    const results = resultsOf(event.name, markets);
     const isOperator = exchange.session?.scopes.includes('operator');
-    const ofTeams = market.sides?.length
-      ? `A share of the winning team pays ${dollars(1)}. In a draw, both pay ${dollars(0.5)}.`
-      : '';
-    const rule = (several ? event : market).description || event.description || ofTeams;
     const series = event.series ? seriesOf(event.series.name) : undefined;
     // The ticket stays while a series changes periods, with what was written into it.
     const isDone = isOver(market) && !(this.follows && market.result === null);
-    const sourced = market.source || market.source_url ? market : event; // never one's name with the other's address
+    const ticket = html`<order-ticket
+      .market=${market}
+      .outcome=${this.#outcome}
+      .lastEdit=${lastEditOf(event, market)}
+      @outcome=${({ detail }: CustomEvent<Outcome>) => this.#choose(market.id, detail)}
+    ></order-ticket>`;
+    const editor = html`<catalogue-editor .about=${event} .market=${market} @saved=${this.#reload}></catalogue-editor>`;
     return html`<div class="split">
         <div>
-          <section>
-            <header class="heading">
-              ${pictureView(event)}
-              <div>
-                <small
-                  >${event.category ? html`<a href="/?category=${encodeURIComponent(event.category)}">${event.category}</a> · ` : ''}
-                  ${facts.filter(Boolean).join(' · ')}</small
-                >
-                <h1>${titleOf(event)}</h1>
-              </div>
-            </header>
-            <p>
-              <span
-                >${rule || (event.kind === 'independent' ? `${yes} pays ${dollars(1)} if ${market.up_or_down ? 'the price goes up' : 'it happens'}. Otherwise ${no} pays ${dollars(1)}.` : `Exactly one answer wins. Its YES pays ${dollars(1)}, and so does NO of every other answer.`)}</span
-              >
-              <a href="#rules">Full rules</a>
-            </p>
-            ${several && market.description && market.description !== rule ? html`<p class="text"><b>${market.name}:</b> ${market.description}</p>` : ''}
-            <share-button
-              .name=${titleOf(event)}
-              .path=${this.follows ? seriesPath(this.slug) : eventPath(event.slug)}
-            ></share-button>
-            ${changesView(event, market)} ${moderatorActions(event, market, this.#reload)}
-          </section>
-          ${
-            event.series
-              ? html`<section class="panel bar">
-                  ${periodView(event, market)}
-                  ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>Go to the present period</a>` : html`<p class="soft">${yes} wins if the price ends above the price to beat, ${no} if below.</p>`}
-                </section>`
-              : ''
-          }
+          ${this.#heading(event, markets, market)} ${event.series ? periodPanel(event, market, series) : ''}
+          ${results ? html`<section class="panel match">${scoreboard(event, results)}${isDone ? '' : this.#picks(results)}</section>` : ''}
           <event-chart .markets=${markets} .chosen=${market}></event-chart>
           ${
-            several
+            markets.length > 1 && (!results || isDone)
               ? html`<ul class="outcomes">
                   ${markets.map((answer) => this.#answer(answer))}
                 </ul>`
@@ -195,49 +188,73 @@ export class EventPage extends View {
           ${holdingsView(market, (outcome) => this.#trade(market.id, outcome, 'sell'))}
           <open-orders .markets=${markets}></open-orders>
           ${this.follows && series ? [earlierHoldings(series), resultLinks(series.past, market)] : ''}
-          ${evidenceView(market.evidence ? market : (leaderOf(markets) ?? market))}
-          <div class="pair">
-            <section ?hidden=${isDone}>
-              <div class="bar">
-                <h2>Order book${several ? ` of ${market.name}` : ''}</h2>
-                ${choice('book', 'Show prices of', { yes, no }, this.#outcome, (outcome) =>
-                  this.#choose(market.id, outcome),
-                )}
-              </div>
-              <order-book .market=${market} .outcome=${this.#outcome}></order-book>
-            </section>
-            <section>
-              <div class="bar"><h2>Recent trades</h2></div>
-              <recent-trades .market=${market}></recent-trades>
-            </section>
-          </div>
-          ${rulesView({ ...market, rules: rulesOf(event, market), source: sourced.source, source_url: sourced.source_url }, market)}
+          ${evidenceView(market.evidence ? market : (leaderOf(markets) ?? market))} ${questionHistory(event)}
+          ${this.#bookAndTrades(market, markets.length > 1, isDone)} ${rulesView(event, market)}
         </div>
-        ${
-          isOperator
-            ? html`<catalogue-editor .about=${event} .market=${market} @saved=${this.#reload}></catalogue-editor>`
-            : isDone
-              ? resultView(market, markets)
-              : html` <order-ticket
-                  .market=${market}
-                  .outcome=${this.#outcome}
-                  @outcome=${({ detail }: CustomEvent<Outcome>) => this.#choose(market.id, detail)}
-                ></order-ticket>`
-        }
+        ${isOperator ? editor : isDone ? resultView(market, markets) : ticket}
       </div>
-      ${
-        isDone || isOperator
-          ? ''
-          : html`<div class="buy">
-              ${several ? html`<p>${market.name}</p>` : ''}
-              ${(['yes', 'no'] as const).map(
-                (outcome) =>
-                  html` <button class="button ${outcome}" @click=${() => this.#trade(market.id, outcome, 'buy')}>
-                    Buy ${sideName(market, outcome)} <b class="live">${priceText(market, outcome)}</b>
-                  </button>`,
-              )}
-            </div>`
-      }`;
+      ${isDone || isOperator || results ? '' : this.#buyBar(market, markets.length > 1)}`;
+  }
+
+  #heading(event: Event, markets: Market[], market: Market): TemplateResult {
+    const category =
+      event.category && html`<a href="/?category=${encodeURIComponent(event.category)}">${event.category}</a>`;
+    const time = timeWords(event, markets, event.series && titleOf(event) !== event.name ? shortTime : closing);
+    const facts = [category, subtitleOf(event), time, peopleView(event) ?? tradedIn(markets)].filter(Boolean);
+    return html`<section>
+      <header class="heading">
+        ${pictureView(event)}
+        <div>
+          <small>${facts.map((fact, index) => [index ? ' · ' : '', fact])}</small>
+          <h1>${titleOf(event)}</h1>
+        </div>
+      </header>
+      ${summaryView(event, market)}
+      <div class="links">
+        <a href="#rules">Full rules</a>
+        <share-button
+          .name=${titleOf(event)}
+          .path=${this.follows ? seriesPath(this.slug) : eventPath(event.slug)}
+        ></share-button>
+      </div>
+      ${changesView(event, market)} ${moderatorActions(event, market, this.#reload)}
+    </section>`;
+  }
+
+  #picks(results: MatchResult[]): TemplateResult {
+    return html`<div class="picks">
+      ${results.map(({ name, market, outcome, look }) => html`<button class="button ${look}" aria-pressed=${market.id === this.#chosen && outcome === this.#outcome} @click=${() => this.#trade(market.id, outcome, 'buy')}><span>${name}</span> <b class="live">${priceText(market, outcome)}</b></button>`)}
+    </div>`;
+  }
+
+  #bookAndTrades(market: Market, hasOthers: boolean, isDone: boolean): TemplateResult {
+    const sides = { yes: sideName(market, 'yes'), no: sideName(market, 'no') };
+    return html`<div class="pair">
+      <section ?hidden=${isDone}>
+        <div class="bar">
+          <h2>Order book${hasOthers ? ` of ${market.name}` : ''}</h2>
+          ${choice('book', 'Show prices of', sides, this.#outcome, (outcome) => this.#choose(market.id, outcome))}
+        </div>
+        <order-book .market=${market} .outcome=${this.#outcome}></order-book>
+      </section>
+      <section>
+        <div class="bar"><h2>Recent trades</h2></div>
+        <recent-trades .market=${market}></recent-trades>
+      </section>
+    </div>`;
+  }
+
+  /** On phones, it opens the ticket. */
+  #buyBar(market: Market, hasOthers: boolean): TemplateResult {
+    return html`<div class="buy">
+      ${hasOthers ? html`<p>${market.name}</p>` : ''}
+      ${(['yes', 'no'] as const).map(
+        (outcome) =>
+          html` <button class="button ${outcome}" @click=${() => this.#trade(market.id, outcome, 'buy')}>
+            Buy ${sideName(market, outcome)} <b class="live">${priceText(market, outcome)}</b>
+          </button>`,
+      )}
+    </div>`;
   }
 
   #trade(market: number, outcome: Outcome, side: 'buy' | 'sell'): void {
@@ -286,28 +303,10 @@ function earlierHoldings({ past }: Series): TemplateResult[] {
   });
 }
 
-function rulesView(texts: Described, market: Market): TemplateResult {
-  const withoutTime = isOver(market) ? 'The market is closed.' : 'when the operator closes the market.';
-  return html`<section id="rules">
-    <h2>Rules</h2>
-    ${texts.rules ? html`<p class="text">${texts.rules}</p>` : ''}
-    <dl class="facts">
-      ${
-        texts.source || texts.source_url
-          ? html`<dt>Source</dt>
-              <dd>${sourceView(texts)}</dd>`
-          : ''
-      }
-      ${
-        market.starts_at && !market.series
-          ? html`<dt>Start</dt>
-              <dd>${closing(market.starts_at)}.</dd>`
-          : ''
-      }
-      <dt>${isOver(market) ? 'Trading ended' : 'Trading ends'}</dt>
-      <dd>${market.closes_at ? `${closing(market.closes_at)}.` : withoutTime}</dd>
-      <dt>Payout</dt>
-      <dd>The answer is published after trading has ended. Then each right share pays ${dollars(1)} into your cash.</dd>
-    </dl>
+function periodPanel(event: Event, market: Market, series?: Series): TemplateResult {
+  const rule = `${sideName(market, 'yes')} wins if the price ends above the price to beat, ${sideName(market, 'no')} if below.`;
+  return html`<section class="panel bar">
+    ${periodView(event, market)}
+    ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>Go to the present period</a>` : html`<p class="soft">${rule}</p>`}
   </section>`;
 }

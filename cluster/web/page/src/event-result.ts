@@ -3,7 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import type { CardMarket, Described, Market } from './contract';
 import { exchange } from './exchange';
 import { answerOf, fullNameOf, isCancelled, sideName, winnerOf } from './market-words';
-import { closing, dollars, shares } from './numbers';
+import { closing, dollars, playCurrency, shares } from './numbers';
 import { refundOf, refundWords } from './refunds';
 
 /** The answer of an exclusive event that has won, or is proposed to. Only its own market has the proposal. */
@@ -37,8 +37,16 @@ function explanation(market: Market): string {
   }
   if (state !== 'closed') return 'The answer is final. One moment…';
   if (!proposal) return 'Trading is over. The answer has not been proposed yet.';
-  if (proposal.disputed) return 'The proposed answer is disputed. Somebody else decides.';
-  return `${proposal.cancels ? 'All bets are refunded' : 'It becomes final'}${proposal.final_at ? ` on ${closing(proposal.final_at)}` : ''}, unless this is disputed or corrected.`;
+  if (proposal.disputed)
+    return playCurrency
+      ? 'This result was stopped. A moderator decides again.'
+      : 'The proposed answer is disputed. Somebody else decides.';
+  const unless = !playCurrency
+    ? ', unless this is disputed or corrected'
+    : proposal.cancels
+      ? ''
+      : ', unless a moderator corrects it';
+  return `${proposal.cancels ? 'All bets are refunded' : 'It becomes final'}${proposal.final_at ? ` on ${closing(proposal.final_at)}` : ''}${unless}.`;
 }
 
 export function resultView(market: Market, markets: Market[]): TemplateResult {

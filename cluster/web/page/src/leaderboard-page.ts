@@ -4,6 +4,7 @@ import { get, getShared, post, put, reason, remove } from './api';
 import type { Leader, List, PlayTerms, Schemas } from './contract';
 import { exchange } from './exchange';
 import { Loading } from './loading';
+import { giftList } from './moderator-parts';
 import { bare, date, gain, playCurrency } from './numbers';
 import { sentence } from './order-words';
 import { entitle } from './routes';
@@ -66,11 +67,12 @@ export class LeaderboardPage extends View {
           </div>
           ${this.#seasons.length ? this.#seasonChoice() : ''}
           <p class="soft">
-            Profit counts when shares are sold or paid out, after fees.
+            Profit counts when shares are sold or paid out, after fees. It includes a trader’s agents.
             ${playCurrency && `Amounts are in ${playCurrency}.`}
           </p>
           ${this.#leaders.show(({ data }) => this.#table(data))}
         </section>
+        ${this.#account ? giftList() : ''}
       </div>
       <section class="panel money" aria-labelledby="appear">
         <h2 id="appear">Your place</h2>

@@ -1,7 +1,6 @@
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import './access';
-import './agents-page';
 import { elapsed } from './clock';
 import './connect-dialog';
 import type { ConnectDialog } from './connect-dialog';
@@ -9,12 +8,12 @@ import './event-list';
 import './event-page';
 import { exchange } from './exchange';
 import './last-visit';
-import './leaderboard-page';
 import { memberNotice, memberPages, visitorButtons } from './member-parts';
-import { moderatorLink, moderatorPages } from './moderator-parts';
+import { moderatorPages } from './moderator-parts';
+import { navigationView } from './navigation';
 import { logOut } from './notices';
 import { bare, playCurrency, shortAddress } from './numbers';
-import { lazyView } from './on-demand';
+import { lazyView, onDemand } from './on-demand';
 import { joining, playNotice } from './play';
 import './portfolio-page';
 import { linkReferrer } from './rewards';
@@ -23,9 +22,22 @@ import { footerView, isDark, logoView, site } from './site';
 import { stored } from './storage';
 import { redraw, redrawNow, View } from './view';
 
-const SHORT_NAME = 7; // a longer name of play money would cover the links on a phone
+const SHORT_NAME = 7; // a longer name of play money would cover the exchange's name on a phone
 const root = document.documentElement;
 if (stored.theme) root.dataset.theme = stored.theme;
+
+// Only `quorumbook demo` sets this tag. Its link ends with the token that allows killing the leader.
+const demo = document.querySelector<HTMLMetaElement>('meta[name=demo]')?.content;
+function takeDemoToken(): void {
+  if (!location.hash.startsWith('#demo=')) return;
+  stored.demoToken = location.hash.slice('#demo='.length);
+  history.replaceState(null, '', location.pathname + location.search);
+}
+if (demo) {
+  takeDemoToken();
+  addEventListener('hashchange', takeDemoToken);
+  onDemand(import('./demo-strip')).catch(() => undefined);
+}
 
 function changeTheme(): void {
   root.dataset.theme = stored.theme = isDark() ? 'light' : 'dark';
@@ -56,22 +68,13 @@ export class Page extends View {
   protected override render(): TemplateResult {
     const [page = 'events'] = parts();
     void linkReferrer();
-    const isOperator = exchange.session?.scopes.includes('operator');
-    const link = (name: string, path: string, here: boolean) =>
-      html`<a href=${path} aria-current=${here ? 'page' : nothing}>${name}</a>`;
     return html` <a class="skip" href="#main">Skip to the content</a>
       <header class="top">
         <a class="brand" href="/" aria-label="${site.name}, all events">${logoView()}<span>${site.name}</span></a>
-        <nav aria-label="Main">
-          ${link('Events', '/', page === 'events' || page === 'series')}
-          ${exchange.status?.history ? link('Leaders', '/leaderboard', page === 'leaderboard') : ''}
-          ${isOperator ? link('Operator', '/operator', page === 'operator') : link('Portfolio', '/portfolio', page === 'portfolio')}
-          ${isOperator ? '' : html`<span class="far">${link('Agents', '/agents', page === 'agents')}</span>`}
-          ${moderatorLink()}
-        </nav>
-        ${this.#connection()} ${this.#account()}
+        ${navigationView(page)} ${this.#connection()} ${this.#account()}
         <button class="theme" aria-label="Change theme" @click=${changeTheme}></button>
       </header>
+      ${demo ? html`<demo-strip .address=${demo}></demo-strip>` : ''}
       <main id="main" tabindex="-1">
         ${playNotice()}${memberNotice()}<access-notice></access-notice><last-visit></last-visit>${this.#page(page)}
       </main>
@@ -112,9 +115,19 @@ export class Page extends View {
     const [, slug] = parts();
     if (page === 'events' && slug) return html`<event-page .slug=${slug}></event-page>`;
     if (page === 'series' && slug) return html`<event-page follows .slug=${slug}></event-page>`;
-    if (page === 'leaderboard') return html`<leaderboard-page></leaderboard-page>`;
+    if (page === 'leaderboard')
+      return lazyView(
+        page,
+        () => import('./leaderboard-page'),
+        () => html`<leaderboard-page></leaderboard-page>`,
+      );
     if (page === 'portfolio') return html`<portfolio-page></portfolio-page>`;
-    if (page === 'agents') return html`<agents-page></agents-page>`;
+    if (page === 'agents')
+      return lazyView(
+        page,
+        () => import('./agents-page'),
+        () => html`<agents-page></agents-page>`,
+      );
     if (page === 'operator')
       return lazyView(
         'operator',

@@ -2,7 +2,8 @@
 import { html, type TemplateResult } from 'lit';
 import { now } from './clock';
 import type { Card, CardMarket, Event, Market, Outcome, Side, Ticker } from './contract';
-import { cents, chance, complement, decimal, dollars, shortTime, volume } from './numbers';
+import { localTitle } from './local-titles';
+import { cents, chance, complement, decimal, dollars, playCurrency, shortTime, volume } from './numbers';
 import { refundOf, refundWords } from './refunds';
 import { initialOf } from './visible-text';
 
@@ -11,17 +12,24 @@ export const sideName = (market: Pick<Market, 'up_or_down' | 'sides'> | undefine
   market?.sides?.[outcome === 'yes' ? 0 : 1] ??
   (market?.up_or_down ? { yes: 'Up', no: 'Down' }[outcome] : outcome.toUpperCase());
 
+/** The name of an event or a market, with its times in the visitor's zone. */
+export const nameOf = ({ name, series }: Pick<Card, 'name' | 'series'>): string => localTitle(name, series);
+
 /** Of an event with one market, the title is whichever name is a question. */
-export const titleOf = ({ name, markets }: Card): string =>
-  markets.length === 1 && !/[?？؟]\p{Cf}*$/u.test(name.trim()) ? markets[0]!.name : name;
+export const titleOf = (event: Card): string =>
+  nameOf(event.markets.length === 1 && !/[?？؟]\p{Cf}*$/u.test(event.name.trim()) ? event.markets[0]! : event);
 
 /** The event's name, unless the market has the same. "Draw" means nothing without its match. */
-export const eventNameOf = ({ name, event_name: event }: Pick<Market, 'name' | 'event_name'>): string =>
-  event === name ? '' : event;
+export const eventNameOf = ({
+  name,
+  event_name: event,
+  series,
+}: Pick<Market, 'name' | 'event_name'> & Partial<Market>): string =>
+  event === name ? '' : localTitle(event, series ?? null);
 
 /** The name that the title of an event with one market leaves out. */
 export const subtitleOf = (event: Event): string =>
-  (event.markets.length === 1 && [event.name, event.markets[0]!.name].find((name) => name !== titleOf(event))) || '';
+  (event.markets.length === 1 && [event, event.markets[0]!].map(nameOf).find((name) => name !== titleOf(event))) || '';
 
 /** What the markets of an event have traded. */
 export const tradedIn = (markets: Market[]): string =>
@@ -40,14 +48,17 @@ export function timeWords(
 }
 
 /** "Bergen v Oslo · Draw" */
-export const fullNameOf = (market: Market): string => [eventNameOf(market), market.name].filter(Boolean).join(' · ');
+export const fullNameOf = (market: Market): string => [eventNameOf(market), nameOf(market)].filter(Boolean).join(' · ');
 
 /** The event's picture, or else its first letter. The title beside it says the same. */
 export function pictureView(event: Card): TemplateResult {
   const picture = event.picture ?? event.markets.find((market) => market.picture)?.picture;
+  const hue = 160 + (((event.series?.name.length ?? event.id) * 83) % 220); // neighbours differ, and none is brown
   return picture
     ? html`<img class="picture" src=${picture} alt="" loading="lazy" />`
-    : html`<span class="picture" aria-hidden="true">${initialOf(event.category || titleOf(event))}</span>`;
+    : html`<span class="picture" aria-hidden="true" .style=${`--hue: ${hue}`}
+        >${initialOf(event.category || titleOf(event))}</span
+      >`;
 }
 
 /** Markets that trade by their chance, then the others by their result. */
@@ -72,10 +83,18 @@ export function worthOf(market: Market, outcome: Outcome): string | null {
 }
 
 /** The price at which an order would fill now. */
-export const priceText = (market: CardMarket, outcome: Outcome, side: Side = 'buy'): string => {
+export const offerText = (market: CardMarket, outcome: Outcome, side: Side = 'buy'): string => {
   const price = (side === 'buy' ? ask : bid)(market, outcome);
   return price ? cents(price) : '–';
 };
+
+/** The figure on a button that buys. Play money has prices in percent, and there the two sides must add up to 100. */
+export function priceText(market: CardMarket, outcome: Outcome): string {
+  const price = playCurrency && ask(market, outcome) && chanceOf(market);
+  if (!price) return offerText(market, outcome);
+  const yes = Math.min(0.99, Math.max(0.01, Math.round(100 * Number(price)) / 100));
+  return chance(outcome === 'yes' ? yes : 1 - yes);
+}
 
 /** The chance of YES: the last price, as far as present offers agree with it, or their middle before the first trade. */
 export function chanceOf({

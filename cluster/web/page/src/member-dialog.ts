@@ -13,13 +13,17 @@ type Action = Schemas['MemberChange']['action'];
 
 /** The button, what it does, and what has happened afterwards. */
 const ACTIONS: Record<Action, [string, string, string]> = {
-  give: ['Give play money', 'It does not count as profit.', 'got'],
+  give: ['Give play money', 'It does not count as profit. All members can see the gift.', 'got'],
   appoint: [
     'Make a moderator',
     'A moderator runs all questions, and can ban members and give them play money.',
     'is a moderator',
   ],
-  dismiss: ['Dismiss as moderator', 'This member can still bet.', 'is no longer a moderator'],
+  dismiss: [
+    'Dismiss as moderator',
+    'Their invitations, waiting actions and unpaid results end. They can still bet.',
+    'is no longer a moderator',
+  ],
   ban: ['Ban', 'This cancels the member’s orders, refuses new ones and hides the name. You can lift it.', 'is banned'],
   unban: ['Lift the ban', 'The member can bet again, and the name returns.', 'may bet again'],
   forget: [

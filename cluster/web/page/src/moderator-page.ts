@@ -3,17 +3,37 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { get, put, reason } from './api';
-import type { Event as Happening, Schemas } from './contract';
+import type { Card, Event as Happening, List, Schemas } from './contract';
+import { withImpliedProposals } from './event-result';
 import { RELOAD_MS } from './exchange';
 import { Loading } from './loading';
+import { titleOf } from './market-words';
+import { sendOnce } from './member-dialog';
 import { role } from './moderator-parts';
-import { lastRequests, type Request, requestView, sentence } from './moderator-requests';
+import { type Request, requestView, sentence } from './moderator-requests';
+import { shortTime } from './numbers';
+import { PagedList } from './paged-list';
 import './question-form';
 import './question-tools';
-import { entitle, go, parameter, parts } from './routes';
+import { entitle, eventPath, go, parameter, parts } from './routes';
+import { choice } from './tabs';
 import { View } from './view';
 
 const WEBHOOK = '/v1/moderation/webhook';
+const FILTERS = { '': 'All', give: 'Gifts', resolve: 'Results', edit: 'Edits' };
+const PAGE = 20;
+
+/** The questions whose betting has ended and that have no valid result yet, the oldest first. */
+async function awaitingResult(): Promise<Card[]> {
+  const { data } = await get<List<Happening>>('/v1/events?state=closed&periods=current&sort=closing&limit=100');
+  return data.filter(
+    ({ series, markets }) =>
+      !series &&
+      withImpliedProposals(markets).some(
+        ({ state, proposal }) => state === 'closed' && (!proposal || proposal.disputed),
+      ),
+  );
+}
 
 @customElement('moderator-page')
 export class ModeratorPage extends View {
@@ -53,7 +73,15 @@ export class NewQuestion extends View {
 @customElement('moderator-overview')
 export class ModeratorOverview extends View {
   @state() private note = '';
-  readonly #requests = new Loading(() => lastRequests());
+  @state() private filter: keyof typeof FILTERS = '';
+  /** The gift whose button was tapped, and what has come of it. */
+  @state() private gift?: { id: string; note: string };
+  readonly #awaiting = new Loading(awaitingResult);
+  readonly #requests = new PagedList<Request>((query) => {
+    query.set('limit', String(PAGE));
+    if (this.filter) query.set('action', this.filter);
+    return get(`/v1/moderation/requests?${query}`);
+  });
   readonly #webhook = new Loading(() => get<Schemas['WebhookView']>(WEBHOOK));
   #timer?: ReturnType<typeof setInterval>;
 
@@ -69,7 +97,8 @@ export class ModeratorOverview extends View {
   }
 
   #load(): void {
-    void this.#requests.start();
+    this.#requests.load();
+    void this.#awaiting.start();
     if (role() === 'founder') void this.#webhook.start();
   }
 
@@ -79,16 +108,35 @@ export class ModeratorOverview extends View {
       <p class="tools">
         <a class="button main" href="/moderate/new">New question</a><a class="button" href="/members">Members</a>
       </p>
-      <p>To resolve, edit or cancel a question, open its page.</p>
-      ${this.#webhook.value ? this.#chat(this.#webhook.value) : ''}
-      <h2>Who did what</h2>
-      ${this.#requests.show((all) =>
-        all.length
-          ? html`<ul class="record">
-              ${all.map(requestView)}
-            </ul>`
-          : html`<p class="empty">Nothing yet.</p>`,
-      )}`;
+      <h2>Awaiting a result</h2>
+      ${this.#awaiting.show(awaitingView, 1)}
+      <div class="bar">
+        <h2>Who did what</h2>
+        ${choice('filter', 'Which actions', FILTERS, this.filter, (filter) => {
+          this.filter = filter;
+          this.#requests.load([]);
+        })}
+      </div>
+      ${this.#requests.isEmpty ? html`<p class="soft">Nothing yet.</p>` : this.#requests.show((one) => requestView(one, this.#takeBack(one)))}
+      ${this.#webhook.value ? this.#chat(this.#webhook.value) : ''}`;
+  }
+
+  #takeBack({ id, can_take_back: isPossible }: Request): TemplateResult | string {
+    if (!isPossible) return '';
+    const ask = () => (this.gift = { id, note: 'The member’s orders are cancelled if the free cash is not enough.' });
+    if (this.gift?.id !== id) return html`<p class="tools"><button @click=${ask}>Take back</button></p>`;
+    const send = async (): Promise<void> => {
+      this.gift = await sendOnce(`/v1/moderation/requests/${id}/take-back`, {}, '').then(
+        () => undefined,
+        (error) => ({ id, note: sentence(reason(error)) }),
+      );
+      this.#load();
+    };
+    return html`<p role="status">${this.gift.note}</p>
+      <p class="tools">
+        <button class="main" @click=${send}>Confirm</button
+        ><button @click=${() => (this.gift = undefined)}>Keep the gift</button>
+      </p>`;
   }
 
   #chat({ host, trouble }: Schemas['WebhookView']): TemplateResult {
@@ -119,4 +167,18 @@ export class ModeratorOverview extends View {
     );
     this.#load();
   }
+}
+
+function awaitingView(events: Card[]): TemplateResult {
+  if (!events.length)
+    return html`<p class="soft">None. To resolve, edit or cancel an open question, go to its page.</p>`;
+  return html`<ul class="record awaiting">
+    ${events.map(
+      (event) =>
+        html`<li>
+          <a href=${eventPath(event.slug)}>${titleOf(event)}</a>
+          <small>Betting ended ${event.closes_at ? shortTime(event.closes_at) : ''}</small>
+        </li>`,
+    )}
+  </ul>`;
 }

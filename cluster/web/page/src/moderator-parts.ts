@@ -1,6 +1,7 @@
 // Where the page shows the moderators' tools. Everybody downloads this file, so the tools are loaded on demand.
 import { html, type TemplateResult } from 'lit';
 import { get } from './api';
+import { elapsed } from './clock';
 import type { Event, Market, Schemas } from './contract';
 import { exchange } from './exchange';
 import { bars, Loading } from './loading';
@@ -11,6 +12,8 @@ type OwnRole = Schemas['OwnRole'];
 const loginNow = (): string => (playCurrency && exchange.session?.csrf_token) || '';
 const own = new Loading<OwnRole>(async () => (loginNow() ? get('/v1/moderation') : { role: 'member' }));
 let askedFor: string | undefined;
+let askedAt = { time: 0, path: '' };
+const ROLE_KEPT_MS = 20_000;
 
 /** Asks for the role again, after it may have changed. */
 export const reloadRole = (): Promise<void> => own.start();
@@ -20,6 +23,11 @@ export function role(): OwnRole['role'] {
   if (askedFor !== loginNow()) {
     askedFor = loginNow();
     own.value = undefined;
+    askedAt.path = '';
+  }
+  // An appointment or a dismissal shows without a reload.
+  if (askedAt.path !== location.pathname || (askedFor && !document.hidden && elapsed() - askedAt.time > ROLE_KEPT_MS)) {
+    askedAt = { time: elapsed(), path: location.pathname };
     void own.start();
   }
   return own.value?.role ?? 'member';
@@ -29,15 +37,21 @@ export const isModerator = (): boolean => role() !== 'member';
 
 const tools = (view: () => TemplateResult) => lazyView('moderator', () => import('./moderator-page'), view);
 
-/** In the header's navigation, where there is room. */
-export const moderatorLink = (): TemplateResult | string =>
-  isModerator() ? html`<span class="far"><a href="/moderate">Moderate</a></span>` : '';
+const record = (view: () => TemplateResult) =>
+  playCurrency && lazyView('record', () => import('./public-record'), view);
+
+/** On an event's page, for everybody. */
+export const questionHistory = (event: Event): TemplateResult | string =>
+  record(() => html`<question-history .about=${event}></question-history>`);
+
+/** Below the leaderboard, for members. */
+export const giftList = (): TemplateResult | string => record(() => html`<gift-list></gift-list>`);
 
 /** Above the events of the front page. */
 export const moderatorBar = (): TemplateResult | string =>
   isModerator()
     ? html`<p class="tools">
-        <a class="button main" href="/moderate/new">New question</a><a class="button" href="/moderate">Moderate</a>
+        <a class="button main" href="/moderate/new">New question</a>
       </p>`
     : '';
 

@@ -3,17 +3,27 @@ import { html, type TemplateResult } from 'lit';
 import { Failure, get, newKey, post, reason } from './api';
 import type { Schemas } from './contract';
 import { shortTime } from './numbers';
+import { editView } from './public-record';
 import { redrawNow } from './view';
 
 export type Request = Schemas['ModerationRequest'];
 const LOOK_MS = 1_000;
 /** Other rejections, such as for an ended login, do not show that an earlier try was lost. */
-const USE_UP_THE_KEY = ['request_failed', 'idempotency_key_reused', 'field_invalid', 'question_cancelled', 'not_found'];
+const USE_UP_THE_KEY = [
+  'request_failed',
+  'idempotency_key_reused',
+  'field_invalid',
+  'question_cancelled',
+  'changed_meanwhile',
+  'not_found',
+];
 const WORDS: Record<string, string> = {
   ask: 'new question',
   ban: 'banned',
   unban: 'ended the ban of',
   give: 'gave play money to',
+  take_back: 'takes a gift back from',
+  suspend: 'stops the result of',
   forget: 'deleted',
   appoint: 'appointed',
   dismiss: 'dismissed',
@@ -67,11 +77,14 @@ export class Sender {
 export const sentence = (text: string): string =>
   text.replace(/^./, (first) => first.toUpperCase()).replace(/\.?$/, '.');
 
-export const lastRequests = async (subject = ''): Promise<Request[]> =>
-  (await get<Schemas['ModerationRequests']>(`/v1/moderation/requests${subject && `?subject=${subject}`}`)).data;
+export const requestsOf = async (event: number): Promise<Request[]> =>
+  (await get<Schemas['ModerationRequests']>(`/v1/moderation/requests?event=${event}`)).data;
 
-export function requestView(one: Request): TemplateResult {
-  const what = sentence(one.summary || `${WORDS[one.action] ?? one.action} ${one.subject}`.trim()).slice(0, -1);
+export const summaryOf = (one: Request): string =>
+  one.summary || `${WORDS[one.action] ?? one.action} ${one.member ?? one.subject.replace(/ texts$/, '')}`.trim();
+
+export function requestView(one: Request, buttons: TemplateResult | string = ''): TemplateResult {
+  const what = sentence(summaryOf(one)).slice(0, -1);
   const event = /^event (\d+)/.exec(one.subject)?.[1];
   const state = {
     done: '',
@@ -79,8 +92,8 @@ export function requestView(one: Request): TemplateResult {
     failed: `Failed: ${one.reason}.`,
   };
   return html`<li>
-    ${event ? html`<a href="/events/${event}">${what}</a>` : what}
+    ${event ? html`<a href="/events/${event}">${what}</a>` : what} ${one.changes.map((change) => editView(change))}
     <small><bdi>${one.asked_by}</bdi> · ${shortTime(one.asked_at)}</small>
-    ${state[one.state] && html`<small><b>${state[one.state]}</b></small>`}
+    ${state[one.state] && html`<small><b>${state[one.state]}</b></small>`} ${buttons}
   </li>`;
 }

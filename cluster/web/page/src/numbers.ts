@@ -51,7 +51,7 @@ const priceSign = (): string => (playCurrency ? '%' : '¢');
 export const dollars = (value: Amount): string =>
   playCurrency ? `${bare(value)} ${playCurrency}` : minus(money.format(Number(value)));
 
-/** The same without the name of play money, where room is short and the name is near. */
+/** An amount without the name of play money, where room is short and the name is near. */
 export const bare = (value: Amount): string => minus((playCurrency ? parts : money).format(Number(value)));
 
 /** 4,870 */
@@ -144,6 +144,7 @@ export const timeFormat = (options: Intl.DateTimeFormatOptions): Intl.DateTimeFo
 const day = timeFormat({ day: 'numeric', month: 'short' });
 const dayOfYear = timeFormat({ day: 'numeric', month: 'short', year: 'numeric' });
 const clock = timeFormat({ timeStyle: 'short' });
+const clockWithZone = timeFormat({ hour: 'numeric', minute: '2-digit', timeZoneName: 'short' });
 const exactClock = timeFormat({ timeStyle: 'medium' });
 const fullDay = timeFormat({ dateStyle: 'long' });
 const isToday = (time: number): boolean => new Date(time).toDateString() === new Date(now()).toDateString();
@@ -156,8 +157,15 @@ export const when = (time: number): string =>
 export const date = (time: number): string =>
   (new Date(time).getFullYear() === new Date(now()).getFullYear() ? day : dayOfYear).format(time);
 
-/** March 11, 2027, 2:15 PM */
-export const closing = (time: number): string => `${fullDay.format(time)}, ${clock.format(time)}`;
+/** March 11, 2027, 2:15 PM EST. It names the zone, because a title or the rules may use another. */
+export const closing = (time: number): string => `${fullDay.format(time)}, ${clockWithZone.format(time)}`;
+
+/** 2:15 – 2:20 PM */
+export const hourRange = (start: number, end: number): string => {
+  const text = clock.formatRange(start, end);
+  // A range within one day stays on one line.
+  return text.length > 20 ? text : text.replace(/\s*–\s*/, '\u2060–\u2060').replace(/\s/g, '\u00a0');
+};
 
 /** 2:15 PM */
 export const hour = (time: number): string => clock.format(time);

@@ -3,7 +3,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { reason, remove } from './api';
 import type { Market, OpenOrder, Outcome } from './contract';
 import { exchange } from './exchange';
-import { eventNameOf, sideName } from './market-words';
+import { eventNameOf, nameOf, sideName } from './market-words';
 import { cents, dollars, shares } from './numbers';
 import { View } from './view';
 
@@ -13,7 +13,7 @@ export const sharesView = (market: Market | undefined, outcome: Outcome, count: 
 
 export const marketLink = (market: Market | undefined): TemplateResult | string =>
   market
-    ? html`<a href="/events/${market.event}?market=${market.id}">${market.name}</a>
+    ? html`<a href="/events/${market.event}?market=${market.id}">${nameOf(market)}</a>
         <small>${eventNameOf(market)}</small>`
     : '';
 

@@ -3,6 +3,7 @@ import type { Market, NewOrder, Outcome, Side } from './contract';
 import { exchange } from './exchange';
 import { ask, bid } from './market-words';
 import { cents, decimal, fixed, playCurrency, read, readPrice, shares } from './numbers';
+import { roomFor } from './price-room';
 
 export type Kind = 'market' | 'limit';
 export type Unit = 'money' | 'shares';
@@ -18,7 +19,6 @@ export interface Draft {
 }
 
 export const LOT = 0.01;
-const ROOM = 0.02; // for prices that move while a market order is on its way
 /** How far beyond the best price the page goes by itself to fill a whole order. */
 const REACH = { real: 0.1, play: 0.3 };
 const ABOUT_ZERO = 1e-9;
@@ -53,7 +53,8 @@ export function firstPrice(draft: Draft): string {
   if (kind === 'limit') return joins ? cents(joins) : takes ? cents(takes) : '';
   if (!takes) return '';
   const depth = depthNeeded(draft, Number(takes));
-  const room = Math.floor((depth > ROOM - ABOUT_ZERO ? depth + ROOM : ROOM) / tick + 1e-6) * tick;
+  const spare = roomFor(market, buys ? Number(takes) : 1 - Number(takes));
+  const room = Math.floor((depth > spare / 2 + ABOUT_ZERO ? depth + spare : spare) / tick + 1e-6) * tick;
   const worst = Number(takes) + (buys ? room : -room);
   return cents(Math.min(1 - tick, Math.max(tick, worst)));
 }
@@ -88,4 +89,14 @@ export function orderOf({ market, outcome, side, kind, unit, ...written }: Draft
   if (!onGrid(size, LOT)) return 'Shares have two decimals';
   if (size + ABOUT_ZERO < Number(market.least_shares)) return `Trade ${shares(market.least_shares)} shares or more`;
   return { ...order, shares: decimal(size) };
+}
+
+/**
+ * Without a size, the exchange buys at most the shares that an amount buys on arrival. If the price then fell during a
+ * taker delay, some money would stay unspent. The amount still limits what the order costs.
+ */
+export function withSpareSize(order: NewOrder, market: Market): NewOrder {
+  const best = order.spend && market.taker_delay_ms && ask(market, order.outcome);
+  if (!best) return order;
+  return { ...order, shares: String(Math.ceil(Number(order.spend) / Math.max(Number(market.tick), Number(best) / 4))) };
 }

@@ -8,19 +8,21 @@ import { elapsed } from './clock';
 import { connect } from './connect-dialog';
 import type { Market, NewOrder, Outcome, Preview, Side } from './contract';
 import { exchange } from './exchange';
-import { eventNameOf, priceText, sideName } from './market-words';
+import { eventNameOf, nameOf, sideName } from './market-words';
 import { afterBet } from './member-parts';
-import { dollars, playCurrency, shares, shortTime, typed } from './numbers';
+import { cents, dollars, fee, shortTime, typed } from './numbers';
 import { MISSING } from './on-demand';
-import { type Draft, firstPrice, type Kind, orderOf, stepPrice, type Unit } from './order-draft';
+import { type Draft, firstPrice, type Kind, orderOf, type Unit, withSpareSize } from './order-draft';
 import { joining, mayJoin } from './play';
 import { go } from './routes';
-import { delayOf, previewRows, sentence, totals } from './order-words';
+import { delayOf, detailsView, payoutView, sentence, totals } from './order-words';
 import { forgetOrder, maySendAgain, type Report, reportOf, sendAgain, sendOrder, type SentOrder } from './sent-orders';
 import { periodView } from './series';
+import { draftOf, keepDraft, stored } from './storage';
 import { choice } from './tabs';
-import { needsApproval, previewKey, TicketPreview, UNAPPROVED } from './ticket-preview';
-import { noteOf, obstacleOf, offerOf } from './ticket-words';
+import { amountField, type Entered, priceField, sidesField } from './ticket-fields';
+import { needsApproval, TicketPreview, UNAPPROVED } from './ticket-preview';
+import { noteOf, obstacleOf, offerOf, type Ticket } from './ticket-words';
 import { redrawNow, View } from './view';
 import { testWalletOnOffer, walletTrouble } from './wallet';
 
@@ -31,12 +33,16 @@ const JOINING_MS = 60_000; // after a longer wait, the order needs a new tap
 export class OrderTicket extends View {
   @property({ attribute: false }) market!: Market;
   @property({ attribute: false }) outcome: Outcome = 'yes';
+  /** When the question's texts were last edited; 0 if never. */
+  @property({ attribute: false }) lastEdit = 0;
+  @state() private readEdit = 0; // the last edit that the user knows of
+  @state() private isDetailed = Boolean(stored.detailedTicket);
   @state() private side: Side = 'buy';
   @state() private kind: Kind = 'market';
   @state() private unit: Unit = 'money';
   @state() private amount = '100';
   @state() private price = '';
-  @state() private isJoining = false;
+  @state() private joiningFor?: NewOrder;
   @state() private sent?: SentOrder;
   @state() private failure?: Report; // of a step before the order
   @state() private isSheet = false; // then its headings are the only ones that can be reached
@@ -50,7 +56,7 @@ export class OrderTicket extends View {
   /** Shows the ticket, which is hidden on phones. */
   open(side: Side = 'buy'): void {
     this.#use();
-    this.#turn(side);
+    if (side !== this.side || this.kind !== 'limit' || this.answer) this.#turn(side); // a limit price stays
     const form = this.querySelector('form')!;
     if (getComputedStyle(form).display === 'none') form.showPopover();
     else form.querySelector<HTMLElement>('#amount')?.focus();
@@ -84,16 +90,14 @@ export class OrderTicket extends View {
   }
 
   private get sending(): string {
-    if (this.isJoining) return 'Getting play money…';
+    if (this.joiningFor) return 'Getting play money…';
     if (this.sent?.state !== 'sending') return '';
     const takes = this.sent.order.time_in_force !== 'gtc' || Number(this.#preview.last?.filled);
     return takes && this.market.taker_delay_ms ? `Waiting ${delayOf(this.market)}…` : 'Sending…';
   }
 
   readonly #use = (): void => {
-    this.#preview.isUsed = true;
     if (mayJoin()) joining().catch(() => undefined);
-    this.requestUpdate();
   };
 
   get #draft(): Draft {
@@ -133,6 +137,34 @@ export class OrderTicket extends View {
     this.requestUpdate();
   }
 
+  get #draftName(): string {
+    return `order ${this.market.series?.name ?? this.market.id} ${this.outcome}`;
+  }
+
+  readonly #enter = (changes: Entered): void => {
+    Object.assign(this, changes);
+    const { kind, unit, amount, price } = this;
+    if (changes.kind) this.#startAgain();
+    else this.#isPriceFixed ||= 'price' in changes || kind === 'limit'; // an order that waits must not move unnoticed
+    const keepsPrice = kind === 'limit' && this.#isPriceFixed && !this.market.series;
+    if (this.side === 'buy') keepDraft(this.#draftName, { kind, unit, amount, ...(keepsPrice && { price }) });
+  };
+
+  #restoreDraft(): void {
+    const draft = draftOf<Entered>(this.#draftName);
+    if (!draft) return;
+    Object.assign(this, draft);
+    this.#isPriceFixed = 'price' in draft;
+    this.isDetailed ||= draft.kind === 'limit' || draft.unit === 'shares';
+  }
+
+  readonly #toggleDetails = (): void => {
+    this.isDetailed = !this.isDetailed;
+    stored.detailedTicket = this.isDetailed ? 'yes' : undefined;
+    // No hidden field may have an effect.
+    if (!this.isDetailed) this.#enter({ kind: 'market', unit: this.side === 'buy' ? 'money' : 'shares' });
+  };
+
   protected override willUpdate(changes: PropertyValues<this>): void {
     const before = changes.get('market');
     if ((before && before.id !== this.market.id) || changes.has('outcome')) {
@@ -141,6 +173,10 @@ export class OrderTicket extends View {
       this.#isPriceFixed = false;
       if (this.side === 'sell') this.amount = this.#allHeld;
     }
+    if (!this.hasUpdated) this.#restoreDraft();
+    // An unread edit stays unread when another answer is chosen.
+    const wasRead = (changes.get('lastEdit') ?? this.lastEdit) <= this.readEdit;
+    if (!this.hasUpdated || (wasRead && before && before.id !== this.market.id)) this.readEdit = this.lastEdit;
     if (!this.#isPriceFixed) this.price = firstPrice(this.#draft);
   }
 
@@ -149,78 +185,90 @@ export class OrderTicket extends View {
   }
 
   protected override render(): TemplateResult {
-    const { market, outcome, side } = this;
-    const name = sideName(market, outcome);
+    const { market, outcome, side, isDetailed, sending } = this;
     const order = orderOf(this.#draft);
-    const preview = typeof order === 'string' ? undefined : this.#preview.of(order);
-    const sum = typeof order === 'string' || !preview ? undefined : totals(market, order, preview);
+    const preview = typeof order === 'string' ? undefined : this.#preview.of(order, market);
     const { trouble } = this.#preview;
-    const ticket = { ...this.#draft, order, preview, trouble, held: this.#held, sending: this.sending };
-    const stop = obstacleOf(ticket);
-    const submit = (event: SubmitEvent): void => {
-      event.preventDefault();
-      if (typeof order === 'string' || this.sending || this.answer) return; // Enter in a field submits, too
-      if (!exchange.hasLostLogin && (testWalletOnOffer() || mayJoin()))
-        void this.#sendWithPlayMoney(this.#preview.asShown(order));
-      else if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
-      else if (!exchange.session.account) go('/portfolio');
-      else if (needsApproval(preview)) void this.#approve(preview!);
-      else this.#show(sendOrder(this.#preview.asShown(order), market));
-    };
+    const ticket: Ticket = { ...this.#draft, order, preview, trouble, held: this.#held, sending, isDetailed };
     return html`<form
       class="ticket ${outcome}"
       id="ticket"
       popover
       aria-label="Order"
       ?data-answer=${Boolean(this.answer)}
-      @submit=${submit}
+      @submit=${(event: SubmitEvent) => this.#submit(event, ticket)}
       @toggle=${({ newState }: ToggleEvent) => this.#toggled(newState === 'open')}
     >
       <div class="bar">
         <div class="name">
-          <small
-            >${[market.taker_delay_ms && `${delayOf(market)} delay`, eventNameOf(market)].filter(Boolean).join(' · ')}</small
-          >
-          <h2 aria-level=${this.isSheet ? 1 : nothing}>${market.name}</h2>
+          <small>${eventNameOf(market)}</small>
+          <h2 aria-level=${this.isSheet ? 1 : nothing}>${nameOf(market)}</h2>
         </div>
         <button type="button" class="close" popovertarget="ticket" popovertargetaction="hide" aria-label="Close">
           ✕
         </button>
       </div>
-      ${market.series ? periodView(market, market) : ''}
-      <div class="bar">
-        ${choice<Side>('side', 'Buy or sell', { buy: 'Buy', sell: 'Sell' }, side, (chosen) => this.#turn(chosen))}
-        ${choice<Kind>('kind', 'Kind of order', { market: 'Market', limit: 'Limit' }, this.kind, (kind) => {
-          this.kind = kind;
-          this.#startAgain();
-        })}
-      </div>
-      <fieldset class="sides">
-        <legend class="hidden">Your answer</legend>
-        ${(['yes', 'no'] as const).map(
-          (each) =>
-            html`<label class=${each}
-              ><input
-                type="radio"
-                name="outcome"
-                .checked=${each === outcome}
-                @change=${() => this.dispatchEvent(new CustomEvent('outcome', { detail: each }))}
-              /><span>${sideName(market, each)}</span><b class="live">${priceText(market, each, side)}</b></label
-            >`,
-        )}
-      </fieldset>
-      ${this.#amountView(name)} ${this.#priceView()}
+      ${market.series ? periodView(market, market) : ''} ${isDetailed || side === 'sell' ? this.#kinds() : ''}
+      ${sidesField(ticket, (detail) => this.dispatchEvent(new CustomEvent('outcome', { detail })))}
+      ${amountField(ticket, this.#enter)} ${isDetailed ? priceField(ticket, this.#enter) : ''}
       <div class="end">
         <div class="last" ?inert=${Boolean(this.answer)}>
-          <dl class="preview">${previewRows(side, name, sum, exchange.position(market.id)?.average_price)}</dl>
-          <p class="note" role="status">${noteOf(ticket)}</p>
-          <button class="send" ?disabled=${Boolean(stop) || Boolean(this.sending)}>
-            ${this.sending || stop || offerOf(ticket, `${side === 'buy' ? 'Buy' : 'Sell'} ${name} for ${dollars(sum?.total ?? 0)}`)}
-          </button>
+          ${this.lastEdit > this.readEdit ? this.#editNotice() : this.#summary(ticket)}
         </div>
         <div class="answer" role="alert">${this.answer && this.#answerView(this.answer)}</div>
       </div>
+      <button type="button" class="more" aria-expanded=${isDetailed} @click=${this.#toggleDetails}>
+        ${isDetailed ? 'Fewer options' : 'More options'}
+      </button>
     </form>`;
+  }
+
+  #submit(event: SubmitEvent, { order, preview }: Ticket): void {
+    event.preventDefault();
+    // Enter in a field submits, too.
+    if (typeof order === 'string' || this.sending || this.answer || this.lastEdit > this.readEdit) return;
+    const accepted = { ...withSpareSize(this.#preview.asShown(order), this.market), last_edit: this.lastEdit };
+    if (!exchange.hasLostLogin && (testWalletOnOffer() || mayJoin())) void this.#sendWithPlayMoney(accepted);
+    else if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
+    else if (!exchange.session.account) go('/portfolio');
+    else if (needsApproval(preview)) void this.#approve(preview!);
+    else this.#show(sendOrder(accepted, this.market));
+  }
+
+  #kinds(): TemplateResult {
+    const kinds = { market: 'Market', limit: 'Limit' };
+    return html`<div class="bar">
+      ${choice<Side>('side', 'Buy or sell', { buy: 'Buy', sell: 'Sell' }, this.side, (side) => this.#turn(side))}
+      ${this.isDetailed ? choice<Kind>('kind', 'Kind of order', kinds, this.kind, (kind) => this.#enter({ kind })) : ''}
+    </div>`;
+  }
+
+  #summary(ticket: Ticket): TemplateResult {
+    const { market, outcome, side, order, preview, sending } = ticket;
+    const [name, stop] = [sideName(market, outcome), obstacleOf(ticket)];
+    const sum = typeof order === 'string' || !preview ? undefined : totals(market, order, preview);
+    // While an order is on its way, the line keeps the price with which it was sent.
+    const worst =
+      (this.joiningFor ?? this.sent?.order)?.price ?? (typeof order === 'string' ? '' : this.#preview.show(order));
+    return html`${this.isDetailed ? detailsView(side, sum) : ''}
+      ${payoutView(side, name, sum, exchange.position(market.id)?.average_price)}
+      <p class="worst">Worst price <b>${worst ? cents(worst) : '–'}</b> · Fee <b>${fee(sum?.fee ?? 0)}</b></p>
+      <button class="send" ?disabled=${Boolean(stop || sending)}>
+        ${sending || stop || offerOf(ticket, `${side === 'buy' ? 'Buy' : 'Sell'} ${name} for ${dollars(sum?.total ?? 0)}`)}
+      </button>
+      <p class="note" role="status">${noteOf(ticket)}</p>`;
+  }
+
+  #editNotice(): TemplateResult {
+    const confirm = (): void => {
+      this.readEdit = this.lastEdit;
+      if (this.isSheet) this.querySelector('form')!.hidePopover();
+      const changes = document.querySelector('.changes');
+      changes?.setAttribute('open', '');
+      changes?.scrollIntoView({ block: 'nearest' });
+    };
+    return html`<p class="warning" role="alert"><b>This question was just edited.</b> Read it again before you bet.</p>
+      <button type="button" @click=${confirm}>Show what changed</button>`;
   }
 
   #answerView({ title, text, next = 'New order' }: Report): TemplateResult {
@@ -236,78 +284,6 @@ export class OrderTicket extends View {
       <p>${text} ${period ? `This order was for the period until ${shortTime(period.ends_at)}.` : ''}</p>
       ${/^[✓◐]/.test(title) ? afterBet() : ''}
       <button type="button" class="main" @click=${act}>${label}</button>`;
-  }
-
-  #amountView(name: string): TemplateResult {
-    const buys = this.side === 'buy';
-    const cash = exchange.balances?.cash;
-    const set = (amount: string): void => {
-      this.amount = amount;
-      if (this.kind === 'limit') this.#isPriceFixed = true; // an order that waits must not move unnoticed
-    };
-    const most = (): void => {
-      this.unit = buys ? 'money' : 'shares';
-      set(typed(buys ? Math.floor(Number(cash ?? 0) * 100) / 100 : this.#held));
-    };
-    return html`<div>
-      <div class="bar">
-        <label for="amount"><b>Amount</b></label
-        ><small>${buys ? cash && `Cash ${dollars(cash)}` : `You hold ${shares(this.#held)} ${name}`}</small>
-      </div>
-      <div class="amount">
-        <input
-          type="text"
-          id="amount"
-          inputmode="decimal"
-          autocomplete="off"
-          .value=${this.amount}
-          @input=${({ target }: InputEvent) => set((target as HTMLInputElement).value)}
-        />
-        ${
-          buys
-            ? choice<Unit>(
-                'unit',
-                'Amount in',
-                { money: playCurrency || '$', shares: 'Shares' },
-                this.unit,
-                (unit) => (this.unit = unit),
-              )
-            : html`<span class="unit">Shares</span>`
-        }
-      </div>
-      <div class="quick">
-        ${['10', '50', '100'].map((text) => html`<button type="button" @click=${() => set(text)}>${text}</button>`)}<button
-          type="button"
-          @click=${most}
-        >
-          Max
-        </button>
-      </div>
-    </div>`;
-  }
-
-  #priceView(): TemplateResult {
-    const set = (price: string): void => {
-      this.price = price;
-      this.#isPriceFixed = true;
-    };
-    return html`<div class="price">
-      <label for="price"
-        ><b>${this.kind === 'market' ? 'Worst price' : 'Limit price'}</b><br /><small
-          >${this.side === 'buy' ? 'pay this or less' : 'get this or more'}</small
-        ></label
-      >
-      <button type="button" aria-label="Lower price" @click=${() => set(stepPrice(this.#draft, -1))}>−</button>
-      <input
-        type="text"
-        id="price"
-        inputmode="decimal"
-        autocomplete="off"
-        .value=${this.price}
-        @input=${({ target }: InputEvent) => set((target as HTMLInputElement).value)}
-      />
-      <button type="button" aria-label="Higher price" @click=${() => set(stepPrice(this.#draft, 1))}>+</button>
-    </div>`;
   }
 
   /** Asks for the approval that the order lacks. The order is not sent: its price may have moved meanwhile. */
@@ -334,26 +310,24 @@ export class OrderTicket extends View {
   /** Joins or makes a test wallet, and then places the order that was tapped, or says why not. */
   async #sendWithPlayMoney(order: NewOrder): Promise<void> {
     const [market, tappedAt, isTest] = [this.market, elapsed(), !mayJoin()];
-    this.isJoining = true;
+    this.joiningFor = order;
     try {
       if (isTest) await connect(testWalletOnOffer()!);
       else if (!(await this.#join())) return;
       const hasMoved = this.market.event !== market.event && 'The period ended while you joined.';
       const hasLeft = (!this.isConnected || this.market.id !== market.id) && 'You left the order while you joined.';
       const isOld = elapsed() - tappedAt > JOINING_MS && 'You have joined, but prices may have moved meanwhile.';
-      // A test wallet's deposit takes some blocks, and the demo's prices move each second.
-      const shown = isTest && orderOf(this.#draft);
-      const isSame = typeof shown === 'object' && previewKey({ ...shown, price: order.price }) === previewKey(order);
-      this.#show(sendOrder(isSame ? shown : order, market, hasMoved || hasLeft || isOld || ''));
+      this.#show(sendOrder(order, market, hasMoved || hasLeft || isOld || ''));
     } catch (error) {
       this.failure = { title: '✕ Not placed', text: walletTrouble(error), next: 'Try again' };
     } finally {
-      this.isJoining = false;
+      this.joiningFor = undefined;
     }
   }
 
   #show(sent: SentOrder): void {
     this.sent = sent;
+    keepDraft(this.#draftName);
     if (!this.querySelector('form')?.getClientRects().length) this.#release(false);
   }
 
@@ -367,6 +341,8 @@ export class OrderTicket extends View {
   /** While the sheet is open, the rest of the page cannot be reached. */
   #keepFocus(open: boolean): void {
     this.isSheet = open;
-    document.querySelectorAll('.top, .split > div, .buy').forEach((part) => part.toggleAttribute('inert', open));
+    document
+      .querySelectorAll('.top, demo-strip, .split > div, .buy')
+      .forEach((part) => part.toggleAttribute('inert', open));
   }
 }

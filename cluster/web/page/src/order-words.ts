@@ -2,7 +2,7 @@
 import { html, type TemplateResult } from 'lit';
 import type { Market, NewOrder, PlacedOrder, Preview, Side } from './contract';
 import { sideName } from './market-words';
-import { average, bare, cents, dollars, fee, gain, shares } from './numbers';
+import { average, bare, cents, dollars, gain, shares } from './numbers';
 import { feeEach, LOT } from './order-draft';
 
 const ROUNDING = 0.02; // of an amount to spend, because shares have two decimals
@@ -25,7 +25,11 @@ export function totals(market: Market, order: NewOrder, preview: Preview): Total
     count: filled + rests,
     average: cost / (filled + rests) || 0,
     fee: all,
-    total: order.side === 'buy' ? cost + all : cost - all,
+    // Shares have two decimals, so up to a cent of an amount stays unspent. The ticket names the amount.
+    total:
+      order.spend && filled && !isShort(order, preview)
+        ? Number(order.spend)
+        : cost + (order.side === 'buy' ? all : -all),
   };
 }
 
@@ -34,41 +38,36 @@ export const isShort = (order: NewOrder, { filled, total }: Preview): boolean =>
   Number(filled) > 0 &&
   (order.spend ? Number(total) < Number(order.spend) - ROUNDING : Number(filled) < Number(order.shares));
 
-export function previewRows(
-  side: Side,
-  name: string,
-  sum: Totals = { count: 0, average: 0, fee: 0, total: 0 },
-  paid?: string | null,
-): TemplateResult[] {
-  const { count, total } = sum;
-  const tell = (value: number): TemplateResult => {
-    const { text, tone } = gain(value, bare);
-    return html`<span class=${tone}>${text}</span>`;
-  };
-  const rows: [string, TemplateResult | string][] = [
-    [side === 'buy' ? 'You get' : 'You sell', `${shares(count)} shares`],
-    ['Average price', average(sum.average)],
-    ['Fee', fee(sum.fee)],
-    [side === 'buy' ? 'You pay' : 'You receive', dollars(total)],
-    ...(side === 'buy'
-      ? ([
-          [`If ${name}, you get`, html`${dollars(count)} ${tell(count - total)}`],
-          ['If not', html`${dollars(0)} ${tell(-total)}`],
-        ] as [string, TemplateResult][])
-      : paid
-        ? ([
-            ['You paid for them', dollars(Number(paid) * count)],
-            ['Profit', tell(total - Number(paid) * count)],
-          ] as [string, TemplateResult | string][])
-        : []),
-  ];
-  return rows.map(
-    ([term, value]) =>
-      html`<div>
-        <dt>${term}</dt>
-        <dd>${value}</dd>
-      </div>`,
-  );
+function gainView(value: number): TemplateResult {
+  const { text, tone } = gain(value, bare);
+  return html`<span class=${tone}>${text}</span>`;
+}
+
+/** What a purchase wins, or a sale brings. `paid` is the average price of the shares that are held. */
+export function payoutView(side: Side, name: string, sum?: Totals, paid?: string | null): TemplateResult {
+  const { count = 0, total = 0 } = sum ?? {};
+  const profit = side === 'buy' ? count - total : paid ? total - Number(paid) * count : undefined;
+  return html`<dl class="payout">
+    <dt>
+      ${side === 'buy' ? `If ${name}, you get` : 'You receive'}
+      <small>${count && profit !== undefined ? html`Profit ${gainView(profit)}` : '\u00a0'}</small>
+    </dt>
+    <dd class="live">${count ? bare(side === 'buy' ? count : total) : '–'}</dd>
+  </dl>`;
+}
+
+/** The figures that only the detailed ticket shows. */
+export function detailsView(side: Side, sum?: Totals): TemplateResult {
+  return html`<dl class="preview">
+    <div>
+      <dt>${side === 'buy' ? 'You get' : 'You sell'}</dt>
+      <dd>${shares(sum?.count ?? 0)} shares</dd>
+    </div>
+    <div>
+      <dt>Average price</dt>
+      <dd>${average(sum?.average ?? 0)}</dd>
+    </div>
+  </dl>`;
 }
 
 export function accepted(
@@ -80,7 +79,7 @@ export function accepted(
   const end = placed.after_delay;
   const waits = order.time_in_force === 'gtc' && end?.rested !== '0';
   const wasCancelled = Boolean(end?.reason) && !['immediate', 'spent'].includes(end!.reason!);
-  const rest = Number(order.shares ?? 0) - Number(placed.filled);
+  const rest = order.spend ? 0 : Number(order.shares) - Number(placed.filled);
   if (Number(placed.filled)) {
     const paid =
       placed.average_price && placed.total
@@ -95,7 +94,7 @@ export function accepted(
       ? `${placed.total ? `${dollars(unspent)} of your ${dollars(order.spend)}` : 'The rest'} was not spent`
       : `The other ${shares(rest)} were not traded`;
     return {
-      title: `◐ Partly filled: ${done.toLowerCase()} ${order.shares ? `of ${shares(order.shares)} ` : ''}${name}`,
+      title: `◐ Partly filled: ${done.toLowerCase()} ${order.spend ? '' : `of ${shares(order.shares!)} `}${name}`,
       text: `${paid} ${waits ? `The other ${shares(rest)} wait in the book.` : wasCancelled ? `${missing}: the order was cancelled.` : `${missing}: nobody offers more at ${price} or better.`}`,
     };
   }
@@ -112,7 +111,7 @@ export function accepted(
   return {
     title: '✕ Not filled: the price moved',
     text: `Nobody offers ${price} or better any more. Nothing was traded and no money moved.`,
-    next: 'Change the order',
+    next: 'See the new price',
   };
 }
 

@@ -1,16 +1,18 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
+import { activityView } from './activity';
 import { type Agent, agents } from './agents';
 import { get } from './api';
 import { approvals, loadApprovals } from './approvals';
-import type { Activity, List, Market, Outcome, Position } from './contract';
+import { now as serverTime } from './clock';
+import type { Activity, List, Outcome, Position, Profit, Schemas } from './contract';
 import { exchange, RECORDED_MS } from './exchange';
 import { Loading } from './loading';
-import { answerOf, bid, isOver, sideName, winnerOf, worthOf } from './market-words';
+import { answerOf, bid, isOver, worthOf } from './market-words';
 import './money-panel';
 import { logOut } from './notices';
-import { average, bare, cents, gain, playCurrency, shortAddress, when } from './numbers';
+import { average, bare, gain, playCurrency, shortAddress } from './numbers';
 import { marketLink, sharesView } from './open-orders';
 import { joining } from './play';
 import './profit-chart';
@@ -34,6 +36,15 @@ const AGENTS_MS = 10_000; // the account's stream does not report what agents do
 const valueOf = ({ subaccount }: Agent): number => Number(subaccount.cash) + Number(subaccount.positions_value);
 const readAgents = (): void => void loadApprovals().catch(() => undefined);
 
+/** What sales and payouts have brought. Cancelled questions do not count. */
+async function loadResults(): Promise<{ realized: number; refunds: Schemas['OwnRefund'][] }> {
+  const [{ realized }, refunds] = await Promise.all([
+    get<Profit>(`/v1/profit?from=${Math.round(serverTime())}`),
+    playCurrency ? get<Schemas['OwnRefunds']>('/v1/play/refunds/me') : undefined,
+  ]);
+  return { realized: Number(realized) + Number(refunds?.total ?? 0), refunds: refunds?.data ?? [] };
+}
+
 /** What the account holds, has ordered and has done, and its deposits and withdrawals. */
 @customElement('portfolio-page')
 export class PortfolioPage extends View {
@@ -42,13 +53,16 @@ export class PortfolioPage extends View {
   #activity: Activity[] = [];
   #next: string | null = null;
   readonly #history = new Loading(() => this.#load(null));
+  readonly #results = new Loading(loadResults);
+  #account?: number | null;
   #timer?: ReturnType<typeof setTimeout>;
   readonly #heard = ({ kind }: { kind: string }): void => {
     if (kind === 'transfer') readAgents();
-    if (this.tab !== 'history' || this.#timer) return;
+    if (this.#timer) return;
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
-      void this.#history.start();
+      this.#readResults();
+      if (this.tab === 'history') void this.#history.start();
     }, RECORDED_MS);
   };
 
@@ -56,13 +70,28 @@ export class PortfolioPage extends View {
     super.connectedCallback();
     exchange.listeners.add(this.#heard);
     if (approvals()) readAgents(); // otherwise the login does
-    this.#agentsTimer = setInterval(() => document.hidden || !agents()?.some(valueOf) || readAgents(), AGENTS_MS);
+    this.#agentsTimer = setInterval(() => {
+      if (document.hidden) return;
+      if (agents()?.some(valueOf)) readAgents();
+      this.#readResults(); // the history may have been late
+    }, AGENTS_MS);
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     exchange.listeners.delete(this.#heard);
     clearInterval(this.#agentsTimer);
+  }
+
+  protected override willUpdate(): void {
+    const account = exchange.status?.history ? exchange.session?.account : null;
+    if (account === this.#account) return;
+    [this.#account, this.#results.value] = [account, undefined];
+    this.#readResults();
+  }
+
+  #readResults(): void {
+    if (this.#account) void this.#results.start();
   }
 
   async #load(cursor: string | null): Promise<true> {
@@ -77,7 +106,7 @@ export class PortfolioPage extends View {
 
   protected override render(): TemplateResult {
     entitle('Portfolio');
-    const { session, balances, positions, orders } = exchange;
+    const { session, positions, orders } = exchange;
     if (session && !session.address) {
       return html`<h1>Portfolio</h1>
         <p class="empty">
@@ -91,43 +120,17 @@ export class PortfolioPage extends View {
     const named = [...positions, ...orders, ...this.#activity].flatMap(({ market }) => market ?? []);
     void exchange.learn(named).catch(() => undefined);
     const held = positions.flatMap(holdings);
-    const worth = held.reduce((sum, { held: count, now, paid }) => sum + count * (now ?? paid ?? 0), 0);
-    const profit = held.reduce(
-      (sum, { held: count, now, paid }) => sum + (now !== null && paid !== null ? count * (now - paid) : 0),
-      0,
-    );
-    const withAgents = (agents() ?? []).reduce((sum, agent) => sum + valueOf(agent), 0);
-    const knowsPaid = held.some(({ paid }) => paid !== null);
-    const { text, tone } = gain(profit, bare);
-    const [cash, locked, leaving] = [balances?.cash, balances?.locked, balances?.withdrawing].map(Number) as [
-      number,
-      number,
-      number,
-    ];
-    const total = (name: string, value: string, look = ''): TemplateResult =>
-      html`<div>
-        <dt>${name}</dt>
-        <dd class=${look}>${balances || !session?.account ? value : '–'}</dd>
-      </div>`;
     return html`<div class="split">
       <div>
         <section>
-          <div class="bar">
-            <h1>Portfolio</h1>
-            ${session?.address ? html`<small>Wallet ${shortAddress(session.address)} · <a href="/account">Your account</a> · <a href="/agents">Your agents</a> · <button class="plain link" @click=${logOut}>Log out</button></small>` : ''}
-          </div>
-          <dl class="totals">
-            ${total('All together', bare((cash || 0) + (locked || 0) + (leaving || 0) + worth + withAgents), 'live')}
-            ${total('Cash to trade with', bare(cash || 0))} ${total('Set aside in orders', bare(locked || 0))}
-            ${withAgents ? total('With your agents', bare(withAgents)) : ''}
-            ${knowsPaid ? total('Profit on your shares', text, `${tone} live`) : ''}
-          </dl>
-          ${session?.account && exchange.status?.history ? html`<profit-chart></profit-chart>` : ''}
+          <h1>Portfolio</h1>
+          ${totalsView(held, this.#results.current()?.realized)}
           ${tabs('portfolio', 'Portfolio', { positions: `Positions ${held.length || ''}`, orders: `Open orders ${orders.length || ''}`, history: 'History' }, this.tab, (tab) => this.#show(tab))}
           <div id="portfolio-panel" role="tabpanel" tabindex="0" aria-labelledby="portfolio-${this.tab}">
-            ${{ positions: () => positionsView(held), orders: () => html`<open-orders></open-orders>`, history: () => (exchange.status?.history ? this.#history.show(() => this.#activityView()) : html`<p class="empty">This exchange keeps no history.</p>`) }[this.tab]()}
+            ${{ positions: () => positionsView(held), orders: () => html`<open-orders></open-orders>`, history: () => this.#historyView() }[this.tab]()}
           </div>
           ${this.tab === 'positions' && !playCurrency ? html`<public-positions></public-positions>` : ''}
+          ${session?.address ? html`<p class="links">${playCurrency ? '' : html`<span>Wallet ${shortAddress(session.address)}</span>`}<a href="/account">Your account</a><a href="/agents">Your agents</a><button class="plain link" @click=${logOut}>Log out</button></p>` : ''}
         </section>
       </div>
       ${playCurrency ? html`<play-panel></play-panel>` : html`<money-panel></money-panel>`}
@@ -140,30 +143,41 @@ export class PortfolioPage extends View {
     if (tab === 'history') void this.#history.start();
   }
 
-  #activityView(): TemplateResult {
-    if (!this.#activity.length)
-      return html`<p class="empty">
-        Nothing yet. Every trade, payout${playCurrency ? ' and grant' : ', deposit and withdrawal'} is shown here.
-      </p>`;
-    return html`<table class="wide">
-        <thead>
-          <tr>
-            <th>What</th>
-            <th>Cash</th>
-          </tr>
-        </thead>
-        <tbody>
-          ${this.#activity.map(
-            (entry) =>
-              html`<tr>
-                <td>${activityWords(entry)}<small>${when(entry.time)}</small></td>
-                <td>${gain(entry.amount, bare).text}</td>
-              </tr>`,
-          )}
-        </tbody>
-      </table>
-      ${this.#next ? html`<p class="empty"><button @click=${() => this.#load(this.#next)}>Show more</button></p>` : ''}`;
+  #historyView(): TemplateResult {
+    if (!exchange.status?.history) return html`<p class="empty">This exchange keeps no history.</p>`;
+    return this.#history.show(
+      () =>
+        html`${activityView(this.#activity, this.#results.value?.refunds ?? [])}
+        ${this.#next ? html`<p class="empty"><button @click=${() => this.#load(this.#next)}>Show more</button></p>` : ''}
+        ${/* The chart would count cancelled questions. */ this.#results.value?.refunds.length ? '' : html`<profit-chart></profit-chart>`}`,
+    );
   }
+}
+
+/** The one profit figure adds what is realized to the gain on the shares that are still held. */
+function totalsView(held: Holding[], realized?: number): TemplateResult {
+  const { session, balances, status } = exchange;
+  const worth = held.reduce((sum, { held: count, now, paid }) => sum + count * (now ?? paid ?? 0), 0);
+  const open = held.reduce(
+    (sum, { held: count, now, paid }) => sum + (now !== null && paid !== null ? count * (now - paid) : 0),
+    0,
+  );
+  const profit = realized === undefined ? { text: '–', tone: '' } : gain(realized + open, bare);
+  const withAgents = (agents() ?? []).reduce((sum, agent) => sum + valueOf(agent), 0);
+  const [cash = 0, locked = 0, leaving = 0] = balances
+    ? [balances.cash, balances.locked, balances.withdrawing].map(Number)
+    : [];
+  const total = (name: string, value: string, look = ''): TemplateResult =>
+    html`<div>
+      <dt>${name}</dt>
+      <dd class=${look}>${balances || !session?.account ? value : '–'}</dd>
+    </div>`;
+  return html`<dl class="totals own">
+    ${total('All together', bare(cash + locked + leaving + worth + withAgents), 'live')}
+    ${status?.history ? total('Profit', profit.text, `${profit.tone} live`) : ''}
+    ${total('Cash to trade with', bare(cash))} ${locked ? total('Set aside in orders', bare(locked)) : ''}
+    ${withAgents ? total('With your agents', bare(withAgents)) : ''}
+  </dl>`;
 }
 
 function holdings(position: Position): Holding[] {
@@ -226,53 +240,4 @@ function positionsView(held: Holding[]): TemplateResult {
       })}
     </tbody>
   </table>`;
-}
-
-const OTHER_KINDS: Record<string, string> = {
-  get deposit() {
-    return playCurrency ? 'Play money' : 'Deposit';
-  },
-  fee_received: 'Fee received',
-  transfer: 'Transfer',
-  split: 'Cash became YES and NO',
-  merge: 'YES and NO became cash',
-  convert: 'NO became cash and other answers',
-  merge_outcomes: 'YES of all answers became cash',
-  shares_moved: 'Shares moved',
-  brought_forward: 'From before this history',
-};
-
-function activityWords({
-  kind,
-  side,
-  outcome,
-  shares: count,
-  price,
-  market: id,
-  amount: sum,
-}: Activity): TemplateResult | string {
-  const market = id ? exchange.markets.get(id) : undefined;
-  if (kind === 'withdrawal') {
-    if (playCurrency) return 'Taken back after a cancelled question';
-    if (Number(sum) > 0) return 'Withdrawal came back';
-    return exchange.session?.address ? `Withdrawal to ${shortAddress(exchange.session.address)}` : 'Withdrawal';
-  }
-  if (kind === 'redeem') return html`${payoutWords(market, price, count, sum)} ${marketLink(market)}`;
-  if (kind === 'fill' && outcome && count && price)
-    return html`${side === 'buy' ? 'Bought' : 'Sold'} ${sharesView(market, outcome, count)} at ${cents(price)}
-    ${marketLink(market)}`;
-  return html`${OTHER_KINDS[kind] ?? (Number(sum) < 0 ? 'Paid' : 'Received')} ${marketLink(market)}`;
-}
-
-/** `result` is what a YES share paid, and `count` the larger of the YES and NO shares. */
-function payoutWords(
-  market: Market | undefined,
-  result: string | null,
-  count: string | null,
-  sum: string,
-): TemplateResult | string {
-  const winner = winnerOf(result);
-  if (!winner || !count) return result ? `Paid out at ${cents(result)} for ${sideName(market, 'yes')}` : 'Paid out';
-  if (Number(sum)) return html`Paid out ${sharesView(market, winner, sum)}`; // each share pays $1.00
-  return html`Lost ${sharesView(market, winner === 'yes' ? 'no' : 'yes', count)}`;
 }

@@ -12,12 +12,16 @@ export interface Line {
 }
 
 /** How values are written and coloured, and which range shows them. */
-interface Scale {
+export interface Scale {
   write: (value: number) => string;
   limits: (low: number, high: number) => [number, number];
   line: string;
   area: string;
   labelRoom: number;
+  /** A value to draw as a dashed line. */
+  target?: number;
+  /** The end of the time axis, if it is later than the last point. */
+  until?: number;
 }
 
 const CHANCES: Scale = { write: chance, limits: chanceLimits, line: 'yes', area: 'yes-tint', labelRoom: 48 };
@@ -30,7 +34,6 @@ export const MONEY: Scale = {
 };
 
 const HEIGHT = { tall: 260, low: 200 };
-const NAMES = { wide: 140, narrow: 100 }; // room for them at the right
 const LABEL_GAP = 16;
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;
@@ -46,7 +49,7 @@ const STRONG = '600 13px system-ui, sans-serif';
 
 type Colors = Record<'tint' | 'line' | 'soft', string> & { ofLines: string[] };
 
-/** Values over time: each line in its own colour and named where it ends, the chosen one thicker. */
+/** Values over time: each line in its own colour with its last value on the axis, the chosen one thicker. */
 @customElement('price-chart')
 export class PriceChart extends View {
   @property({ attribute: false }) lines: Line[] = [];
@@ -69,13 +72,20 @@ export class PriceChart extends View {
       const [first, last] = [points[0], points.at(-1)];
       return first && last ? `${name}: from ${write(first[1])} on ${when(first[0])} to ${write(last[1])} now.` : '';
     });
-    return html`<div class="chart" role="img" aria-label=${words.join(' ') || 'No trades yet'}></div>`;
+    return html`<div class="chart" role="img" aria-label=${words.join(' ') || 'No trades yet'}></div>
+      ${
+        this.lines.length > 1
+          ? html`<ul class="legend" aria-hidden="true">
+              ${this.lines.map(({ name }, index) => html`<li class="answer-${index + 1}">${name}</li>`)}
+            </ul>`
+          : ''
+      }`;
   }
 
   protected override updated(_changes: PropertyValues): void {
     const place = this.querySelector<HTMLElement>('.chart')!;
     const colors = this.#colors();
-    const shape = JSON.stringify([colors, this.lines.map(({ name, chosen }) => [name, chosen])]);
+    const shape = JSON.stringify([colors, this.scale, this.lines.map(({ name, chosen }) => [name, chosen])]);
     const drawn = JSON.stringify(this.lines.map(({ points }) => [points.length, points[0], points.at(-1)]));
     if (shape === this.#shape && drawn === this.#drawn && this.#plot) return;
     const data = uPlot.join(
@@ -114,32 +124,36 @@ export class PriceChart extends View {
 
   #options(colors: Colors): uPlot.Options {
     const alone = this.lines.length === 1;
+    const { target } = this.scale;
     const axis = { stroke: colors.soft, font: SMALL, ticks: { show: false } };
     return {
       ...this.#measure(),
-      padding: [8, alone ? 0 : nameRoom(), 0, 0],
+      padding: [8, 0, 0, 0],
       legend: { show: false },
       cursor: { y: false, points: { size: 8 }, drag: { setScale: false } },
-      scales: { y: { range: (_, low, high) => this.scale.limits(low, high) } },
+      scales: {
+        x: { range: (_, first, last) => [first, Math.max(last, (this.scale.until ?? 0) / 1000)] },
+        y: { range: (_, low, high) => this.scale.limits(low, high) },
+      },
       axes: [
         {
           ...axis,
           grid: { show: false },
           space: 100,
           incrs: STEPS,
-          size: 28,
+          size: 32,
+          gap: 10,
           values: (plot, splits, _, __, step) =>
             splits.map((time) => (cutOff(plot, time) ? '' : timeLabel(time * 1000, step))),
         },
         {
           ...axis,
           side: 1,
-          size: alone ? this.scale.labelRoom : 0,
+          size: this.scale.labelRoom,
           gap: 8,
           grid: { stroke: colors.line, width: 1 },
           splits: (_, __, low, high) => [low, (low + high) / 2, high],
-          values: (plot, splits) =>
-            splits.map((value) => (alone && !this.#covered(plot, value) ? this.scale.write(value) : '')),
+          values: (plot, splits) => splits.map((value) => (this.#covered(plot, value) ? '' : this.scale.write(value))),
         },
       ],
       series: [
@@ -149,51 +163,56 @@ export class PriceChart extends View {
           stroke: colors.ofLines[index],
           width: chosen ? (alone ? 2.5 : 3) : 1.5,
           fill: alone ? colors.tint : undefined,
+          ...(target !== undefined && { fillTo: target }),
           points: { show: false },
           spanGaps: true,
         })),
       ],
-      hooks: { draw: [(plot) => this.#nameEnds(plot, colors, alone)], setCursor: [(plot) => this.#tell(plot)] },
+      hooks: {
+        draw: [(plot) => this.#drawTarget(plot, colors), (plot) => this.#markEnds(plot, colors)],
+        setCursor: [(plot) => this.#tell(plot)],
+      },
     };
   }
 
   /** Whether the label of the present chance takes the place of the axis' own. */
   #covered({ scales, height }: uPlot, value: number): boolean {
     const { min = 0, max = 1 } = scales.y!;
-    const last = this.lines[0]?.points.at(-1)?.[1] ?? NaN;
-    return (height * Math.abs(value - last)) / (max! - min!) < LABEL_GAP;
+    const distances = this.lines.map(({ points }) => Math.abs(value - (points.at(-1)?.[1] ?? Infinity)));
+    return (height * Math.min(...distances)) / (max! - min!) < 1.25 * LABEL_GAP;
   }
 
-  /** Writes names, or the present chance, where the lines end. Labels that would overlap move apart. */
-  #nameEnds(plot: uPlot, colors: Colors, alone: boolean): void {
-    const { ctx, bbox } = plot;
-    const ratio = devicePixelRatio;
-    const ends = this.lines
-      .flatMap(({ name, points, chosen }, index) => {
-        const last = points.at(-1);
-        return last
-          ? [
-              {
-                text: `${alone ? '' : `${name} `}${this.scale.write(last[1])}`,
-                y: plot.valToPos(last[1], 'y', true),
-                chosen,
-                color: colors.ofLines[index]!,
-              },
-            ]
-          : [];
-      })
-      .sort((a, b) => a.y - b.y);
+  #drawTarget(plot: uPlot, colors: Colors): void {
+    if (this.scale.target === undefined) return;
+    const [{ ctx, bbox }, ratio] = [plot, devicePixelRatio];
+    const y = plot.valToPos(this.scale.target, 'y', true);
     ctx.save();
-    ctx.textBaseline = 'middle';
-    ctx.textAlign = 'left';
+    Object.assign(ctx, { strokeStyle: colors.soft, fillStyle: colors.soft, lineWidth: 1.5 * ratio });
+    Object.assign(ctx, { font: scaled(SMALL), textAlign: 'right', textBaseline: 'bottom' });
+    ctx.setLineDash([5 * ratio, 4 * ratio]);
+    ctx.stroke(new Path2D(`M${bbox.left} ${y}h${bbox.width}`));
+    ctx.fillText('Price to beat', bbox.left + bbox.width, y - 4 * ratio);
+    ctx.restore();
+  }
+
+  /** Puts a dot where each line ends, and its value on the axis. Labels that would overlap move apart. */
+  #markEnds(plot: uPlot, colors: Colors): void {
+    const [{ ctx, bbox }, ratio] = [plot, devicePixelRatio];
+    const ends = this.lines
+      .flatMap(({ points }, index) => points.slice(-1).map(([time, value]) => ({ time, value, index })))
+      .sort((a, b) => b.value - a.value);
+    ctx.save();
+    Object.assign(ctx, { font: scaled(STRONG), textAlign: 'left', textBaseline: 'middle' });
     let free = -Infinity;
-    for (const { text, y, chosen, color } of ends) {
+    for (const { time, value, index } of ends) {
+      const y = plot.valToPos(value, 'y', true);
       const place = Math.max(y, free);
       free = place + LABEL_GAP * ratio;
-      ctx.font = (chosen ? STRONG : SMALL).replace('13px', `${13 * ratio}px`);
-      const x = bbox.left + bbox.width + 8 * ratio;
-      ctx.fillStyle = color;
-      ctx.fillText(shorten(ctx, text, (nameRoom() - 8) * ratio), x, place);
+      ctx.fillStyle = colors.ofLines[index]!;
+      ctx.beginPath();
+      ctx.arc(plot.valToPos(time / 1000, 'x', true), y, 4 * ratio, 0, 2 * Math.PI);
+      ctx.fill();
+      ctx.fillText(this.scale.write(value), bbox.left + bbox.width + 8 * ratio, place);
     }
     ctx.restore();
   }
@@ -227,11 +246,10 @@ function chanceLimits(lowest: number, highest: number): [number, number] {
   return [0, 1];
 }
 
-const nameRoom = (): number => (innerWidth < 760 ? NAMES.narrow : NAMES.wide);
+const scaled = (font: string): string => font.replace('13px', `${13 * devicePixelRatio}px`);
 
 /** Whether a label at this time would begin before the chart does. */
-const cutOff = ({ scales }: uPlot, time: number): boolean =>
-  time - scales.x!.min! < 0.04 * (scales.x!.max! - scales.x!.min!);
+const cutOff = (plot: uPlot, time: number): boolean => plot.valToPos(time, 'x') < 40;
 
 const labels = {
   second: timeFormat({ timeStyle: 'medium' }),
@@ -241,11 +259,3 @@ const labels = {
 };
 const timeLabel = (time: number, step: number): string =>
   labels[step < MINUTE ? 'second' : step < DAY ? 'hour' : step < 28 * DAY ? 'day' : 'month'].format(time);
-
-function shorten(ctx: CanvasRenderingContext2D, text: string, width: number): string {
-  if (ctx.measureText(text).width <= width) return text;
-  const end = text.slice(text.lastIndexOf(' '));
-  let name = text.slice(0, -end.length);
-  while (name && ctx.measureText(`${name}…${end}`).width > width) name = name.slice(0, -1);
-  return `${name}…${end}`;
-}

@@ -5,20 +5,19 @@ import { now as serverTime } from './clock';
 import type { Profit } from './contract';
 import { exchange, RECORDED_MS } from './exchange';
 import { Loading } from './loading';
-import { gain } from './numbers';
 import { MONEY } from './price-chart';
-import { choice } from './tabs';
+import { rangeChoice } from './tabs';
 import type { Point } from './tickers';
 import { View } from './view';
 
 const DAY_MS = 86_400_000;
 const RANGES = { Day: DAY_MS, Week: 7 * DAY_MS, Month: 30 * DAY_MS, All: Infinity };
-const NAMES = { Day: 'Day', Week: 'Week', Month: 'Month', All: 'All' };
 
 /** What sales and payouts have brought the account, and when. */
 @customElement('profit-chart')
 export class ProfitChart extends View {
   @state() private range: keyof typeof RANGES = 'All';
+  #age = 0; // of the account's first entry
   #timers: ReturnType<typeof setTimeout>[] = [];
   readonly #profit = new Loading(async () => {
     const now = serverTime();
@@ -55,6 +54,7 @@ export class ProfitChart extends View {
   }
 
   #view({ data, now }: Profit & { now: number }): TemplateResult {
+    this.#age = Math.max(this.#age, now - (data[0]?.[0] ?? now));
     const start = Number(data[0]?.[1] ?? 0);
     const points: Point[] = [];
     const add = (time: number, sum: number): number =>
@@ -63,16 +63,10 @@ export class ProfitChart extends View {
       if (points.length) add(time - 1, points.at(-1)![1]); // profit comes in steps
       add(time, Number(sum) - start);
     }
-    const { text, tone } = gain(points.at(-1)?.[1] ?? 0);
     if (points.length) add(now, points.at(-1)![1]);
     return html`<div class="bar">
-        <dl class="totals">
-          <div>
-            <dt>Realized profit, after fees</dt>
-            <dd class=${tone}>${text}</dd>
-          </div>
-        </dl>
-        ${choice('profit-range', 'Time shown', NAMES, this.range, (range) => {
+        <h2>Profit from sales and payouts</h2>
+        ${rangeChoice('profit-range', RANGES, this.#age, this.range, (range) => {
           this.range = range;
           void this.#profit.start();
         })}

@@ -6,6 +6,7 @@ import type { Event as Happening, Schemas } from './contract';
 import { isOver, titleOf } from './market-words';
 import { Sender, sentence } from './moderator-requests';
 import { playCurrency } from './numbers';
+import { draftOf, keepDraft } from './storage';
 import { choice } from './tabs';
 import { View } from './view';
 
@@ -30,7 +31,7 @@ async function shrunk(file: File): Promise<string> {
   return canvas.toDataURL('image/jpeg', 0.9).split(',')[1]!;
 }
 
-const earlierTexts = html`<small>Members see that a text was changed, and what it said before.</small>
+const earlierTexts = html`<small>Everybody sees what you changed, and which shares you hold.</small>
   <label class="hide-earlier"
     ><input type="checkbox" name="hide" />Hide what it said before, if that was abusive</label
   >`;
@@ -61,9 +62,34 @@ export class QuestionForm extends View {
     if (markets.length > 1) this.kind = 'several';
   }
 
+  /** The draft of an edit is only valid for the texts with which it began. */
+  get #draftName(): string {
+    return `question ${JSON.stringify([this.edits, this.about?.id, this.#first, this.#answers])}`;
+  }
+
+  readonly #keep = (): void =>
+    keepDraft(this.#draftName, {
+      ...Object.fromEntries(new FormData(this.querySelector('form')!)),
+      picture: this.picture,
+    });
+
+  protected override firstUpdated(): void {
+    const { kind, picture, ...texts } = draftOf<Record<string, string>>(this.#draftName) ?? {};
+    if (kind === 'single' || kind === 'several') this.kind = kind;
+    this.picture = picture ?? this.picture;
+    for (const field of this.querySelectorAll<HTMLInputElement>('[name]:not([type=radio], [type=checkbox])'))
+      field.value = texts[field.name] ?? field.value;
+  }
+
   protected override render(): TemplateResult {
     const { title, description, category } = this.#first;
-    return html`<form class="fields" @submit=${this.#submit} @invalid=${this.#reveal}>
+    return html`<form
+      class="fields"
+      @submit=${this.#submit}
+      @input=${this.#keep}
+      @click=${this.#keep}
+      @invalid=${this.#reveal}
+    >
       <label
         >Question<input name="title" dir="auto" required maxlength="300" autocomplete="off" .value=${title}
       /></label>
@@ -191,6 +217,7 @@ export class QuestionForm extends View {
       const content = await shrunk(field.files[0]);
       this.picture = (await post<Schemas['StoredPicture']>('/v1/moderation/pictures', { content })).picture;
       this.pictureNote = '';
+      this.#keep();
     } catch (error) {
       this.pictureNote = sentence(reason(error));
     }
@@ -210,6 +237,7 @@ export class QuestionForm extends View {
       ...(this.edits ? { ...this.#editedAnswers(fields), hide_earlier: 'hide' in fields } : newTerms(fields)),
     };
     const detail = await this.#sender.send(this.edits ? `/${this.about!.id}/edit` : '', body);
+    if (detail) keepDraft(this.#draftName);
     if (detail && this.isConnected) this.dispatchEvent(new CustomEvent('sent', { detail }));
   };
 

@@ -4,7 +4,7 @@ import type { Event as Happening, Market } from './contract';
 import { exchange, RELOAD_MS } from './exchange';
 import { Loading } from './loading';
 import { isOver, titleOf } from './market-words';
-import { lastRequests, requestView, Sender } from './moderator-requests';
+import { type Request, requestsOf, requestView, Sender, summaryOf } from './moderator-requests';
 import { shares } from './numbers';
 import './question-form';
 import { go } from './routes';
@@ -41,15 +41,17 @@ export class QuestionTools extends View {
   @property({ attribute: false }) market!: Market;
   @state() private action?: Action;
   @state() private winner = '';
+  /** The time of the newest action that was on the screen when the dialog opened. */
+  @state() private seenAt = 0;
   #sender = new Sender();
   #subject = '';
   #timer?: ReturnType<typeof setInterval>;
-  readonly #requests = new Loading(() => lastRequests(this.#subject));
+  readonly #requests = new Loading(() => requestsOf(this.about.id));
 
   override connectedCallback(): void {
     super.connectedCallback();
     const waits = () => this.#requests.value?.some(({ state }) => state === 'waiting');
-    this.#timer = setInterval(() => waits() && this.#reload(), RELOAD_MS);
+    this.#timer = setInterval(() => (waits() ? this.#reload() : document.hidden || this.#requests.start()), RELOAD_MS);
   }
 
   override disconnectedCallback(): void {
@@ -60,6 +62,18 @@ export class QuestionTools extends View {
   /** Whether the chosen market gets its result apart from the event's other markets. */
   get #isPart(): boolean {
     return this.about.kind === 'independent' && this.about.markets.length > 1;
+  }
+
+  /** What moderators did to this question, the newest first. */
+  get #actions(): Request[] {
+    return (this.#requests.value ?? []).filter(
+      ({ subject }) => subject === this.#subject || subject.endsWith(' texts'),
+    );
+  }
+
+  /** What a colleague has done since the dialog opened. */
+  get #news(): Request | undefined {
+    return this.#actions.find((one) => one.asked_at > this.seenAt && one.state !== 'failed' && !one.is_own);
   }
 
   get #markets(): Market[] {
@@ -75,13 +89,15 @@ export class QuestionTools extends View {
   }
 
   protected override render(): TemplateResult {
-    const [markets, requests] = [this.#markets, this.#requests.value ?? []];
+    const [markets, requests] = [this.#markets, this.#actions.filter(({ subject }) => subject === this.#subject)];
     const unpaid = markets.filter(({ result }) => result === null);
     const cancels = requests.filter(({ action }) => action === 'cancel').map(({ state }) => state);
     const isCancelled = cancels.includes('waiting') || (cancels.includes('done') && !unpaid.length); // a restore undoes it
     const button = (action: Action, isShown = true) =>
       isShown && (!isCancelled || action === 'edit')
-        ? html`<button @click=${() => this.#open(action)}>${ACTIONS[action]}</button>`
+        ? html`<button ?disabled=${!this.#requests.value} @click=${() => this.#open(action)}>
+            ${ACTIONS[action]}
+          </button>`
         : '';
     const again = `/moderate/new?like=${this.about.id}${this.#isPart ? `&market=${this.market.id}` : ''}`;
     return html`<section class="panel" aria-label="For moderators">
@@ -105,17 +121,20 @@ export class QuestionTools extends View {
 
   async #open(action: Action): Promise<void> {
     [this.action, this.winner, this.#sender] = [action, '', new Sender()];
+    this.seenAt = this.#actions[0]?.asked_at ?? 0;
     await this.updateComplete;
     this.querySelector('dialog')?.showModal();
   }
 
   #dialog(action: Action): TemplateResult {
+    const news = this.#news;
     return html`<dialog class="panel" aria-labelledby="tools-title" @close=${() => (this.action = undefined)}>
       <div class="bar">
         <h2 id="tools-title">${ACTIONS[action]}</h2>
         <button class="close" aria-label="Back" @click=${() => this.querySelector('dialog')?.close()}>✕</button>
       </div>
-      ${action === 'edit' ? html`<question-form edits .about=${this.about} @sent=${this.#done}></question-form>` : this.#form(action)}
+      ${news ? html`<p class="warning" role="alert"><b>Meanwhile,</b> <bdi>${news.asked_by}</bdi> ${summaryOf(news)}.</p>` : ''}
+      ${action === 'edit' ? html`<question-form edits .about=${this.about} @sent=${this.#done}></question-form>` : news ? html`<button class="main" @click=${this.#done}>Look at the question again</button>` : this.#form(action)}
     </dialog>`;
   }
 
@@ -157,13 +176,19 @@ export class QuestionTools extends View {
         .filter(([, count]) => count)
         .map(([side, count]) => `${shares(count)} ${side}${all.length > 1 ? ` of ${name}` : ''}`),
     );
-    return held.length ? html`<p><b>You hold ${held.join(' and ')}.</b> Other moderators will see that.</p>` : '';
+    return held.length
+      ? html`<p><b>You hold ${held.join(' and ')}.</b> Everybody will see that in the question’s history.</p>`
+      : '';
   }
 
   readonly #submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const evidence = new FormData(event.currentTarget as HTMLFormElement).get('evidence');
-    const body = { market: this.market.id, ...(this.winner && { winner: Number(this.winner), evidence }) };
+    const body = {
+      market: this.market.id,
+      seen_at: this.seenAt,
+      ...(this.winner && { winner: Number(this.winner), evidence }),
+    };
     const sender = this.#sender;
     const request = await sender.send(`/${this.about.id}/${this.action}`, body);
     if (request && sender === this.#sender) this.#done();

@@ -9,6 +9,7 @@ const SIGN_AGAIN = 'This signature is too old or was used before. Please sign ag
 
 /** By the API's code. */
 export const REJECTIONS: Record<string, string> = {
+  texts_changed: 'The question was edited a moment ago. Read it again before you bet.',
   // The account and its money
   account_missing: 'Make a first deposit to open your account.',
   account_stopped: 'Trading is blocked for your account. Contact this exchange to find out why.',

@@ -109,6 +109,7 @@ async function transmit(sent: SentOrder, isFirst: boolean): Promise<void> {
     const placed = await post<PlacedOrder>('/v1/orders', sent.order, sent.key, tappedAt);
     note(sent, 'done', accepted(sent.order, placed, sent.market));
   } catch (error) {
+    if (error instanceof Failure && error.code === 'texts_changed') dispatchEvent(new Event('texts-changed'));
     // That a repetition has failed says nothing about the first request.
     if (isFirst && error instanceof Failure && error.status !== 'unknown')
       return note(sent, 'done', notPlaced(reason(error), error.status === 'refused' ? undefined : 'Change the order'));

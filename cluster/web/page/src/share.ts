@@ -30,7 +30,7 @@ export class ShareButton extends View {
   };
 
   protected override render(): TemplateResult {
-    return html`<button type="button" @click=${this.#share}>Share</button>
+    return html`<button type="button" class="plain link" @click=${this.#share}>Share</button>
       <small aria-live="polite">${this.outcome === 'copied' ? 'Link copied' : ''}</small>
       ${this.outcome === 'shown' ? html`<input type="text" readonly aria-label="Link to copy" .value=${location.origin + this.path} />` : ''}`;
   }

@@ -14,7 +14,6 @@ interface Site {
 const DEFAULT: Site = { name: 'Quorumbook' };
 const written = document.querySelector<HTMLMetaElement>('meta[name=site]')?.content;
 export const site: Site = written ? JSON.parse(written) : DEFAULT;
-export const hasOwnName = site.name !== DEFAULT.name;
 
 const root = document.documentElement;
 for (const [name, value] of Object.entries(site.colors ?? {})) root.style.setProperty(name, value);

@@ -3,6 +3,7 @@ import { html, svg, type TemplateResult } from 'lit';
 import { ascending, getShared } from './api';
 import type { CardMarket, Schemas } from './contract';
 import { exchange } from './exchange';
+import { courseOf } from './live-prices';
 import { chanceOf, isOver } from './market-words';
 import { redraw } from './view';
 
@@ -56,5 +57,29 @@ export function sparkline(markets: CardMarket[]): TemplateResult {
   return html`<svg class="spark" viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none" aria-hidden="true">
     ${first.length && !others.length ? svg`<path class="area" d="${path(first)}V${HEIGHT}H0z"/>` : ''}
     ${others.map((prices) => svg`<path class="other" d="${path(prices)}"/>`)} ${svg`<path d="${path(first)}"/>`}
+  </svg>`;
+}
+
+/** The price of a coin against the price to beat. Without values of its source, it is the chance over time. */
+export function coinSparkline(market: CardMarket): TemplateResult {
+  const points = market.series && market.price_to_beat ? courseOf(market.series) : [];
+  if (points.length < 2) return sparkline([market]);
+  const target = Number(market.price_to_beat);
+  const values = [target, ...points.map(([, value]) => value)];
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const [start, [end, last]] = [points[0]![0], points.at(-1)!];
+  const x = (time: number): string => ((0.97 * WIDTH * (time - start)) / (end - start)).toFixed(1);
+  const y = (value: number): string => (HEIGHT * (0.9 - (0.8 * (value - low)) / (high - low || 1))).toFixed(1);
+  const line = points.map(([time, value], index) => `${index ? 'L' : 'M'}${x(time)} ${y(value)}`).join('');
+  return html`<svg
+    class="spark ${last < target ? 'no' : 'yes'}"
+    viewBox="0 0 ${WIDTH} ${HEIGHT}"
+    preserveAspectRatio="none"
+    aria-hidden="true"
+  >
+    <path class="area" d="${line}V${y(target)}H0z" />
+    <path class="target" d="M0 ${y(target)}H${WIDTH}" />
+    <path d=${line} />
+    <path class="dot" d="M${x(end)} ${y(last)}h0" />
   </svg>`;
 }

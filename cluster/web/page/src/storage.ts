@@ -53,3 +53,15 @@ export function listIn<T>(text: string | undefined): T[] {
     return [];
   }
 }
+
+const DRAFTS_KEPT = 20;
+const drafts = (): [name: string, value: unknown][] => listIn(storedInTab.drafts);
+
+/** What somebody had entered under this name, before they went to another page of this tab. */
+export const draftOf = <T>(name: string): T | undefined => drafts().find(([one]) => one === name)?.[1] as T | undefined;
+
+/** Keeps a draft. Without a value, it deletes the draft. */
+export function keepDraft(name: string, value?: object): void {
+  const others = drafts().filter(([one]) => one !== name);
+  storedInTab.drafts = JSON.stringify(value ? [[name, value], ...others].slice(0, DRAFTS_KEPT) : others);
+}

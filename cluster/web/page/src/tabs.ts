@@ -58,3 +58,16 @@ export function choice<Value extends string>(
     )}
   </fieldset>`;
 }
+
+/** The ranges of a chart whose data is `age` ms old. Those that would show the same as `All` are left out. */
+export function rangeChoice<Range extends string>(
+  name: string,
+  ranges: Record<Range, number>,
+  age: number,
+  chosen: Range,
+  choose: (range: Range) => void,
+): TemplateResult | string {
+  const useful = (Object.keys(ranges) as Range[]).filter((one) => one === 'All' || one === chosen || ranges[one] < age);
+  const names = Object.fromEntries(useful.map((one) => [one, one as string])) as Record<Range, string>;
+  return useful.length > 1 ? choice(name, 'Time shown', names, chosen, choose) : '';
+}

@@ -1,5 +1,5 @@
 import { html, type TemplateResult } from 'lit';
-import type { Event, Market } from './contract';
+import type { Event, Market, TextChange } from './contract';
 import { closing } from './numbers';
 
 const NAMES = {
@@ -10,18 +10,43 @@ const NAMES = {
   source_url: 'address of the source',
 } as const;
 
-/** Tells traders which texts are no longer those with which trading began, and what they were. */
+/** When the texts that a bet on this market relies on were last edited; 0 if never. */
+export const lastEditOf = (event: Event, market: Market): number =>
+  Math.max(0, ...[...event.text_changes, ...market.text_changes].map(({ changed_at: at }) => at));
+
+/** The changes of an event and of all its answers, without those that only repeat the event's. */
+function allChanges({ text_changes: own, markets }: Event): (TextChange & { answer?: string })[] {
+  const isNew = (one: TextChange): boolean =>
+    !own.some(
+      ({ field, before, previous }) => field === one.field && before === one.before && previous === one.previous,
+    );
+  const ofAnswers = markets.flatMap(({ name, text_changes: changes }) =>
+    changes.filter(isNew).map((one) => ({ ...one, answer: markets.length > 1 ? name : '' })),
+  );
+  return [...own, ...ofAnswers];
+}
+
+/** Tells traders which texts were edited after trading began, and what they were. */
 export function changesView(event: Event, market: Market): TemplateResult | string {
-  const changes = [...event.text_changes, ...market.text_changes];
+  const changes = allChanges(event);
   const fields = new Set(changes.map(({ field }) => NAMES[field]));
   if (market.rules_changed) fields.add('rules');
   if (!fields.size) return '';
   return html`<details class="changes">
     <summary>Changed since trading began: ${[...fields].join(', ')}</summary>
     ${changes.map(
-      ({ field, before, changed_at: at }) =>
-        html`<small>The ${NAMES[field]} at first, last changed ${closing(at)}:</small>
-          <p class="text">${before || 'None.'}</p>`,
+      ({ field, before, previous, restored, changed_at: at, answer }) =>
+        html`<small
+            >The ${NAMES[field]} ${answer && html`of <bdi>${answer}</bdi>`} at first,
+            ${restored ? 'changed back' : 'last changed'} ${closing(at)}:</small
+          >
+          <p class="text">${before || 'None.'}</p>
+          ${
+            previous === null || previous === before
+              ? ''
+              : html`<small>In between:</small>
+                  <p class="text">${previous || 'None.'}</p>`
+          }`,
     )}
     ${changes.length ? '' : html`<p>These rules differ from those that were recorded before the market opened.</p>`}
   </details>`;
@@ -30,7 +55,7 @@ export function changesView(event: Event, market: Market): TemplateResult | stri
 /** The rules of an event and of its market. An import gives both one text: after a correction, the old copy is left out. */
 export function rulesOf(event: Event, market: Market): string {
   const changes = [...event.text_changes, ...market.text_changes];
-  const replaced = changes.filter(({ field }) => field === 'rules').map(({ before }) => before);
+  const replaced = changes.filter(({ field, restored }) => field === 'rules' && !restored).map(({ before }) => before);
   const current = [...new Set([event.rules, market.rules])].filter((text) => text && !replaced.includes(text));
   return (event.markets.length > 1 ? current.join('\n\n') : current.at(-1)) || market.rules || event.rules;
 }

@@ -3,12 +3,13 @@ import { NEEDS_TERMS } from './access';
 import { type Failure, post, reason } from './api';
 import { pageApproval } from './approvals';
 import { elapsed } from './clock';
-import type { NewOrder, Preview } from './contract';
+import type { Market, NewOrder, Preview } from './contract';
+import { estimate } from './estimate';
 import { exchange } from './exchange';
 import { type Draft, orderOf } from './order-draft';
 
 const PREVIEW_EVERY_MS = 1_000; // while only the market changes
-const UNUSED_PREVIEW_MS = 30_000; // most visitors only watch, and no cache can answer a preview
+const READING_MS = 300; // nobody has accepted a price that was shown for less than this
 export const UNAPPROVED = ['approval_missing', 'approval_ended'];
 export const ABOVE_LIMIT = ['agent_spend_exceeded', 'agent_order_too_large', 'agent_market_not_allowed'];
 
@@ -21,12 +22,11 @@ export const previewKey = (order: NewOrder): string => JSON.stringify([order, ex
 const approvalKey = (): number | undefined => pageApproval()?.expires_at;
 
 export class TicketPreview {
-  /** Whether the user has touched the ticket. */
-  isUsed = false;
   /** Why the last preview did not come. */
   trouble = '';
   #preview?: { order: string; approval?: number; price: string; value: Preview };
   #asked = { order: '', state: '', time: 0, waits: false };
+  #shown: { terms: string; price: string; until: number }[] = [];
   #timer?: ReturnType<typeof setTimeout>;
   readonly #redraw: () => void;
   readonly #followsMarket: () => boolean;
@@ -56,14 +56,13 @@ export class TicketPreview {
   /** Has the exchange say what the order would do, whenever the order or the market is another. */
   ask(draft: Draft): void {
     const order = orderOf(draft);
-    if (typeof order === 'string' || this.#asked.waits) return;
+    if (typeof order === 'string' || this.#asked.waits || !exchange.session?.address) return;
     if (!exchange.books.has(draft.market.id)) return; // the worst price depends on it
     const about = { order: previewKey(order), approval: approvalKey(), price: order.price };
     const text = JSON.stringify(about);
     const now = `${exchange.books.get(draft.market.id)?.version} ${exchange.balances?.cash} ${draft.market.state}`;
     if (text === this.#asked.order && now === this.#asked.state) return;
-    const isOnlyWatched = !this.isUsed && !exchange.session?.address && this.of(order);
-    const everyMs = isOnlyWatched ? UNUSED_PREVIEW_MS : text === this.#asked.order ? PREVIEW_EVERY_MS : 0;
+    const everyMs = text === this.#asked.order ? PREVIEW_EVERY_MS : 0;
     const pause = everyMs && this.#asked.time + everyMs - elapsed();
     if (pause > 0) {
       clearTimeout(this.#timer);
@@ -79,7 +78,7 @@ export class TicketPreview {
       .catch((error) => {
         this.trouble = reason(error);
         // The sums on the screen must not be those of another price than the order has.
-        if (this.isUsed && this.#preview?.price !== order.price) this.#preview = undefined;
+        if (this.#preview?.price !== order.price) this.#preview = undefined;
         if ((error as Failure).status !== 'rejected') this.#asked.state = ''; // asks again
       })
       .finally(() => {
@@ -92,17 +91,40 @@ export class TicketPreview {
    * A preview stays until the next one comes, or the button would blink: while the worst price follows the market, and
    * under a new approval unless it asked for one.
    */
-  of(order: NewOrder): Preview | undefined {
+  of(order: NewOrder, market: Market): Preview | undefined {
+    const book = exchange.books.get(market.id);
+    return exchange.session?.address ? this.#answerTo(order) : book && estimate(market, book, order);
+  }
+
+  #answerTo(order: NewOrder): Preview | undefined {
     const known = this.#preview;
     if (!known || (needsApproval(known.value) && known.approval !== approvalKey())) return undefined;
     const price = this.#followsMarket() ? known.price : order.price;
     return known.order === previewKey({ ...order, price }) ? known.value : undefined;
   }
 
-  /** The sums are those of the preview, and the field may have moved on. The order gets the stricter price of the two. */
-  asShown(order: NewOrder): NewOrder {
-    const { price } = this.of(order) ? this.#preview! : order;
-    const isLower = Number(price) < Number(order.price);
-    return isLower === (order.side === 'buy') ? { ...order, price } : order;
+  /** Returns the worst price to show. The sums are those of the preview, so its price counts if it is stricter. */
+  show(order: NewOrder): string {
+    const price = strictest(order, this.#answerTo(order) ? [this.#preview!.price] : []);
+    const terms = JSON.stringify({ ...order, price: this.#followsMarket() || order.price });
+    for (const one of this.#shown) one.until = Math.min(one.until, elapsed());
+    this.#shown = [...this.#justShown().filter((one) => one.terms === terms), { terms, price, until: Infinity }];
+    return price;
   }
+
+  /** The order that a tap accepts. A worst price that has moved under the finger does not count yet. */
+  asShown(order: NewOrder): NewOrder {
+    return {
+      ...order,
+      price: strictest(
+        order,
+        this.#justShown().map(({ price }) => price),
+      ),
+    };
+  }
+
+  readonly #justShown = () => this.#shown.filter(({ until }) => until > elapsed() - READING_MS);
 }
+
+const strictest = ({ side, price }: NewOrder, others: string[]): string =>
+  others.reduce((best, one) => (Number(one) < Number(best) === (side === 'buy') ? one : best), price);

@@ -20,6 +20,7 @@ export interface Ticket extends Draft {
   trouble: string;
   held: number;
   sending: string;
+  isDetailed: boolean;
 }
 
 /** What the button does. */
@@ -55,13 +56,24 @@ export function obstacleOf({ market, outcome, side, kind, held, order, preview, 
 }
 
 /** The sentence above the button. */
-export function noteOf({ market, kind, price, order, preview, trouble, sending }: Ticket): TemplateResult | string {
+export function noteOf({
+  market,
+  kind,
+  price,
+  order,
+  preview,
+  trouble,
+  sending,
+  isDetailed,
+}: Ticket): TemplateResult | string {
   if (exchange.stream.state !== 'live') return 'The connection broke. Your open orders stay as they are.';
   if (exchange.hasLostLogin) return REJECTIONS.login_required!;
   // A preview would count the money that the waiting order has locked.
   if (sending.startsWith('Waiting')) return 'Orders wait briefly here, so that speed gives nobody an advantage.';
   if (typeof order === 'string')
-    return order === 'Set a price' && kind === 'market' ? 'Choose Limit, and set a price that others can accept.' : '';
+    return order === 'Set a price' && kind === 'market'
+      ? `Wait for an offer, or ${isDetailed ? 'choose Limit and set your own price' : 'set your own price under More options'}.`
+      : '';
   if (!preview) return trouble;
   if (mayJoin() && ['ok', 'insufficient_funds', 'account_missing'].includes(preview.code)) return joinNote();
   if (preview.code === 'insufficient_funds' && exchange.session?.address)
@@ -82,6 +94,10 @@ export function noteOf({ market, kind, price, order, preview, trouble, sending }
   if (rests)
     return `${filled ? `${shares(filled)} fill now. The rest waits` : 'Waits'} in the book until it fills. You can cancel it at any time.`;
   if (short) return `Only this much fills at ${price} or better. The rest is dropped.`;
+  if (!isDetailed)
+    return filled && order.side === 'buy'
+      ? 'If you are wrong, you lose this amount. You can also sell before the result.'
+      : '';
   const [best, last] = [preview.fills[0]?.price, preview.fills.at(-1)?.price];
   if (best && last && best !== last) return `Fills now, at prices from ${cents(best)} to ${cents(last)}.`;
   return filled ? 'Fills now, from the best price on.' : '';

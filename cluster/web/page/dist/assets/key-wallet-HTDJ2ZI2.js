@@ -1,1 +1,0 @@
-import{d as a,e as b}from"./chunk-XAUZLOUI.js";import"./chunk-6C6O3FD6.js";import"./chunk-EYSWTGEH.js";import"./chunk-SSWG2F2R.js";import"./chunk-LBEBO2O2.js";export{a as answer,b as answerWithSecret};

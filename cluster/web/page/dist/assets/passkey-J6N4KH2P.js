@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-G2EILXCR.js";import"./chunk-XAUZLOUI.js";import"./chunk-TM2WUDPL.js";import"./chunk-6C6O3FD6.js";import"./chunk-EYSWTGEH.js";import"./chunk-SSWG2F2R.js";import"./chunk-LBEBO2O2.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
