@@ -11,6 +11,7 @@ from playwright.sync_api import Page, sync_playwright
 
 from tests.support.demo import running_demo
 from tests.support.paths import ROOT
+from tests.support.web.chromium import FLAGS
 
 _EXAMPLES = ROOT / "config" / "examples" / "pictures"
 _TRADING_SECONDS = 300
@@ -31,13 +32,15 @@ def photograph_front_page(page: Page, url: str | None) -> None:
             folder = stack.enter_context(TemporaryDirectory(prefix="quorumbook-"))
             demo = stack.enter_context(running_demo(Path(folder)))
             demo.await_report()
-            url = demo.url
+            url = demo.link
             time.sleep(_TRADING_SECONDS)
         for name, width in (("front-page", 1440), ("front-page-phone", 390)):
-            page.set_viewport_size({"width": width, "height": 720})
-            time.sleep((20 - time.time()) % 60)  # A period of the series is under way then.
-            page.goto(url, wait_until="networkidle")
+            page.set_viewport_size({"width": width, "height": 800})
+            page.goto("about:blank")
+            time.sleep((45 - time.time()) % 120)  # A period of the series is under way then.
+            page.goto(url)
             page.locator(".card img").first.wait_for()
+            page.wait_for_timeout(5_000)  # Charts and the order latency come later.
             page.screenshot(path=ROOT / "docs" / f"{name}.png")
 
 
@@ -48,9 +51,7 @@ def main() -> None:
     parser.add_argument("--url", help="of a demonstration that runs already")
     options = parser.parse_args()
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(
-            executable_path=shutil.which("chromium"), args=["--no-sandbox"]
-        )
+        browser = playwright.chromium.launch(executable_path=shutil.which("chromium"), args=FLAGS)
         page = browser.new_page(viewport={"width": 1440, "height": 720})
         if options.what == "examples":
             draw_examples(page)

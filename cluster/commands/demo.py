@@ -6,6 +6,7 @@ import time
 from collections.abc import Callable
 from contextlib import ExitStack, nullcontext
 from dataclasses import asdict, replace
+from functools import partial
 from importlib.util import find_spec
 from pathlib import Path
 
@@ -20,6 +21,7 @@ from quorumbook.cluster.deploy.description import Description
 from quorumbook.cluster.deploy.history import start_history
 from quorumbook.cluster.deploy.kinds import Kind, traits_of
 from quorumbook.cluster.deploy.settlement import begin, complete
+from quorumbook.cluster.load.demo_server import DemoServer, demo_server
 from quorumbook.cluster.load.demo_text import report_lines
 from quorumbook.cluster.load.demonstration import ROWS, free_base_port, run_demo
 from quorumbook.cluster.load.example_exchange import (
@@ -27,6 +29,7 @@ from quorumbook.cluster.load.example_exchange import (
     can_serve_page,
     example_exchange,
     port_in_use,
+    strip_on_page,
     unlist_event,
     void_event,
     watched_page,
@@ -115,7 +118,8 @@ def command(
     """Start an example exchange, kill its leader under load, and check that nothing is lost.
 
     It has a trading page, a market maker, simulated traders, and a vault on a development chain.
-    After the report, it keeps running until Ctrl-C. The page needs the extra `web`.
+    After the report, it keeps running until Ctrl-C, and a button on the page kills the leader
+    again. That button needs the token in the printed link. The page needs the extra `web`.
 
     Example: quorumbook demo --flow race.csv.gz --once
     """
@@ -124,13 +128,15 @@ def command(
         recorded = read_flow(file) if file else None
         end_on_sigterm()
         with sharing_imports():
-            deployment, url = _start(ending, data, base_port, kind, tell)
+            deployment, url, server = _start(ending, data, base_port, kind, tell)
+        link = f"{url}/#demo={server.token}" if server else None
         if url and not as_json:
-            print_lines("", f"    The exchange is open: {url}", "")
+            print_lines("", f"    The exchange is open: {link}", "")
         usual = ROWS[build_form()] // (_PAGE_DIVISOR if url else 1)
         flow = recorded or generate_flow(rows or usual, seed=seed)
         with watched_page(url) if url else nullcontext() as page:
-            story = run_demo(deployment, _named(flow) if url else flow, tell)
+            unlist = partial(unlist_event, data) if url else None
+            story = run_demo(deployment, _named(flow) if url else flow, tell, unlist)
         story = replace(story, flow=flow)
         place: dict[str, object] = {
             "url": url,
@@ -145,21 +151,22 @@ def command(
         held = all(claim.held for claim in story.claims())
         if not once:
             if url and held:
-                unlist_event(data, story.result.stage.event)
                 void_event(data, story.result.stage.event)
             market = 1 if url else story.result.stage.markets[0]
             start_history(deployment)  # Without the page, it would only have slowed the load.
-            print_lines(*_next_steps(data, url, market, story.leader_after.node), err=as_json)
+            if server:
+                server.cluster.open(story.killed, story.leader_after.node, story.result.gap_ns)
+            print_lines(*_next_steps(data, link, market, story.leader_after.node), err=as_json)
             del story, flow, recorded  # They take hundreds of megabytes for a long flow.
-            _stay(deployment)
+            _stay(deployment, server)
     if not held:
         sys.exit(FAILED)
 
 
 def _start(
     ending: ExitStack, data: Path, base_port: int | None, kind: Kind, tell: Callable[[str], None]
-) -> tuple[Deployment, str | None]:
-    """Start everything, to be stopped by `ending`; return the cluster and the page's address."""
+) -> tuple[Deployment, str | None, DemoServer | None]:
+    """Start everything, until `ending`; return the cluster, the page's address and our server."""
     if find_spec("web3") is None or find_spec("eth") is None:
         raise DeploymentError(f"the demonstration needs a development chain: {_EXTRAS}")
     if not (has_page := can_serve_page()):
@@ -181,11 +188,12 @@ def _start(
     if not has_page:
         if description.protect:
             protect_cluster(deployment, signed_commands=description.signed_commands)
-        return deployment, None
+        return deployment, None, None
     tell("listing the example markets; starting the page and the market maker")
-    return deployment, _on_localhost(
-        ending.enter_context(example_exchange(deployment, description))
-    )
+    server = ending.enter_context(demo_server(deployment))
+    ending.enter_context(strip_on_page(deployment, server))
+    url = ending.enter_context(example_exchange(deployment, description, server))
+    return deployment, _on_localhost(url), server
 
 
 def _make_room(data: Path, base_port: int | None) -> int:
@@ -252,11 +260,16 @@ def _next_steps(data: Path, url: str | None, market: int, leader: int) -> list[s
     ]
 
 
-def _stay(deployment: Deployment) -> None:
+def _stay(deployment: Deployment, server: DemoServer | None) -> None:
     watch = Watch(deployment, print_lines)
     try:
         while watch.check():
             time.sleep(_LOOK_EVERY_SECONDS)
+            try:
+                if server:
+                    server.cluster.restart_killed_node()
+            except DeploymentError as error:
+                print_lines(f"warning: {error}", err=True)
     except KeyboardInterrupt:
         print_lines("stopping")
 

@@ -197,7 +197,12 @@ def cluster_ports(base: int) -> Iterator[int]:
         yield from (base + PORTS_PER_NODE * number + offset for offset in range(METRICS_PORT + 1))
 
 
-def run_demo(deployment: Deployment, flow: Flow, print_line: Callable[[str], None]) -> DemoReport:
+def run_demo(
+    deployment: Deployment,
+    flow: Flow,
+    print_line: Callable[[str], None],
+    on_event: Callable[[int], None] | None = None,
+) -> DemoReport:
     """Play `flow` on a running cluster, kill its leader in the middle, and look at everything."""
     from quorumbook.cluster.settlement.account_check import compare_accounts
     from quorumbook.node.audit.executions import Executions
@@ -209,7 +214,7 @@ def run_demo(deployment: Deployment, flow: Flow, print_line: Callable[[str], Non
     )
     window = max(16, min(_WINDOW_MOST, len(flow.rows) // _WINDOWS_PER_FLOW))
     killer = _Killer(deployment, len(flow.rows), print_line)
-    result, volume = uvloop.run(_trade(deployment, flow, window, killer))
+    result, volume = uvloop.run(_trade(deployment, flow, window, killer, on_event))
     after = await_leader(deployment)
     print_line(
         f"node {after.node} leads in term {after.term}; "
@@ -303,9 +308,13 @@ class _Killer:
 
 
 async def _trade(
-    deployment: Deployment, flow: Flow, window: int, killer: _Killer
+    deployment: Deployment,
+    flow: Flow,
+    window: int,
+    killer: _Killer,
+    on_event: Callable[[int], None] | None,
 ) -> tuple[ReplayResult, int]:
-    result = await replay_flow(deployment, flow, LoadOptions(window=window), killer.watch)
+    result = await replay_flow(deployment, flow, LoadOptions(window=window), killer.watch, on_event)
     async with operator_session(deployment) as operator:
         markets = await operator.queries.markets(result.stage.event)
     return result, sum(market.volume for market in markets)

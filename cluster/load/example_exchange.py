@@ -1,9 +1,10 @@
 """The exchange that the demonstration shows: the example markets, their page, and traders."""
 
 import asyncio
+import shutil
 import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Awaitable, Callable, Coroutine, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass
@@ -20,6 +21,7 @@ from quorumbook import config
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.wallet import Wallet
+from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
 from quorumbook.cluster.chain import wallet
 from quorumbook.cluster.deploy.claimer import start_claimer
 from quorumbook.cluster.deploy.description import Description
@@ -38,9 +40,12 @@ from quorumbook.cluster.deploy.programs import (
 )
 from quorumbook.cluster.deploy.settlement import SettlementOptions
 from quorumbook.cluster.load.approved_accounts import approve_brokers
+from quorumbook.cluster.load.demo_server import PORT, DemoServer
+from quorumbook.cluster.load.simulated_league import league_settings
 from quorumbook.cluster.load.simulated_traders import SimulatedTraders
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
+from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.local.side_processes import SideProcess, require
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.markets.texts import CatalogueAccess
@@ -65,6 +70,7 @@ _PORTS: Final = (
     *(NODE.port_of(0, number) - before for number in _NODES for before in (2, 1, 0)),
     *(one.port_of(0, number) for one in (SETTLER, RESOLVER) for number in _NODES),
     WEB.port_of(0),
+    PORT,
 )
 """From the base port."""
 _KEY: Final = "simulated-traders"
@@ -75,6 +81,8 @@ _OPENING_ROUNDS: Final = 4
 _OPENING_PAUSE_SECONDS: Final = 0.25
 _ASK_SECONDS: Final = 0.25
 _ANSWER_SECONDS: Final = 10.0
+_LISTING_LOOKS: Final = 120
+_Job = Callable[[SimulatedTraders], Awaitable[None]]
 
 
 def can_serve_page() -> bool:
@@ -89,15 +97,17 @@ def port_in_use(base: int) -> str:
 
 @contextmanager
 def example_exchange(
-    deployment: Deployment, description: Description | None = None
+    deployment: Deployment, description: Description | None = None, server: DemoServer | None = None
 ) -> Iterator[str]:
     """Start all that runs beside nodes and settlers; yield the page's address once prices move.
 
-    The simulated traders end with the block. Raises DeploymentError.
+    The simulated traders end with the block. With a `server`, its league is traded and its orders
+    are timed. Raises DeploymentError.
     """
     from quorumbook.cluster.deploy.web import start_web
 
-    root, file, vault = deployment.root, read_markets_file(EXAMPLE), bound_vault(deployment.root)
+    root, vault = deployment.root, bound_vault(deployment.root)
+    file = read_markets_file(_with_league(root, server) if server else EXAMPLE)
     assert vault is not None
     start_history(deployment)
     start_claimer(deployment)
@@ -112,6 +122,9 @@ def example_exchange(
                 print_lines(line, err=True)
         url = web.result()
     require(SideProcess(root / CLAIMER.folder, ()))
+    if server:
+        read(root, _await_first_match)
+        server.league.kick_off()
     _name_traders(root)
     if description and description.protect:
         protect_cluster(deployment, signed_commands=description.signed_commands)
@@ -121,13 +134,55 @@ def example_exchange(
     accounts = read(root, _accounts_of_traders)
     trade(root, lambda client: _open_trading(SimulatedTraders(client, file, accounts)), _KEY)
     ended = threading.Event()
-    work = _keep_trading(root, file, accounts, ended)
+    jobs: list[_Job] = [SimulatedTraders.trade_and_pause]
+    if server:
+        jobs.append(lambda traders: server.cluster.keep_timing(traders.send_probe))
+    work = _run_until(ended, [_repeat(job, root, file, accounts) for job in jobs])
     # A daemon, because it may be waiting for a cluster that has lost its majority.
     threading.Thread(target=asyncio.run, args=(work,), daemon=True).start()
     try:
         yield url
     finally:
         ended.set()
+
+
+@contextmanager
+def strip_on_page(deployment: Deployment, server: DemoServer) -> Iterator[None]:
+    """Tell the page where the demo answers. A later `up` in the same folder shows no strip."""
+    from quorumbook.cluster.deploy.web import prepare_web
+    from quorumbook.cluster.web.processes import FILE
+
+    file, line = prepare_web(deployment).folder / FILE, b"demo_port = %d\n" % server.server_port
+    replace(file, line + file.read_bytes())
+    try:
+        yield
+    finally:
+        with suppress(FileNotFoundError):
+            replace(file, file.read_bytes().replace(line, b""))
+
+
+def _with_league(root: Path, server: DemoServer) -> Path:
+    """Return a copy of the example's markets file that also has the simulated league."""
+    file = root / "example" / EXAMPLE.name
+    shutil.copytree(
+        EXAMPLE.parent / "pictures",
+        file.parent / "pictures",
+        dirs_exist_ok=True,
+        copy_function=shutil.copyfile,
+    )
+    file.write_bytes(EXAMPLE.read_bytes() + league_settings(f"{server.url}/matches").encode())
+    return file
+
+
+async def _await_first_match(client: Client) -> None:
+    for _ in range(_LISTING_LOOKS):
+        markets = await client.queries.markets()
+        if {one.state for one in markets if MATCH_MARKET.fullmatch(one.name)} == {MarketState.OPEN}:
+            return
+        await asyncio.sleep(_ASK_SECONDS)
+    print_lines(
+        "warning: the first simulated match is not listed: see `quorumbook status`", err=True
+    )
 
 
 def _name_traders(root: Path) -> None:
@@ -151,15 +206,22 @@ async def _open_trading(traders: SimulatedTraders) -> None:
         await traders.trade_everywhere()
 
 
-async def _keep_trading(
-    root: Path, file: MarketsFile, accounts: list[int], ended: threading.Event
-) -> None:
-    while not ended.is_set():
+async def _run_until(ended: threading.Event, work: list[Coroutine[None, None, None]]) -> None:
+    async with asyncio.TaskGroup() as group:
+        tasks = [group.create_task(one) for one in work]
+        while not ended.is_set():  # noqa: ASYNC110 - another thread sets it
+            await asyncio.sleep(_ASK_SECONDS)
+        for task in tasks:
+            task.cancel()
+
+
+async def _repeat(job: _Job, root: Path, file: MarketsFile, accounts: list[int]) -> None:
+    while True:
         try:
             async with Client.local(root, _KEY) as client:
                 traders = SimulatedTraders(client, file, accounts)
-                while not ended.is_set():
-                    await traders.trade_and_pause()
+                while True:
+                    await job(traders)
         except ClientError:  # Visitors are invited to kill nodes.
             await asyncio.sleep(1)
 

@@ -6,6 +6,7 @@ Everything follows from the flow and the event's number, so two fresh clusters m
 accounts for one flow.
 """
 
+import asyncio
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Final
@@ -49,11 +50,13 @@ async def prepare_flow(
     maker_fee_bps: int = 0,
     deposit: Deposit | None = None,
     accounts: Sequence[int] = (),
+    *,
+    on_event: Callable[[int], None] | None = None,
 ) -> FlowSetup:
     """Create the event, open its markets, and open and fund the accounts, with `deposit` if given.
 
     With `accounts`, the participants have theirs already. Raises FlowSetupError if the venue
-    rejects any of it.
+    rejects any of it. `on_event` gets the event's number in a thread, before it has markets.
     """
 
     def create_event(out: CommandFrames) -> None:
@@ -72,6 +75,8 @@ async def prepare_flow(
             out.account_open(terms.NET, address, key)
 
     event = (await execute(operator, create_event))[0]
+    if on_event:
+        await asyncio.to_thread(on_event, event)
     markets = await execute(operator, create_markets)
     await execute(operator, open_markets)
     if accounts:

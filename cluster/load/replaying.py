@@ -95,14 +95,15 @@ async def replay_flow(
     flow: Flow,
     pace: LoadOptions,
     on_begin: Callable[[list[BulkSession]], None] | None = None,
+    on_event: Callable[[int], None] | None = None,
 ) -> ReplayResult:
     """Create the markets and accounts for `flow`, send all of it, and return the result.
 
     `on_begin` gets the sessions once, as soon as their deliveries have begun. Raises
-    FlowSetupError or SessionLostError.
+    FlowSetupError or SessionLostError. `on_event` gets the new event before it has markets.
     """
     keys = broker_keys(deployment, pace.connections)
-    stage = await _prepare(deployment, flow, keys)
+    stage = await _prepare(deployment, flow, keys, on_event)
     endpoints = [member.client for member in deployment.members]
     authorities = deployment.client_authorities()
     async with AsyncExitStack() as stack:
@@ -116,16 +117,21 @@ async def replay_flow(
         return await _play(sessions, flow, stage, pace, on_begin)
 
 
-async def _prepare(deployment: Deployment, flow: Flow, brokers: list[SigningKey]) -> FlowSetup:
+async def _prepare(
+    deployment: Deployment,
+    flow: Flow,
+    brokers: list[SigningKey],
+    on_event: Callable[[int], None] | None,
+) -> FlowSetup:
     root, vault = deployment.root, bound_vault(deployment.root)
     async with operator_session(deployment) as operator:
         is_development = vault is not None and bool(vault.usdc)
         if is_development and (await asyncio.to_thread(read, root, protection_of)).operators:
             accounts = await _approved_participants(deployment, brokers)
-            return await prepare_flow(operator, flow, accounts=accounts)
+            return await prepare_flow(operator, flow, accounts=accounts, on_event=on_event)
         await grant_brokers(operator, brokers)
         return await prepare_flow(
-            operator, flow, deposit=partial(_deposit, root) if vault else None
+            operator, flow, deposit=partial(_deposit, root) if vault else None, on_event=on_event
         )
 
 

@@ -6,32 +6,30 @@ from collections.abc import Sequence
 from contextlib import suppress
 from math import exp, log, sqrt
 from random import Random
-from statistics import NormalDist
 from typing import Final
 
 from quorumbook.client import Client, RejectedError
+from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
 from quorumbook.cluster.markets.directory import Directory, Listed
 from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan, Rule
-from quorumbook.cluster.markets.resolvers.simulated import simulated_price
-from quorumbook.cluster.markets.source import Simulated, parse_source
+from quorumbook.cluster.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.output.market_table import RESOLVED
 from quorumbook.node.domain.terms import Intent, MarketState, TimeInForce
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
+from quorumbook.node.domain.units import PRICE_SCALE
 
 _PAUSE_SECONDS: Final = 1.2
 _FIRST_PAUSE_SECONDS: Final = 0.2
 _FIRST_ROUNDS: Final = 200
 """So many rounds are quick, to fill the charts."""
-_SERIES_EVERY: Final = 2
+_LIVE_EVERY: Final = 2
 _MOOD_SPREAD: Final = 0.25
 """How far opinion strays from a market's first price, in log odds."""
 _MOOD_KEPT: Final = 0.9
-_VOLATILITY: Final = 0.0005 / sqrt(60)
-"""Of a simulated price, in a second."""
 _DOUBT: Final = 0.07
 """Nobody is surer than this from 0 or 1, so the market maker has orders on both sides."""
 _LOTS_MAX: Final = 100_000
 _LOTS_MEDIAN: Final = 2_000
+_PROBED_MARKET: Final = 1
 
 
 class SimulatedTraders:
@@ -52,15 +50,28 @@ class SimulatedTraders:
         await asyncio.gather(*map(self._trade, await self._running()))
 
     async def trade_and_pause(self) -> None:
-        """Trade in one market, and at times in the one that ends next. Raises ClientError."""
+        """Trade in one market, and at times in a live one. Raises ClientError."""
         self._rounds += 1
         if running := await self._running():
             await self._trade(self._random.choice(running))
-        timed = [one for one in running if one.plan.rule]
-        if timed and self._rounds % _SERIES_EVERY == 0:
-            await self._trade(min(timed, key=lambda one: one.plan.closes_ns))
+        live = [one for one in running if _has_source(one)]
+        if live and self._rounds % _LIVE_EVERY == 0:
+            await self._trade(self._random.choice(live))
         is_early = self._rounds < _FIRST_ROUNDS
         await asyncio.sleep(_FIRST_PAUSE_SECONDS if is_early else _PAUSE_SECONDS)
+
+    async def send_probe(self) -> None:
+        """Send a real order whose price is too low to fill, to time it. Raises ClientError."""
+        with suppress(RejectedError):  # A rejection goes through the log like any other answer.
+            await self._client.orders.place(
+                _PROBED_MARKET,
+                Intent.BUY_YES,
+                PRICE_SCALE // 100,
+                _LOTS_MAX,
+                time_in_force=TimeInForce.IOC,
+                account=self._accounts[0],
+                wait=False,
+            )
 
     async def _running(self) -> list[Listed]:
         await self._directory.refresh(self._client.queries)
@@ -73,9 +84,12 @@ class SimulatedTraders:
     async def _trade(self, market: Listed) -> None:
         record = await self._client.queries.market(market.number)
         if record is None or record.state != MarketState.OPEN:
+            if record is None or record.state in RESOLVED:
+                self._directory.forget(market.number)
             return
         depth = await self._client.queries.depth(market.number)
-        chance = min(max(self._opinion(market), _DOUBT), 1 - _DOUBT)
+        opinion = 0.5 if _has_source(market) else self._opinion(market)
+        chance = min(max(opinion, _DOUBT), 1 - _DOUBT)
         fair = round(chance * PRICE_SCALE / record.tick) * record.tick
         offers = [(Intent.BUY_YES, one.price, fair) for one in depth.asks[:1]]
         offers += [
@@ -83,7 +97,8 @@ class SimulatedTraders:
         ]
         if not offers:
             return
-        if cheap := [one for one in offers if one[1] < one[2]]:
+        # Where the maker follows a source, small bets leave its quotes for the visitors.
+        if cheap := [one for one in offers if one[1] < one[2] and not _has_source(market)]:
             (intent, _, limit), lots = cheap[0], _LOTS_MAX
         else:
             intent, limit, _ = self._random.choice(offers)
@@ -91,13 +106,17 @@ class SimulatedTraders:
         account = self._random.choice(self._accounts)
         with suppress(RejectedError):  # The market may have closed, or an operator has paused it.
             await self._client.orders.place(
-                market.number, intent, limit, lots, time_in_force=TimeInForce.IOC, account=account
+                market.number,
+                intent,
+                limit,
+                lots,
+                time_in_force=TimeInForce.IOC,
+                account=account,
+                wait=False,
             )
 
     def _opinion(self, market: Listed) -> float:
         """Return the chance of YES."""
-        if market.plan.rule:
-            return _chance_of(market.plan.rule) + self._random.gauss(0, 0.02)
         news = self._random.gauss(0, _MOOD_SPREAD * sqrt(1 - _MOOD_KEPT**2))
         event, names = market.event, (market.event.name, market.plan.name)
         self._moods[names] = self._moods.get(names, 0) * _MOOD_KEPT + news
@@ -114,12 +133,6 @@ def _first_price(plan: MarketPlan) -> float:
     return (plan.terms.price or PRICE_SCALE // 2) / PRICE_SCALE
 
 
-def _chance_of(rule: Rule) -> float:
-    """Return the chance that a simulated price ends above its threshold, from its value now."""
-    source, now_ns = parse_source(rule.source), time.time_ns()
-    if not isinstance(source, Simulated):
-        return 0.5
-    threshold = rule.above or simulated_price(source, min(rule.start_ns, now_ns))
-    lead = float(simulated_price(source, now_ns) / threshold) - 1
-    seconds_left = max(1, (rule.end_ns - now_ns) / NANOSECONDS_PER_SECOND)
-    return NormalDist().cdf(lead / (_VOLATILITY * sqrt(seconds_left)))
+def _has_source(market: Listed) -> bool:
+    """Return whether a market is on a price or a match."""
+    return bool(market.plan.rule or MATCH_MARKET.fullmatch(market.plan.name))

@@ -44,6 +44,11 @@ class Demo:
     @property
     def url(self) -> str:
         """The page's address, once the exchange is open."""
+        return self.await_line(r"is open: (\S+)/#")[1]
+
+    @property
+    def link(self) -> str:
+        """The printed address, with the token that allows killing the leader."""
         return self.await_line(r"is open: (\S+)")[1]
 
     def await_report(self) -> None:

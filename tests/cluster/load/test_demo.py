@@ -21,6 +21,7 @@ from quorumbook.cluster.local.side_processes import SETTLEMENT, found
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.resolvers.simulated import simulated_price
 from quorumbook.cluster.markets.source import Simulated, parse_source
+from tests.benchmarks.default_bets import KINDS, place_default_bets
 from tests.cluster.web.test_page import chromium  # noqa: F401 - a fixture
 from tests.support.demo import Demo, running_demo
 from tests.support.terminal import Terminal, settle
@@ -28,7 +29,7 @@ from tests.support.web.browser import Browser as Visitor
 
 pytestmark = pytest.mark.integration
 
-PATIENCE_MS = 150_000
+PATIENCE_MS = 300_000
 """Two periods of the series, and their resolution."""
 
 
@@ -96,7 +97,7 @@ def buy_the_winner(page: Page) -> None:
 
 def has_bought_the_winner(page: Page) -> bool:
     """Buy with two clicks, early in a period. The simulated price tells who will win."""
-    settle(lambda: 2 <= time.time() % 60 <= 30, 120)
+    settle(lambda: 2 <= time.time() % 120 <= 70, 240)
     series = read_markets_file(EXAMPLE).series[0]
     source = parse_source(series.source or {})
     assert isinstance(source, Simulated)
@@ -121,7 +122,7 @@ def wallet_balance(page: Page) -> Decimal:
 
 
 @pytest.mark.soak
-@pytest.mark.timeout(600)
+@pytest.mark.timeout(900)
 class TestRunningDemo:
     """These share one demonstration, and wait for real minutes."""
 
@@ -148,6 +149,43 @@ class TestRunningDemo:
 
         settle(lambda: len(listed("category=Unlisted")) == 1)
         assert listed("category=Unlisted").isdisjoint(listed("periods=current"))
+
+    def test_button_kills_the_leader_and_shows_the_pause(
+        self,
+        demo: Demo,
+        chromium: Browser,  # noqa: F811 - the fixture
+    ) -> None:
+        expect.set_options(timeout=PATIENCE_MS)
+        assert Visitor(demo.url)("POST", "/kill-leader").status == 405, (
+            "the web process has no such route"
+        )
+        with chromium.new_context() as context:
+            page = context.new_page()
+            strip, button = page.locator("demo-strip"), page.get_by_role("button", name="Kill the")
+            page.goto(demo.url)
+            expect(strip).to_contain_text("open the link in the terminal")
+            expect(page.locator(".card .on-air").first).to_be_visible()
+            page.goto(demo.link)
+            expect(button).to_be_visible()
+            expect(strip).to_contain_text(re.compile(r"latency\s+[\d.,]+ ms"))
+            leader = strip.locator("[data-state=leader]").inner_text().split()[1]
+
+            button.click()
+
+            expect(strip).to_contain_text(re.compile(rf"\d ms\s+pause, node {leader} →"))
+            expect(strip.locator("[data-state=follower]")).to_have_count(2)
+            expect(button).to_be_visible()
+
+    @pytest.mark.parametrize("kind", KINDS)
+    def test_most_default_bets_fill_whole(
+        self,
+        demo: Demo,
+        chromium: Browser,  # noqa: F811 - the fixture
+        kind: str,
+    ) -> None:
+        """The limit leaves room for chance. `tests.benchmarks.default_bets` measures the rate."""
+        results = place_default_bets(chromium, demo.url, kind)
+        assert sum(one.startswith("✓") for one in results) >= 7, results
 
     def test_second_demo_names_the_page_and_leaves_the_first_running(self, demo: Demo) -> None:
         refusal = Terminal(demo.data)("demo", code=1)
