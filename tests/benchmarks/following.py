@@ -6,6 +6,7 @@ fee, and takes each order that is in its favour. It acts before and after each p
 
 With `--prices`, the feed is a recording, and a trader who is one second ahead pays a fee of 1%.
 It runs without and with a taker delay. `following_cluster` does the same on a real cluster.
+With `--takers`, the traders of `delayed_takers.py` run instead, under rules 5 and 6.
 """
 
 import argparse
@@ -55,6 +56,8 @@ VOLATILITY: Final = 0.0005 / math.sqrt(SECONDS)
 ALL_LOTS: Final = 10**6
 """No less than the maker ever offers on one side."""
 _MAKER, _TRADER = 1, 2
+OTHERS: Final = (3, 4)
+"""Accounts for a second wallet, or for more makers."""
 _CASH: Final = 10**12
 _BEGINS: Final = 1_800_000_000
 _SETTINGS: Final = MakerSettings(follow=True)
@@ -70,6 +73,8 @@ class Scenario(NamedTuple):
     """The standard deviation of the logarithm of the volatility, which changes each period."""
     fee_bps: int = 0
     taker_delay_ns: int = 0
+    rules: int = NEWEST_RULES
+    fill_limit: int = 1_000
 
 
 SAME_TIME: Final = Scenario("sees the feed at the same time")
@@ -96,10 +101,12 @@ class Simulation:
     def __init__(self, scenario: Scenario, seed: int, recorded: list[float] | None = None) -> None:
         """Give the maker the past values that it reads at its start."""
         self._scenario, self._random = scenario, Random(seed)
-        self._driver = VenueDriver(genesis(rules_version=NEWEST_RULES))
+        self._driver = VenueDriver(
+            genesis(rules_version=scenario.rules, fills_per_order=scenario.fill_limit)
+        )
         self._venue, self._ids = self._driver.venue, count(1)
         self._reads = VenueReads(self._venue)
-        for one in (_MAKER, _TRADER):
+        for one in (_MAKER, _TRADER, *OTHERS):
             self._driver.execute(c.AccountOpen(address_of(one), key_of(one)))
             self._driver.execute(c.Deposit(one, _CASH, one))
         self._ledger = Ledger(sequence=self._account().stream_sequence)
@@ -248,6 +255,7 @@ def main() -> None:
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--prices", type=Path, help="CSV with `time` in Unix seconds, and `price`")
     parser.add_argument("--delay", type=read_taker_delay, default="1.25s", help="for takers")
+    parser.add_argument("--takers", choices=("two-wallets", "honest"))
     options = parser.parse_args()
     waits = AHEAD._replace(name="is ahead, and has a taker delay", taker_delay_ns=options.delay)
     scenarios, periods, recorded = [SAME_TIME, SWINGING, AHEAD, waits], options.periods, None
@@ -257,6 +265,11 @@ def main() -> None:
         periods = min(periods, (len(recorded) - PAST_SECONDS - 1) // SECONDS)
     if periods < 2:
         parser.error("two periods are needed, and 21 minutes of prices before them")
+    if options.takers:
+        from tests.benchmarks.delayed_takers import honest, two_wallets  # noqa: PLC0415 - it builds on this module
+
+        compare = honest if options.takers == "honest" else two_wallets
+        sys.exit(not compare(waits._replace(fee_bps=100), periods, recorded))
     results = {}
     for scenario in scenarios:
         print_lines(f"{periods:,} periods with a trader who {scenario.name}", err=True)

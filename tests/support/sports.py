@@ -157,11 +157,11 @@ def settings(example: str, url: str, **keys: object) -> str:
     Football has the IDs below 5,000, and esports the others.
     """
     text = (EXAMPLES / f"{example}.toml").read_text()
-    text = re.sub(r"https://api\.[\w.-]+", url, text).replace(
+    text = re.sub(r'(?m)^((?:json|by_id) = ")https://[\w.-]+', rf"\g<1>{url}", text).replace(
         '"pictures/', f'"{EXAMPLES}/pictures/'
     )
-    assert "//api." not in text
+    assert not re.search(r'"https://[\w.-]*api', text)
     for key, value in keys.items():
-        text = re.sub(rf"^{key} = .*\n", "", text, flags=re.MULTILINE)
+        text = re.sub(rf"^{key} = .*\n", "", text, count=1, flags=re.MULTILINE)
         text = text.replace("[[matches]]\n", f"[[matches]]\n{key} = {value!r}\n")
     return text

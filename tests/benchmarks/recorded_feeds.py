@@ -1,0 +1,155 @@
+"""Pays the matches of recorded answers: `python -m tests.benchmarks.recorded_feeds NAME FILE...`.
+
+NAME is a shipped example, and each FILE one answer of its provider, the oldest first. Scheduler,
+resolvers and engine run in skipped time. All matches are moved to one start, and first shown as
+upcoming. The earlier answers follow before the start, and the last one after it.
+"""
+
+import argparse
+import logging
+import sys
+from collections import Counter, defaultdict
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any, Final, NamedTuple
+
+import orjson
+import pytest
+import structlog
+from aiohttp import web
+
+from quorumbook.cluster.output.console import print_table
+from quorumbook.node.domain.terms import MarketState
+from tests.cluster.markets.resolvers.fast_time import run_fast
+from tests.cluster.markets.resolvers.world import at, now, running_world
+from tests.support.sports import TOKEN, VARIABLES, settings
+
+Entry = dict[str, Any]
+_LISTED, _STARTS, _ENDS = 25, 70, 330
+
+
+class Feed(NamedTuple):
+    """A provider's format, described without the product's settings."""
+
+    unpack: Callable[[Any], list[Entry]]
+    pack: Callable[[list[Entry]], object]
+    id: Callable[[Entry], object]
+    start: str
+    upcoming: Entry
+    payout: Callable[[Entry], list[int] | None]
+    """What the markets must pay by a match's last entry; None if they must wait."""
+
+
+def _espn(one: Entry) -> list[int]:
+    if not one["status"]["type"]["completed"]:
+        return [3_333, 3_334, 3_333]
+    won = {team["homeAway"]: team["winner"] for team in one["competitions"][0]["competitors"]}
+    return [10_000 * each for each in (won["home"], not any(won.values()), won["away"])]
+
+
+def _two_sides(home: object, away: object) -> list[int]:
+    return [10_000 if home else 0 if away else 5_000]
+
+
+def _riot(one: Entry) -> list[int] | None:
+    won = [(team["result"] or {}).get("outcome") == "win" for team in one["match"]["teams"]]
+    return _two_sides(*won) if any(won) or one["state"] == "unstarted" else None
+
+
+FEEDS: Final = {
+    "espn": Feed(
+        lambda answer: answer["events"],
+        lambda entries: {"events": entries},
+        lambda one: one["id"],
+        "date",
+        {"status": {"type": {"name": "STATUS_SCHEDULED"}}},
+        _espn,
+    ),
+    "mlb": Feed(
+        lambda answer: [one for day in answer["dates"] for one in day["games"]],
+        lambda entries: {"dates": [{"games": [one]} for one in entries]},
+        lambda one: one["gamePk"],
+        "gameDate",
+        {"status": {"codedGameState": "S"}},
+        lambda one: _two_sides(*(one["teams"][side].get("isWinner") for side in ("home", "away"))),
+    ),
+    "riot": Feed(
+        lambda answer: answer["data"]["schedule"]["events"],
+        lambda entries: {"data": {"schedule": {"events": entries}}},
+        lambda one: one["match"]["id"],
+        "startTime",
+        {"state": "unstarted"},
+        _riot,
+    ),
+    "esports": Feed(
+        list,
+        list,
+        lambda one: one["id"],
+        "scheduled_at",
+        {"status": "not_started"},
+        lambda one: _two_sides(
+            *(o["opponent"]["id"] == one["winner_id"] for o in one["opponents"])
+        ),
+    ),
+}
+
+
+async def _play(name: str, answers: list[dict[str, list[Entry]]]) -> Counter[str]:
+    feed = FEEDS[name]
+    last = {key: own for one in answers for key, own in one.items()}
+    coming = {key: [own[-1] | feed.upcoming] for key, own in last.items()}
+    early = coming | {key: own for one in answers[:-1] for key, own in one.items()}
+
+    def answer(request: web.Request) -> object:
+        shown = coming if now() < _LISTED else early if now() < _STARTS + 10 else last
+        ids = request.query.get("gamePks") or request.query.get("filter[id]")
+        day = at(_STARTS)[:10].replace("-", "")
+        is_empty = request.query.get("dates", day) != day
+        keys = [] if is_empty else ids.split(",") if ids else list(shown)
+        return feed.pack([one | {feed.start: at(_STARTS)} for key in keys for one in shown[key]])
+
+    async with running_world() as world:
+        world.answer = answer
+        text = settings(name, "URL", poll="10s", challenge="100s", wait="60s", most=len(last))
+        world.scheduler(file := world.file(text))
+        await world.until(_STARTS)
+        await world.resolvers(file)
+        await world.until(_ENDS)
+        verdicts = Counter[str]()
+        for key, own in last.items():
+            event = await world.queries.event_by_key(f"{file.matches[0].name} #{key}")
+            markets = await world.queries.markets(event.number) if event else []
+            paid = [one.price for one in markets if one.state == MarketState.RESOLVED] or None
+            if not event and b'"TBD"' in orjson.dumps(own):
+                verdicts["not listed: its teams are not known"] += 1
+            elif event and paid == feed.payout(own[-1]):
+                verdicts[f"paid rightly: {paid}" if paid else "waits: it has no result yet"] += 1
+            else:
+                verdicts[f"WRONG: match {key} paid {paid}"] += 1
+        return verdicts
+
+
+def main() -> None:
+    """Fail if a match pays wrongly, or has a result and is not paid."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("name", choices=FEEDS)
+    parser.add_argument("files", type=Path, nargs="+")
+    options = parser.parse_args()
+    feed, answers = FEEDS[options.name], list[dict[str, list[Entry]]]()
+    for file in options.files:
+        answers.append(defaultdict(list))
+        for one in feed.unpack(orjson.loads(file.read_bytes())):
+            answers[-1][str(feed.id(one))].append(one)
+    structlog.configure(wrapper_class=structlog.make_filtering_bound_logger(logging.CRITICAL))
+    with pytest.MonkeyPatch.context() as patch:
+        for variable in (*VARIABLES, "QUORUMBOOK_FEED_RIOT"):
+            patch.setenv(variable, TOKEN)
+        verdicts = run_fast(_play(options.name, answers))
+    print_table(
+        options.name, ("what", "matches"), [(a, str(b)) for a, b in sorted(verdicts.items())]
+    )
+    sys.exit(any(one.startswith("WRONG") for one in verdicts))
+
+
+if __name__ == "__main__":
+    main()
