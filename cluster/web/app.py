@@ -46,6 +46,7 @@ from quorumbook.cluster.web.routes import (
     privacy,
     public,
     queue_positions,
+    quoting,
     relays,
     revenue,
     rewards,
@@ -65,7 +66,7 @@ from quorumbook.cluster.web.serving.shared_endpoint import SharedEndpoint, is_sh
 from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
-    *(orders, order_checks, queue_positions, order_groups, shares),
+    *(orders, quoting, order_checks, queue_positions, order_groups, shares),
     *(public, past_operations, past_orders, statement, account, approvals, money, relays),
     *(privacy, session, series, scores, leaderboard, play, devices, rewards),
     settlements,

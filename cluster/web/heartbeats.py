@@ -29,7 +29,8 @@ from quorumbook.node.domain.codes import Code
 FIRST_RULES: Final = 2
 _SAME_MS: Final = 500
 """A heartbeat that follows another one this soon costs no work."""
-TIMEOUT_MS: Final = 10_000 + _SAME_MS
+PROMISED_MS: Final = 10_000
+TIMEOUT_MS: Final = PROMISED_MS + _SAME_MS
 EXPIRY_SECONDS: Final = 20
 """From a heartbeat to the expiry of the key's orders."""
 _RENEW_SECONDS: Final = 7
@@ -64,7 +65,7 @@ class Heartbeats:
         sent_at = self._sent_at.get(key, 0)
         if now_ms() - sent_at > TIMEOUT_MS:
             return renewable_expiry(key, NEVER)
-        return _expiry_after(key, sent_at)
+        return expiry_after(key, sent_at)
 
     async def take(self, key: str, account: int) -> None:
         """Keep a key's orders open for the next timeout. Raises ClientError."""
@@ -97,7 +98,7 @@ class Heartbeats:
 
     async def _renew(self, beat: Heartbeat) -> None:
         key, account, exchange = beat.api_key, beat.account, self._exchange
-        expiry_ns = _expiry_after(key, beat.sent_at)
+        expiry_ns = expiry_after(key, beat.sent_at)
         amend = partial(
             exchange.orders_in(slot_of(key)).amend, account=account, expiry_ns=expiry_ns
         )
@@ -162,7 +163,8 @@ class Heartbeats:
         return not left
 
 
-def _expiry_after(key: str, sent_at: int) -> int:
+def expiry_after(key: str, sent_at: int) -> int:
+    """Return when a key's orders expire if its last sign of life was at a time in ms."""
     return renewable_expiry(key, sent_at // 1_000 + EXPIRY_SECONDS)
 
 

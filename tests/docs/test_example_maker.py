@@ -18,7 +18,9 @@ pytestmark = pytest.mark.integration
 MAKER = ROOT / "docs" / "examples" / "maker.py"
 
 
-def test_example_maker_requotes_after_a_fill_and_leaves_no_orders_on_exit(tmp_path: Path) -> None:
+def test_example_maker_requotes_after_a_fill_or_a_cancel_and_leaves_no_orders_on_exit(
+    tmp_path: Path,
+) -> None:
     async def run() -> None:
         async with single_node() as node:
             await prepare(tmp_path, node)
@@ -43,6 +45,11 @@ def test_example_maker_requotes_after_a_fill_and_leaves_no_orders_on_exit(tmp_pa
                 second = await maker.stdout.readline()
                 assert second == b"holding 5 YES; buying YES at 0.48 and NO at 0.50\n"
                 assert len(await operator.queries.open_orders(1)) == 2
+
+                await operator.orders.cancel_all(account=1)
+                assert await maker.stdout.readline() == second
+                orders = await operator.queries.open_orders(1)
+                assert [one.time_in_force for one in orders] == [TimeInForce.POST_ONLY] * 2
 
                 maker.send_signal(signal.SIGINT)
                 await maker.communicate()

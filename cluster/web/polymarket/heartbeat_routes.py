@@ -5,9 +5,8 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.heartbeats import FIRST_RULES
-from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.web.trading.heartbeat_orders import take_heartbeat
 
 operations: Final = Operations("Polymarket: heartbeats", takes_budget_keys=True)
 
@@ -35,8 +34,5 @@ async def post_heartbeat(call: Call, body: LastHeartbeat) -> NextHeartbeat:
 @operations.post("/polymarket/heartbeats", Access.READ, Weight.CANCEL)
 async def post_plain_heartbeat(call: Call) -> NextHeartbeat:
     """Do the same without a body, as Polymarket's reference has it."""
-    if not await call.services.exchange.has_rules(FIRST_RULES):
-        message = "heartbeats need rules 2: the operator runs `quorumbook config rules 2`"
-        raise Problem(409, "rules_too_old", message)
-    await call.services.heartbeats.take(call.caller.key, call.account)
+    await take_heartbeat(call)
     return NextHeartbeat(str(uuid.uuid4()))

@@ -1,6 +1,7 @@
 """Orders: place and cancel."""
 
 import asyncio
+import time
 from collections.abc import Awaitable, Iterable
 from functools import partial
 from typing import Annotated, Final, TypeVar
@@ -27,6 +28,7 @@ from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_orde
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Quota
 from quorumbook.cluster.web.trading.acting import act, still_waiting
 from quorumbook.cluster.web.trading.placing import place_order
+from quorumbook.cluster.web.venue.delay_ends import StillWaitingError
 from quorumbook.cluster.web.views.amounts import SHARES_PLACES, read_amount
 from quorumbook.cluster.web.views.meaning import OrderTerms
 from quorumbook.cluster.web.views.order_tags import signed_expiry
@@ -39,6 +41,8 @@ operations: Final = Operations("Polymarket: orders", takes_budget_keys=True)
 BATCH_MAX: Final = 100
 CANCELS_MAX: Final = 4_000
 """More hashes of orders do not fit into a body."""
+ANSWER_SECONDS: Final = 4.0
+"""An order whose taker delay lasts longer is answered as `delayed`: py-clob-client waits 5 s."""
 _NOT_ENOUGH: Final = (
     *(Code.INSUFFICIENT_FUNDS, Code.INSUFFICIENT_SHARES, Code.APPROVAL_MISSING),
     *(Code.APPROVAL_ENDED, Code.AGENT_SPEND_EXCEEDED, Code.AGENT_ORDER_TOO_LARGE),
@@ -114,7 +118,8 @@ class OrdersOf(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 @operations.post("/polymarket/order", Access.READ)
 async def post_order(call: Call, body: PostedOrder) -> PlacedOrder:
     """Place an order. The same signed order runs once, however often it is sent."""
-    return await _run(call, await _read(call, body))
+    answer_by = time.monotonic() + ANSWER_SECONDS
+    return await _run(call, await _read(call, body), answer_by)
 
 
 @operations.post("/polymarket/orders", Access.READ)
@@ -123,8 +128,9 @@ async def post_orders(
 ) -> list[PlacedOrder]:
     """Place several orders, in their order. One that is rejected stops none of the others."""
     call.use(Quota.WRITES, len(body) - 1)
+    answer_by = time.monotonic() + ANSWER_SECONDS
     read = await gather_in_parts(lambda one: _attempt(_read(call, one)), body, 1)
-    return await asyncio.gather(*(_run_one(call, one) for one in read))
+    return await asyncio.gather(*(_run_one(call, one, answer_by) for one in read))
 
 
 async def _attempt(work: Awaitable[_Result]) -> _Result | Problem:
@@ -134,8 +140,8 @@ async def _attempt(work: Awaitable[_Result]) -> _Result | Problem:
         return problem
 
 
-async def _run_one(call: Call, terms: OrderTerms | Problem) -> PlacedOrder:
-    done = terms if isinstance(terms, Problem) else await _attempt(_run(call, terms))
+async def _run_one(call: Call, terms: OrderTerms | Problem, answer_by: float) -> PlacedOrder:
+    done = terms if isinstance(terms, Problem) else await _attempt(_run(call, terms, answer_by))
     if isinstance(done, Problem):
         if done.status == UNKNOWN:  # It may be in the book: no client may take that for a no.
             raise done
@@ -221,15 +227,18 @@ def _tagged(call: Call, terms: OrderTerms) -> OrderTerms:
     return msgspec.structs.replace(terms, time_in_force=force, expiry_ns=expiry_ns)
 
 
-async def _run(call: Call, terms: OrderTerms) -> PlacedOrder:
+async def _run(call: Call, terms: OrderTerms, answer_by: float) -> PlacedOrder:
     """Place an order, or return what became of it before. Raises Problem."""
 
     async def work() -> bytes:
-        return encode(await place_order(call, terms, may_repeat=True))
+        return encode(await place_order(call, terms, may_repeat=True, answer_by=answer_by))
 
     name = (call.account, f"polymarket {terms.client_order_id}")
     try:
         placed = decode(await call.services.retries.once(name, (), work), type=Placed)
+    except StillWaitingError as waiting:
+        order_id = order_text(waiting.order_id)
+        return PlacedOrder(success=True, error_msg="", order_id=order_id, status="delayed")
     except RejectedError as error:
         raise _rejected(error) from error
     except ClientError as error:

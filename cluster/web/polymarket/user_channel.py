@@ -9,6 +9,7 @@ from msgspec.structs import asdict
 from quorumbook.client import NotConnectedError
 from quorumbook.client.event_types import private_events
 from quorumbook.client.event_types.events import Event
+from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.cluster.web.polymarket.account_views import Owner, trade_view
 from quorumbook.cluster.web.polymarket.fills import Match, live_matches, origins_of
 from quorumbook.cluster.web.polymarket.identifiers import (
@@ -28,11 +29,13 @@ from quorumbook.cluster.web.views.amounts import price_text, shares_text
 from quorumbook.cluster.web.views.market_views import MS
 from quorumbook.cluster.web.views.order_tags import is_renewable, shown_expiry
 from quorumbook.contracts.addresses import checksummed
+from quorumbook.node.domain.terms import CloseReason, TimeInForce
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 Json = dict[str, Any]
 TRADES_MAX: Final = 1_000
 """An order's message names its newest trades, up to this many."""
+_AT_ONCE: Final[dict[int, str]] = {TimeInForce.IOC: "FAK", TimeInForce.FOK: "FOK"}
 
 
 class _Order(NamedTuple):
@@ -46,6 +49,7 @@ class _Order(NamedTuple):
     opened_ns: int
     expiry_ns: int
     trades: tuple[str, ...]
+    time_in_force: int = TimeInForce.GTC
 
 
 class UserChannel(AccountChannel):
@@ -65,18 +69,21 @@ class UserChannel(AccountChannel):
         self._orders: dict[int, _Order] = {}
         self._entered: dict[int, list[private_events.OrderFilled]] = {}
         """The fills that orders had before the event in which they rest."""
+        self._waiting: dict[int, _Order] = {}
+        """Orders in a taker delay, as they arrived."""
 
     async def _send_state(self, feed: AccountFeed) -> int:
         """Learn which orders are open. Nothing is sent: clients ask for them."""
         sequence = feed.sequence
-        found = await self._services.exchange.client.queries.open_orders(self._account)
+        found, waiting = await live_orders(self._services.exchange.client.queries, self._account)
         self.started.set()
         filled = {one.order_id: one.lots - one.leaves for one in found}
         origins = await origins_of(self._services, self._account, filled)
         for one in found:
             opened_ns, trades = origins[one.order_id]
             terms = (one.market, one.intent, one.price, one.lots, one.leaves)
-            self._orders[one.order_id] = _Order(*terms, opened_ns, one.expiry_ns, tuple(trades))
+            order = _Order(*terms, opened_ns, one.expiry_ns, tuple(trades), one.time_in_force)
+            (self._waiting if one.order_id in waiting else self._orders)[one.order_id] = order
         return sequence
 
     async def _send_events(self, feed: AccountFeed, sequence: int) -> int:
@@ -96,13 +103,30 @@ class UserChannel(AccountChannel):
         for event in events:
             if isinstance(event, private_events.OrderFilled) and self._wants(event.market):
                 await self._send_trade(event, matches.get(event.fill_id))
-            order = self._follow(event, states.get(event.header.stream_sequence))
+            state = states.get(event.header.stream_sequence)
+            order = self._follow_delay(event) or self._follow(event, state)
             if order is not None and self._wants(order[1].market):
                 self._reader.send(encode(self._order_message(event, *order)))
         return events[-1].header.stream_sequence
 
     def _wants(self, market: int) -> bool:
         return not self.markets or condition_text(market) in self.markets
+
+    def _follow_delay(self, event: Event) -> tuple[int, _Order, str] | None:
+        """Return the cancellation of a delayed order, whose sender may not know its result."""
+        match event:
+            case private_events.OrderDelayed():
+                terms = (event.market, event.intent, event.price, event.lots, event.lots)
+                order = _Order(*terms, event.header.stamp_ns, 0, (), event.time_in_force)
+                self._waiting[event.order_id] = order
+            case private_events.DelayEnded():
+                self._waiting.pop(event.order_id, None)
+            case private_events.OrderClosed() if event.order_id in self._waiting:
+                trades = tuple(str(one.fill_id) for one in self._entered.pop(event.order_id, []))
+                order = self._waiting[event.order_id]._replace(leaves=event.leaves, trades=trades)
+                if not (trades and event.reason == CloseReason.SPENT):  # Then it has filled.
+                    return event.order_id, order, "CANCELLATION"
+        return None
 
     def _follow(self, event: Event, state: OrderState | None) -> tuple[int, _Order, str] | None:
         """Return which order changed, what it is now, and how; None if none in the book did."""
@@ -178,7 +202,7 @@ class UserChannel(AccountChannel):
             "original_size": shares_text(order.lots),
             "size_matched": shares_text(order.lots - order.leaves),
             "associate_trades": order.trades,
-            "order_type": "GTD" if expiry_ns else "GTC",
+            "order_type": _AT_ONCE.get(order.time_in_force, "GTD" if expiry_ns else "GTC"),
             "expiration": str(expiry_ns // NANOSECONDS_PER_SECOND),
             **_times(event),
             "created_at": str(order.opened_ns // NANOSECONDS_PER_SECOND),

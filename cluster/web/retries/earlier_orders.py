@@ -12,6 +12,7 @@ from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS
 from quorumbook.cluster.web.retries.order_feed import CHECK_SECONDS, OrderFeed
 from quorumbook.cluster.web.retries.past_orders import PastOrder, PastOrders
 from quorumbook.cluster.web.venue.account_feed import FILLS_SECONDS
+from quorumbook.cluster.web.venue.delay_ends import delay_end
 from quorumbook.cluster.web.venue.exchange import Exchange
 from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.views.meaning import Order
@@ -30,7 +31,7 @@ _CHECKED_AFTER_ID: Final = frozenset(
 class EarlierOrders:
     """The earlier orders of an account, for the orders of one request."""
 
-    __slots__ = ("_exchange", "_knows_all", "_searched", "feed")
+    __slots__ = ("_exchange", "_knows_all", "_searched", "answer_by", "feed")
 
     def __init__(self, exchange: Exchange, feed: OrderFeed | None, *, may_repeat: bool) -> None:
         """Without `may_repeat` the request has no name, and is never taken for a retry."""
@@ -38,6 +39,8 @@ class EarlierOrders:
         self.feed = feed
         self._searched = feed if may_repeat else None
         self._knows_all = False
+        self.answer_by: float | None = None
+        """Until when a retry may wait for the taker delay of its order, as in `delay_end`."""
 
     async def answer(self, order: Order, *, is_own_id: bool) -> Placed | None:
         """Return the first answer to an order that was placed in the last minutes. Raises Problem.
@@ -49,7 +52,7 @@ class EarlierOrders:
         if feed is None or past is None:
             return None
         if past.matches(order):
-            past = await _with_result(self._exchange, feed, past)
+            past = await _with_result(self._exchange, feed, past, self.answer_by)
             return past.answer(order.client_order_id, order.time_in_force)
         if not is_own_id:
             message = "this request came before with other terms"
@@ -89,7 +92,7 @@ class EarlierOrders:
             raise Problem(504, "outcome_unknown", message, status=UNKNOWN) from failure
         if past is None or not past.matches(order):
             return None
-        past = await _with_result(self._exchange, feed, past)
+        past = await _with_result(self._exchange, feed, past, self.answer_by)
         return past.answer(order.client_order_id, order.time_in_force)
 
     async def _find(self, feed: OrderFeed, name: int, error: RejectedError) -> PastOrder | None:
@@ -123,7 +126,9 @@ async def answer_since(
     return (await _with_result(exchange, feed, past)).answer(name)
 
 
-async def _with_result(exchange: Exchange, feed: OrderFeed, past: PastOrder) -> PastOrder:
+async def _with_result(
+    exchange: Exchange, feed: OrderFeed, past: PastOrder, answer_by: float | None = None
+) -> PastOrder:
     """Return an order once its taker delay has ended. Raises OutcomeUnknownError."""
     if not past.delay_ns:
         return past
@@ -135,7 +140,7 @@ async def _with_result(exchange: Exchange, feed: OrderFeed, past: PastOrder) -> 
         result=past.order_id,
         filled=-past.delay_ns,
     )
-    end = await exchange.client.orders.result_of(reply, account=feed.account)
+    end = await delay_end(exchange, reply, feed.account, answer_by, is_new=False)
     money = fills_money(await feed.fills(end.order_id, end.log_index, end.filled, FILLS_SECONDS))
     return msgspec.structs.replace(
         past,

@@ -26,6 +26,7 @@ from quorumbook.cluster.web.trading.acting import (
     require_admission,
     still_waiting,
 )
+from quorumbook.cluster.web.trading.heartbeat_orders import under_heartbeats
 from quorumbook.cluster.web.trading.placing import (
     TERMS,
     place_order,
@@ -111,11 +112,11 @@ async def create_order(call: Call, body: OrderRequest) -> Placed:
     if body.client_order_id:
         order = body.read()
     else:
-        await _use_first_key(call, [body])
-        order = body.read(_client_order_id(call))
+        await use_first_key(call, [body])
+        order = body.read(default_client_order_id(call))
     answer = await place_order(
         call,
-        order,
+        under_heartbeats(call, order) if body.heartbeat else order,
         may_repeat=bool(call.idempotency_key),
         is_own_id=bool(body.client_order_id),
         last_edit=body.last_edit,
@@ -129,7 +130,7 @@ async def preview_order(call: Call, body: OrderRequest) -> Previewed:
 
     Nothing changes. `code` says why the order would be rejected.
     """
-    order = body.terms()
+    order = _terms(call, body)
     if not call.caller.account:
         return await _estimated(call, order)
     terms = {name: getattr(order, name) for name in TERMS if name != "client_order_id"}
@@ -231,8 +232,11 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
     none of the others.
     """
     call.use(Quota.WRITES, len(body.orders) - 1)
-    await _use_first_key(call, body.orders)
-    orders = [one.terms(_client_order_id(call, number)) for number, one in enumerate(body.orders)]
+    await use_first_key(call, body.orders)
+    orders = [
+        _terms(call, one, default_client_order_id(call, number))
+        for number, one in enumerate(body.orders)
+    ]
     own_ids, may_repeat = (
         [bool(one.client_order_id) for one in body.orders],
         bool(call.idempotency_key),
@@ -268,7 +272,7 @@ async def cancel_batch(call: Call, body: BatchCancel) -> BatchCancelled:
 _RANDOM: Final = SystemRandom()
 
 
-async def _use_first_key(call: Call, orders: Sequence[OrderRequest]) -> None:
+async def use_first_key(call: Call, orders: Sequence[OrderRequest]) -> None:
     """Give a copy of a signed request the idempotency key of the original. Raises Problem."""
     # The signature covers ids in the body.
     if call.signature and not all(one.client_order_id for one in orders):
@@ -276,6 +280,13 @@ async def _use_first_key(call: Call, orders: Sequence[OrderRequest]) -> None:
         call.idempotency_key = await call.services.retries.key_of_orders(
             call.account, call.signature, call.idempotency_key, time_ms, orders
         )
+
+
+def _terms(call: Call, body: OrderRequest, client_order_id: int | None = None) -> NewOrder:
+    """Return an order for a batch or a preview. Raises Problem."""
+    if body.heartbeat:
+        return under_heartbeats(call, body.read(client_order_id)).for_client()
+    return body.terms(client_order_id)
 
 
 async def _buys_more(call: Call, price: int, lots: int) -> bool:
@@ -310,7 +321,7 @@ def _shown(record: OrderRecord | None, waits_until_ns: int) -> OpenOrder:
     return open_order(record, waits_until_ns)
 
 
-def _client_order_id(call: Call, number: int = 0) -> int:
+def default_client_order_id(call: Call, number: int = 0) -> int:
     """Return the id of an order that names none.
 
     That of a request with an idempotency key is always the same, and the exchange takes it once.

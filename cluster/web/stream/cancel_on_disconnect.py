@@ -15,6 +15,7 @@ import structlog
 from quorumbook.client import ClientError, RejectedError, Reply
 from quorumbook.client.commands.batch import run_all
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem
+from quorumbook.cluster.web.routes.quoting import Quoted
 from quorumbook.cluster.web.serving.operations import Call
 from quorumbook.cluster.web.trading.acting import act, cancel_many
 from quorumbook.cluster.web.venue.turns import Turn
@@ -30,6 +31,7 @@ _REPEATS_A_SECOND: Final = 200
 """Each repeated cancel is an entry of the log, and a halt can last for hours."""
 _NOT_NOW: Final = frozenset({Code.PAUSED_HALTED, Code.MARKET_UNCROSSING, Code.ORDER_WAITING})
 _decode: Final = msgspec.json.Decoder(Placed).decode
+_decode_quote: Final = msgspec.json.Decoder(Quoted).decode
 _log = structlog.get_logger()
 
 
@@ -78,15 +80,24 @@ class CancelOnDisconnect:
         """Take an order that was accepted, now or for an earlier request with the same key."""
         if turn in self._earlier or order.time_in_force in (Force.IOC, Force.FOK):
             return
-        self._order_ids.add(int(_decode(answer).order_id))
+        self._add(_decode(answer))
+
+    def note_quoted(self, turn: Turn, answer: bytes) -> None:
+        """Take the orders of a quote that was accepted."""
+        if turn not in self._earlier:
+            for one in _decode_quote(answer).orders:
+                self._add(one)
+
+    def _add(self, order: Placed) -> None:
+        self._order_ids.add(int(order.order_id))
         if len(self._order_ids) > self._listed_max and self._pruning is None:
             self._pruning = asyncio.create_task(self._prune())
 
     def note_failure(self, turn: Turn, problem: Problem) -> None:
         """Take a request that did not succeed, or of which that is not known."""
-        is_open = problem.status == UNKNOWN and turn not in self._earlier
-        if is_open and not isinstance(turn.sent, str) and turn.sent.client_order_id:
-            self._unknown.add(turn.sent.client_order_id)
+        if problem.status == UNKNOWN and turn not in self._earlier:
+            sent = turn.quoted if isinstance(turn.sent, str) else [turn.sent]
+            self._unknown.update(one.client_order_id for one in sent if one.client_order_id)
 
     async def cancel_answered(self) -> None:
         """Cancel the orders so far, once. They must not stay for another order's taker delay."""

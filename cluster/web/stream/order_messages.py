@@ -8,7 +8,7 @@ from msgspec import Meta
 
 from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.problems import Problem, invalid
-from quorumbook.cluster.web.routes import orders
+from quorumbook.cluster.web.routes import orders, quoting
 from quorumbook.cluster.web.serving.request_input import invalid_field
 from quorumbook.cluster.web.views.amounts import Amount, Price
 from quorumbook.cluster.web.views.order_views import (
@@ -58,6 +58,16 @@ class StreamPlace(Command, tag="place"):
     def as_rest(self) -> RestCall:
         """Return the same request in REST."""
         return orders.create_order, _NONE, {"body": self.order}
+
+
+class StreamQuote(Command, tag="quote"):
+    """Place or replace several post-only orders in one step, as `POST /v1/quotes` does."""
+
+    quote: quoting.QuoteRequest
+
+    def as_rest(self) -> RestCall:
+        """Return the same request in REST."""
+        return quoting.create_quote, _NONE, {"body": self.quote}
 
 
 class StreamAmend(Command, tag="amend"):
@@ -130,11 +140,18 @@ class _Envelope(msgspec.Struct):
 
 
 COMMANDS: Final = (
-    *(StreamPlace, StreamAmend, StreamCancel),
+    *(StreamPlace, StreamQuote, StreamAmend, StreamCancel),
     *(StreamCancelAll, StreamCancelOnDisconnect),
 )
 OPS: Final[dict[type[Command], str]] = {one: str(one.__struct_config__.tag) for one in COMMANDS}
-_AnyCommand = StreamPlace | StreamAmend | StreamCancel | StreamCancelAll | StreamCancelOnDisconnect
+_AnyCommand = (
+    StreamPlace
+    | StreamQuote
+    | StreamAmend
+    | StreamCancel
+    | StreamCancelAll
+    | StreamCancelOnDisconnect
+)
 _decode_command: Final = JsonDecoder[Command](_AnyCommand).decode  # type: ignore[arg-type] # a union
 _decode_envelope: Final = JsonDecoder(_Envelope).decode
 
@@ -153,7 +170,7 @@ def read_command(message: bytes) -> Command | Unreadable | None:
         return None
     op, name = envelope.op, envelope.id if type(envelope.id) in {int, str} else None
     if op in OPS.values():
-        if problem.field.partition(".")[0] == "order":
+        if problem.field.partition(".")[0] in {"order", "quote"}:
             problem.field = problem.field.partition(".")[2]  # As REST names it.
         return Unreadable(name, op, problem)
     if name is None:

@@ -8,7 +8,7 @@ from typing import Final
 from quorumbook.cluster.web.fairness.metering import FRAME_SECONDS, Meter
 from quorumbook.cluster.web.fairness.shares import Share
 from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.routes import orders
+from quorumbook.cluster.web.routes import orders, quoting
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.endpoint import Endpoint, read_idempotency_key
 from quorumbook.cluster.web.serving.operations import Call
@@ -22,6 +22,7 @@ from quorumbook.cluster.web.stream.order_messages import (
     StreamAmend,
     StreamCancelOnDisconnect,
     StreamPlace,
+    StreamQuote,
     Unreadable,
 )
 from quorumbook.cluster.web.venue.turns import Turn, Turns
@@ -41,7 +42,8 @@ class Trading:
         """Prepare the endpoints."""
         self.services: Final = services
         self.endpoints: Final[dict[object, Endpoint]] = {
-            one.handler: Endpoint(one, services) for one in orders.operations.all
+            one.handler: Endpoint(one, services)
+            for one in (*orders.operations.all, *quoting.operations.all)
         }
         self.tasks: Final[dict[Turn, asyncio.Task[None]]] = {}
         """Of commands, and of cancels after a disconnect. They outlive their connection."""
@@ -95,7 +97,7 @@ class Trader:
             self._trading.tasks[turn] = self._loop.create_task(self._clean_up(turn))
 
     def _overload(self, command: Command) -> Problem | None:
-        is_cancel = not isinstance(command, StreamPlace | StreamAmend)
+        is_cancel = not isinstance(command, StreamPlace | StreamQuote | StreamAmend)
         if is_cancel and len(self._running) < 2 * IN_FLIGHT_MAX:
             return None
         if self._trading.is_stopping:
@@ -133,6 +135,8 @@ class Trader:
         else:
             if self._on_disconnect is not None and isinstance(command, StreamPlace):
                 self._on_disconnect.note_placed(turn, command.order, content)
+            elif self._on_disconnect is not None and isinstance(command, StreamQuote):
+                self._on_disconnect.note_quoted(turn, content)
             services.counters.count("WS", path, 200)
             self._peer.send_soon(_ANSWER % (encode(command.id), content))
         finally:

@@ -19,6 +19,7 @@ from quorumbook.cluster.web.retries import EarlierOrders
 from quorumbook.cluster.web.trading.acting import act, act_many, refusal_of
 from quorumbook.cluster.web.trading.edited_texts import read_texts, refusal_after_edit
 from quorumbook.cluster.web.venue.account_feed import FILLS_SECONDS
+from quorumbook.cluster.web.venue.delay_ends import delay_end
 from quorumbook.cluster.web.views.delay_results import after_delay
 from quorumbook.cluster.web.views.meaning import Order, OrderTerms
 from quorumbook.cluster.web.views.order_views import Placed, placed_with
@@ -43,18 +44,21 @@ async def place_order(
     may_repeat: bool,
     is_own_id: bool = False,
     last_edit: int | None = None,
+    answer_by: float | None = None,
 ) -> Placed:
     """Place an order, and return what it came to. Raises ClientError, Problem.
 
     With `may_repeat` its client order id belongs to one request: if the order was placed before,
     the answer is that of the first time. `is_own_id` says that the client chose that id.
     With `last_edit`, the order is rejected if its market's texts were edited after that time.
+    With `answer_by`, a taker delay that lasts beyond that monotonic time raises StillWaitingError.
     """
     account = call.account
     if last_edit is not None:
         await read_texts(call.services, [order.market])
     earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
-    before = await _answer_without_sending(call, earlier, order, last_edit, is_own_id=is_own_id)
+    earlier.answer_by = answer_by
+    before = await answer_without_sending(call, earlier, order, last_edit, is_own_id=is_own_id)
     if before is not None:
         return before
     earlier.note_sent(order)
@@ -67,8 +71,7 @@ async def place_order(
         call.span.note_order(order.market, outcome.result if isinstance(outcome, Reply) else None)
     if isinstance(outcome, ClientError) or not outcome.is_waiting:
         return await _answer(earlier, order, outcome)
-    await asyncio.sleep(outcome.delay_ns / 1e9)
-    end = await call.services.exchange.client.orders.result_of(outcome, account=account)
+    end = await delay_end(call.services.exchange, outcome, account, answer_by, is_new=True)
     outcome = outcome._replace(log_index=end.log_index, filled=end.filled)
     return after_delay(await _answer(earlier, order, outcome), end, order.time_in_force)
 
@@ -87,7 +90,7 @@ async def place_orders(
         await read_texts(call.services, [one.market for one in orders])
     earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
     answers = [
-        await _or_problem(_answer_without_sending(call, earlier, order, edit, is_own_id=is_own_id))
+        await _or_problem(answer_without_sending(call, earlier, order, edit, is_own_id=is_own_id))
         for order, is_own_id, edit in zip(
             orders, are_own_ids, last_edits or [None] * len(orders), strict=True
         )
@@ -126,7 +129,7 @@ def _may_wait(orders: OrderEntry) -> bool:
     return orders.delayed is not None and orders.delayed.may_wait
 
 
-async def _answer_without_sending(
+async def answer_without_sending(
     call: Call, earlier: EarlierOrders, order: Order, last_edit: int | None, *, is_own_id: bool
 ) -> Placed | None:
     """Return the first answer to a retry; None for an order to send. Raises Problem."""

@@ -6,6 +6,7 @@ not overtake the order before it.
 
 import asyncio
 from collections import OrderedDict
+from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.cluster.web.http.problems import refused
@@ -23,6 +24,8 @@ class Turn:
     _is_first: asyncio.Future[None] | None = None
     sent: Order | str = ""
     """The order that the request has sent, or the name of another command."""
+    quoted: Sequence[Order] = ()
+    """The orders of its quote, if it has one."""
 
     def __init__(self, turns: Turns) -> None:
         """Take the last place."""

@@ -43,6 +43,7 @@ _ID_MAX: Final = (1 << 63) - 1
 _UUID_LENGTH: Final = 36
 _PATH_DIGITS_MAX: Final = 100
 Number = Annotated[int, Meta(ge=1, le=_NUMBER_MAX)]
+Time = Annotated[int, Meta(ge=1, le=_ID_MAX // _MS)]
 OrderId = Annotated[str, Meta(pattern="^[0-9]{1,19}$", examples=["17"])]
 _UUID: Final = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"
 ClientOrderId = Annotated[str, Meta(pattern=f"^([0-9]{{1,19}}|{_UUID})$", examples=["17"])]
@@ -106,6 +107,7 @@ class OrderRequest(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=Tru
     money, give `spend` in the place of `shares`: the most that the order may cost, fees included.
     `last_edit` is the newest `changed_at` in the `text_changes` of the market and its event that
     you have seen, or 0 for none. If you give it, a later edit rejects the order (`texts_changed`).
+    With `heartbeat`, it stays open only while its API key sends `POST /v1/heartbeats`.
     """
 
     market: Number
@@ -115,12 +117,13 @@ class OrderRequest(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=Tru
     shares: Amount | None = None
     spend: Amount | None = None
     time_in_force: Force = Force.GTC
-    expires_at: Annotated[int, Meta(ge=1, le=_ID_MAX // _MS)] | None = None
+    expires_at: Time | None = None
     client_order_id: ClientOrderId | None = None
     reduce_only: bool = False
     self_trade: SelfMatch = SelfMatch.CANCEL_RESTING
     group: Number | None = None
     last_edit: Annotated[int, Meta(ge=0)] | None = None
+    heartbeat: bool = False
 
     def terms(self, client_order_id: int | None = None) -> NewOrder:
         """Return the order for the exchange. Raises Problem.

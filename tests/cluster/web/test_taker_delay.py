@@ -1,5 +1,6 @@
 """Every API, the tools for agents and the page tell the truth about an order that waits."""
 
+import json
 import secrets
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -15,7 +16,7 @@ from tests.cluster.web.test_forkast import Program as ForkastProgram
 from tests.cluster.web.test_page import Visitor, chromium
 from tests.cluster.web.test_page_events import operate
 from tests.cluster.web.test_page_trading import phone
-from tests.cluster.web.test_polymarket_api import Program, tokens
+from tests.cluster.web.test_polymarket_api import Program, channel, tokens
 from tests.support.agents.conversation import Conversation
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser
@@ -99,17 +100,34 @@ def test_maker_who_cancels_in_time_is_not_filled(venue: Venue) -> None:
 
 
 def test_polymarket_order_is_delayed_and_then_matched_or_canceled(venue: Venue) -> None:
-    one, bot = Delayed(venue), Program(venue)
+    one, bot = Delayed(venue, 250), Program(venue)
     token = tokens(bot, one.market)[0]
-    assert bot("GET", f"/markets/{condition_text(one.market)}").json["seconds_delay"] == 4
+    assert bot("GET", f"/markets/{condition_text(one.market)}").json["seconds_delay"] == 1
     assert bot("POST", "/order", bot.order(token, 50, 5)).json["status"] == "matched"
-    with ThreadPoolExecutor() as beside:
-        sent = beside.submit(bot, "POST", "/order", bot.order(token, 50, 6))
-        settle(lambda: bot("GET", "/data/orders").json["data"])
-        (name,) = bot("DELETE", "/cancel-all").json["not_canceled"]
-        assert bot("GET", f"/data/order/{name}").json["status"] == "DELAYED"
-        operate(venue, lambda admin: admin.close_market(one.market))
-    assert "canceled during its delay" in sent.result().json["error"]
+    operate(venue, lambda admin: admin.set_taker_delay(one.market, 10 * 10**9))
+    order = bot.order(token, 50, 6)
+    name = bot("POST", "/order", order).json["orderID"]
+    assert list(bot("DELETE", "/cancel-all").json["not_canceled"]) == [name]
+    assert bot("GET", f"/data/order/{name}").json["status"] == "DELAYED"
+    operate(venue, lambda admin: admin.close_market(one.market))
+    assert "canceled during its delay" in bot("POST", "/order", order).json["error"]
+
+
+def test_polymarket_order_with_a_long_delay_is_answered_early_and_reported_later(
+    venue: Venue,
+) -> None:
+    one, bot = Delayed(venue, 10_000), Program(venue)
+    order = bot.order(tokens(bot, one.market)[0], 50, 5) | {"orderType": "FAK"}
+    with channel(venue, "user", auth=bot.credentials) as early:
+        placed = bot("POST", "/order", order).json
+        assert (placed["success"], placed["status"]) == (True, "delayed")
+        one.maker("DELETE", "/v1/orders")
+        with channel(venue, "user", auth=bot.credentials) as late:
+            assert bot("POST", "/order", order).json == placed
+            messages = [json.loads(socket.recv(timeout=60)) for socket in (early, late)]
+    for message in messages:
+        shown = [message[name] for name in ("id", "type", "size_matched", "order_type")]
+        assert shown == [placed["orderID"], "CANCELLATION", "0", "FAK"]
 
 
 def test_forkast_order_is_answered_with_its_fill_after_the_delay(venue: Venue) -> None:

@@ -21,6 +21,7 @@ _REAL: Final = {
     "test_own_account",
     "test_polymarket_api",
     "test_public_positions",
+    "test_quoting",
     "test_request_input",
     "test_stream_orders",
     "test_streams",

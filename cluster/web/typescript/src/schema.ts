@@ -122,6 +122,47 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/quotes': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /**
+     * Place or replace up to 8 post-only orders in one step: all of them, or none
+     * @description If the quote is rejected, the old orders stay, and `field` names the order that is the cause.
+     *     `unknown_order` means that an order to replace is no longer open.
+     */
+    post: operations['create_quote'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/heartbeats': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /**
+     * Keep this API key's orders with `heartbeat` open for 10 more seconds
+     * @description Without another heartbeat they are then cancelled, even if every web process has failed.
+     */
+    post: operations['send_heartbeat'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/pauses': {
     parameters: {
       query?: never;
@@ -2007,6 +2048,7 @@ export interface components {
      *     money, give `spend` in the place of `shares`: the most that the order may cost, fees included.
      *     `last_edit` is the newest `changed_at` in the `text_changes` of the market and its event that
      *     you have seen, or 0 for none. If you give it, a later edit rejects the order (`texts_changed`).
+     *     With `heartbeat`, it stays open only while its API key sends `POST /v1/heartbeats`.
      */
     OrderRequest: {
       market: number;
@@ -2029,6 +2071,8 @@ export interface components {
       self_trade?: components['schemas']['SelfMatch'];
       group?: number | null;
       last_edit?: number | null;
+      /** @description Default: `false` */
+      heartbeat?: boolean;
     };
     /**
      * Side
@@ -2208,6 +2252,62 @@ export interface components {
      */
     BatchCancelled: {
       results: (components['schemas']['Done'] | components['schemas']['ProblemAnswer'])[];
+    };
+    /**
+     * QuoteRequest
+     * @description Orders that are placed together. `expires_at` or `heartbeat` applies to all of them.
+     */
+    QuoteRequest: {
+      orders: components['schemas']['QuoteOrder'][];
+      expires_at?: number | null;
+      /** @description Default: `false` */
+      heartbeat?: boolean;
+    };
+    /**
+     * QuoteOrder
+     * @description One post-only order of a quote.
+     *
+     *     `replaces` is the `client_order_id` of an open order that is cancelled in the same step. The new
+     *     order keeps that one's group and expiry, unless the request gives others.
+     */
+    QuoteOrder: {
+      market: number;
+      side: components['schemas']['Side'];
+      outcome: components['schemas']['Outcome'];
+      /**
+       * @description USDC for a share, between 0 and 1
+       * @example 0.62
+       */
+      price: string;
+      /**
+       * @description An exact decimal number
+       * @example 100
+       * @example 412.8
+       */
+      shares: string;
+      client_order_id?: string | null;
+      replaces?: string | null;
+      group?: number | null;
+    };
+    /**
+     * Quoted
+     * @description A quote whose orders are all in the book. They are listed in the order of the request.
+     */
+    Quoted: {
+      log_index: number;
+      orders: components['schemas']['Placed'][];
+      repeated: boolean;
+      /** @default accepted */
+      status: string;
+    };
+    /**
+     * HeartbeatTaken
+     * @description The next heartbeat must arrive within `timeout_ms`.
+     */
+    HeartbeatTaken: {
+      timeout_ms: number;
+      /** @default accepted */
+      status: string;
     };
     /**
      * PauseList
@@ -4154,6 +4254,19 @@ export interface components {
       traceparent?: string | null;
     };
     /**
+     * StreamQuote
+     * @description Place or replace several post-only orders in one step, as `POST /v1/quotes` does.
+     */
+    StreamQuote: {
+      /** @enum {unknown} */
+      op: 'quote';
+      quote: components['schemas']['QuoteRequest'];
+      id: number | string;
+      idempotency_key?: string | null;
+      csrf_token?: string | null;
+      traceparent?: string | null;
+    };
+    /**
      * StreamAmend
      * @description Change the price or the total size of an order, as `PATCH /v1/orders/{order_id}` does.
      */
@@ -4998,6 +5111,74 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['BatchCancelled'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  create_quote: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['QuoteRequest'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Quoted'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  send_heartbeat: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['HeartbeatTaken'];
         };
       };
       /** @description Not done */

@@ -110,6 +110,10 @@ export class Stream {
     return this.#command('place', { order, idempotency_key: idempotencyKey });
   }
 
+  quote(quote: Schemas['QuoteRequest'], idempotencyKey?: string): Promise<Answer<'post', '/v1/quotes'>> {
+    return this.#command('quote', { quote, idempotency_key: idempotencyKey });
+  }
+
   amend(change: Fields<'StreamAmend'>): Promise<Answer<'patch', '/v1/orders/{order_id}'>> {
     return this.#command('amend', change);
   }

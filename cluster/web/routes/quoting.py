@@ -1,0 +1,107 @@
+"""What a market maker needs besides orders: atomic quotes and heartbeats."""
+
+from typing import Annotated, Final
+
+import msgspec
+from msgspec import Meta
+
+from quorumbook.cluster.web.heartbeats import PROMISED_MS
+from quorumbook.cluster.web.routes.orders import default_client_order_id, use_first_key
+from quorumbook.cluster.web.serving.operations import Call, Operations, Quota, Weight
+from quorumbook.cluster.web.trading.heartbeat_orders import take_heartbeat, under_heartbeats
+from quorumbook.cluster.web.trading.quotes import place_quote
+from quorumbook.cluster.web.views.amounts import Amount, Price
+from quorumbook.cluster.web.views.order_views import (
+    ClientOrderId,
+    Force,
+    Number,
+    OrderRequest,
+    Outcome,
+    Placed,
+    Side,
+    Time,
+    read_client_id,
+    with_uuid,
+)
+from quorumbook.node.domain.commands import QUOTE_LEGS
+
+operations: Final = Operations("Orders", takes_budget_keys=True)
+
+
+class QuoteOrder(msgspec.Struct, forbid_unknown_fields=True):
+    """One post-only order of a quote.
+
+    `replaces` is the `client_order_id` of an open order that is cancelled in the same step. The new
+    order keeps that one's group and expiry, unless the request gives others.
+    """
+
+    market: Number
+    side: Side
+    outcome: Outcome
+    price: Price
+    shares: Amount
+    client_order_id: ClientOrderId | None = None
+    replaces: ClientOrderId | None = None
+    group: Number | None = None
+
+
+class QuoteRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Orders that are placed together. `expires_at` or `heartbeat` applies to all of them."""
+
+    orders: Annotated[list[QuoteOrder], Meta(min_length=1, max_length=QUOTE_LEGS)]
+    expires_at: Time | None = None
+    heartbeat: bool = False
+
+
+class Quoted(msgspec.Struct, frozen=True):
+    """A quote whose orders are all in the book. They are listed in the order of the request."""
+
+    log_index: int
+    orders: list[Placed]
+    repeated: bool
+    status: str = "accepted"
+
+
+class HeartbeatTaken(msgspec.Struct, frozen=True):
+    """The next heartbeat must arrive within `timeout_ms`."""
+
+    timeout_ms: int
+    status: str = "accepted"
+
+
+@operations.post("/v1/quotes")
+async def create_quote(call: Call, body: QuoteRequest) -> Quoted:
+    """Place or replace up to 8 post-only orders in one step: all of them, or none.
+
+    If the quote is rejected, the old orders stay, and `field` names the order that is the cause.
+    `unknown_order` means that an order to replace is no longer open.
+    """
+    call.use(Quota.WRITES, len(body.orders) - 1)
+    asked = [
+        OrderRequest(
+            *(one.market, one.side, one.outcome, one.price, one.shares),
+            time_in_force=Force.POST_ONLY,
+            expires_at=body.expires_at,
+            client_order_id=one.client_order_id,
+            group=one.group,
+        )
+        for one in body.orders
+    ]
+    await use_first_key(call, asked)
+    orders = [one.read(default_client_order_id(call, place)) for place, one in enumerate(asked)]
+    if body.heartbeat:
+        orders = [under_heartbeats(call, one) for one in orders]
+    replaced = [read_client_id(one.replaces) if one.replaces else 0 for one in body.orders]
+    placed = await place_quote(call, orders, replaced, [bool(one.client_order_id) for one in asked])
+    shown = [with_uuid(one, own.client_order_id) for one, own in zip(placed, asked, strict=True)]
+    return Quoted(placed[0].log_index, shown, placed[0].repeated)
+
+
+@operations.post("/v1/heartbeats", weight=Weight.CANCEL)
+async def send_heartbeat(call: Call) -> HeartbeatTaken:
+    """Keep this API key's orders with `heartbeat` open for 10 more seconds.
+
+    Without another heartbeat they are then cancelled, even if every web process has failed.
+    """
+    await take_heartbeat(call)
+    return HeartbeatTaken(PROMISED_MS)
