@@ -5,12 +5,13 @@ import sqlite3
 import subprocess
 import sys
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 from typing import Final
 
 import pytest
 
+from tests.support.arbitrum.exchange import metric
 from tests.support.free_ports import free_ports
 from tests.support.history.nats_server import nats_server
 from tests.support.monitoring.alert_stack import AlertStack, alert_stack
@@ -92,4 +93,19 @@ def test_frozen_nats_server_raises_an_alert_until_it_resumes(
             with trading(cluster):
                 alerts.await_firing(UNPUBLISHED)
             broker.process.send_signal(signal.SIGCONT)
+            alerts.await_clear()
+
+
+def test_exporter_raises_an_alert_while_it_gets_no_new_rows(
+    cluster: Terminal, tmp_path: Path
+) -> None:
+    (recorder, exporter), folder = free_ports(2), tmp_path / "statements"
+    with watched(cluster, tmp_path, exporter) as (_, alerts), ExitStack() as exporting:
+        with running(cluster, recorder, "record"):
+            settle(lambda: metric(recorder, "history_recorded_index") > 0)
+            words = ("export", "statement", str(folder), "--follow", "--every", "1s")
+            exporting.enter_context(running(cluster, exporter, *words))
+            settle(lambda: any(folder.glob("*.parquet")))
+        alerts.await_firing({"QuorumbookHistoryNotExported"})
+        with running(cluster, recorder, "record"):
             alerts.await_clear()

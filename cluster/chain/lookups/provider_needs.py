@@ -43,8 +43,9 @@ def _shortcoming(url: str) -> str:
 
 
 def _try_calls() -> Steps[None]:
-    for depth in ("latest", "safe", "finalized"):
-        block = yield from _require(f"the {depth} block", BLOCK, [depth, False])
+    for depth in ("latest", "safe"):
+        yield from _require(f"the {depth} block", BLOCK, [depth, False])
+    block = yield from _require("the finalized block", BLOCK, ["finalized", False])
     call, number = {"to": _ANY_ADDRESS, "data": "0x"}, block["number"]
     yield from _require("the state of the finalized block", "eth_call", [call, block["hash"]])
     search = {"address": _ANY_ADDRESS, "fromBlock": number, "toBlock": number, "topics": []}

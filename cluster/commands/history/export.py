@@ -13,7 +13,7 @@ from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.commands.history.recorded_markets import MARKET_OR_ALL
-from quorumbook.cluster.commands.history.recorder import metrics_option
+from quorumbook.cluster.commands.options.addresses import metrics_option
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.commands.options.subjects import account_number

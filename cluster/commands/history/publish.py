@@ -10,7 +10,7 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.history.recorder import metrics_option
+from quorumbook.cluster.commands.options.addresses import metrics_option
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import DURATION
 from quorumbook.cluster.commands.options.key_options import tls_key_option

@@ -12,6 +12,8 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.commands.options.addresses import Place as Place  # noqa: PLC0414 - a released name
+from quorumbook.cluster.commands.options.addresses import metrics_option as metrics_option  # noqa: PLC0414 - a released name
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.key_options import role_key_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
@@ -23,28 +25,6 @@ from quorumbook.cluster.output.times import at_text
 
 _LOOK_SECONDS: Final = 1.0
 _FILE: Final = click.Path(dir_okay=False, path_type=Path)
-
-
-class Place(click.ParamType[Address]):
-    """HOST:PORT, with brackets around an IPv6 address."""
-
-    name = "host:port"
-
-    def convert(
-        self, value: object, param: click.Parameter | None, ctx: click.Context | None
-    ) -> Address:
-        """Return the address."""
-        if isinstance(value, Address):
-            return value
-        host, _, port = str(value).rpartition(":")
-        if not host or not port.isascii() or not port.isdigit() or not 0 < int(port) < 1 << 16:
-            self.fail(f"{value!r} is not like 10.0.0.1:7410", param, ctx)
-        return Address(host.removeprefix("[").removesuffix("]"), int(port))
-
-
-metrics_option = click.option(
-    "--metrics", type=Place(), metavar="HOST:PORT", help="Where to serve metrics for Prometheus."
-)
 
 
 def node_options(command: Callable[..., None]) -> Callable[..., None]:

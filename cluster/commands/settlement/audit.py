@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Final
 
 import click
 
-from quorumbook.cluster.commands.history.recorder import metrics_option
+from quorumbook.cluster.commands.options.addresses import metrics_option
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
 from quorumbook.cluster.commands.settlement.vault_options import Access, block_option, place_options

@@ -9,7 +9,7 @@ import click
 from click.core import ParameterSource
 
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.history.recorder import metrics_option
+from quorumbook.cluster.commands.options.addresses import metrics_option
 from quorumbook.cluster.commands.options.amounts import Amount
 from quorumbook.cluster.commands.options.key_options import wallet_option
 from quorumbook.cluster.commands.options.values import USDC

@@ -6,8 +6,11 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
+from quorumbook.cluster.chain.lookups.batch_transactions import explorer_url
 from quorumbook.cluster.local.side_processes import stop_side_processes
+from tests.cluster.web.test_order_lookups import buy
 from tests.cluster.web.test_page import Visitor, chromium, visitor
+from tests.support.terminal import settle
 from tests.support.web.strict_wallet import MAINNET, StrictWallet
 
 pytestmark = pytest.mark.slow
@@ -76,6 +79,22 @@ def test_any_wallet_sees_its_address_and_moves_its_usdc_in_with_one_tap(visitor:
             thread.submit(visitor.venue.terminal, "up", "--detach").result()
     expect(page.get_by_text("$10,000.00 is in your cash.")).to_be_visible()
     expect(page.get_by_role("button", name="Waiting for USDC to arrive")).to_be_disabled()
+
+
+def test_history_shows_the_transaction_of_a_trade(visitor: Visitor) -> None:
+    venue, page = visitor.venue, visitor.page
+    user, market = venue.trader(), venue.open_market("Settled")
+    buy(venue.trader(), market, "0.4", "5", outcome="no")
+    path = f"/v1/orders/{buy(user, market, '0.6', '5')['order_id']}/settlements"
+    settle(lambda: any(one["transaction"] for one in user("GET", path).json.get("data", [])))
+    name, _, value = user.cookie.partition("=")
+    page.context.add_cookies([{"name": name, "value": value, "url": venue.url}])
+    page.goto("/portfolio")
+    page.get_by_role("tab", name="History").click()
+    page.get_by_role("button", name="Transaction").click()
+    transaction = user("GET", path).json["data"][0]["transaction"]
+    expect(page.get_by_role("row", name="Bought")).to_contain_text(transaction)
+    assert explorer_url(42_161, transaction) == f"https://arbiscan.io/tx/{transaction}"
 
 
 def test_wallet_refusals_and_account_changes_are_explained(visitor: Visitor) -> None:

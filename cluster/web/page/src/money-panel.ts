@@ -129,7 +129,7 @@ export class MoneyPanel extends View {
 
   async #loadForms(): Promise<void> {
     const vault = exchange.status?.vault;
-    if (vault) void import('./wallet-address').catch(() => undefined); // the form works without it
+    if (vault) void onDemand(import('./wallet-address')).catch(() => undefined); // the form works without it
     if (this.#forms || !vault || !(vault.relays || hasPasskey())) return;
     this.#forms = await onDemand(import('./relay-forms')).catch(
       (error) => void (this.#loadTrouble = walletTrouble(error)),
