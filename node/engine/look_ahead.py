@@ -1,7 +1,8 @@
 """Prefetches the records that the next commands of an entry will need. It changes no state.
 
-The engine mostly waits for memory, because each record leads to the next. So a command passes six
+The engine mostly waits for memory, because each record leads to the next. So a command passes some
 steps while the commands before it run, and each step reads what the step before has asked for.
+A large state gets more steps, because even its markets do not stay in the processor's caches.
 The commands are not checked yet, and the state changes meanwhile. A wrong guess only costs time.
 """
 
@@ -14,6 +15,7 @@ from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain.limits import RECENT_IDS_PER_ACCOUNT
+from quorumbook.node.domain.records import PAGE_MASK
 from quorumbook.node.domain.terms import BUY_YES, NET, SELL_NO, SELL_YES
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.prefetch import (
@@ -27,9 +29,15 @@ from quorumbook.node.engine.records.account import RECENT_POSITIONS, Account
 from quorumbook.node.engine.records.client_order_ids import hash_client_id
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_book import SPAN, BookSide
+from quorumbook.node.engine.records.pages import RecordPage
 from quorumbook.node.engine.state.state import State
 
 STEPS: Final = 6
+EARLY_STEPS: Final = 4
+LATE_STEPS: Final = 3
+"""A large state adds steps for the market before the others, and for an old order after them."""
+LARGE_ORDERS: Final = 50_000
+"""A state with so many open orders is large."""
 LEAST_BYTES: Final = 1_024
 """Fewer records are over before the steps gain anything."""
 
@@ -53,12 +61,14 @@ class Upcoming:
         self.client_order_id: i64 = 0
         # In the account's table of client order ids.
         self.slot: i64 = 0
+        self.old_order: Order | None = None
 
     def read(self, group: bytes, frame: i64, kind: i64) -> None:
-        """Read the first 40 bytes of a frame, and ask for its account."""
+        """Read the first 40 bytes of a frame."""
         word = read_i64_le(group, frame + layout.ACCOUNT)
         self.account_number = word & 0xFFFFFFFF
         self.market = word >> 32
+        self.old_order = None
         first = read_i64_le(group, frame + layout.TARGET_ORDER_ID)
         second = read_i64_le(group, frame + layout.TARGET_CLIENT_ORDER_ID)
         self.is_new = kind == layout.PLACE or kind == layout.PLACE_WITH_TERMS
@@ -68,11 +78,49 @@ class Upcoming:
             self.client_order_id = first
             self.is_bid = intent == BUY_YES or intent == SELL_NO
             is_yes = intent == BUY_YES or intent == SELL_YES
-            self.book_price = price if is_yes else PRICE_SCALE - price
+            price = price if is_yes else PRICE_SCALE - price
+            # Every step must be safe by itself: some are skipped when the number of steps changes.
+            self.book_price = price if 0 < price < PRICE_SCALE else 0
         else:
             self.order_id = first
             self.client_order_id = second
+
+    def fetch_account(self) -> None:
+        """Ask for the account."""
         prefetch_item(self.state.accounts, self.account_number, 6)
+
+    def fetch_market(self) -> None:
+        """Ask for the market, and for the reference to the account."""
+        prefetch_slot(self.state.accounts, self.account_number)
+        prefetch_item(self.state.markets, self.market, 6)
+
+    def fetch_book(self) -> None:
+        """Ask for the market's book and rules."""
+        market = self.state.market(self.market)
+        if market is not None:
+            prefetch(market.book, 1)
+            prefetch(market.rules, 2)
+            prefetch(market.page, 1)
+
+    def fetch_sides(self) -> None:
+        """Ask for both sides of the book."""
+        market = self.state.market(self.market)
+        if market is not None:
+            prefetch(market.book.bids, 2)
+            prefetch(market.book.asks, 2)
+
+    def fetch_page_list(self) -> None:
+        """Ask for the list of pages on a new order's side, and the mask of the occupied ones."""
+        market = self.state.market(self.market) if self.is_new else None
+        if market is not None:
+            self.side = market.book.side(self.is_bid)
+            prefetch(self.side.pages, 1)
+            prefetch_word(self.side.words, 0)
+
+    def fetch_page_slot(self) -> None:
+        """Ask for that list's reference to the page with the order's price."""
+        if self.is_new:
+            prefetch_slot(self.side.pages, self.book_price // SPAN)
 
     def fetch_tables(self) -> None:
         """Ask for the account's tables."""
@@ -82,7 +130,7 @@ class Upcoming:
         if self.is_new:
             prefetch(self.account.recent_positions, 1)
             market = self.state.market(self.market)
-            if market is not None and 0 < self.book_price < PRICE_SCALE:
+            if market is not None and self.book_price != 0:
                 self.side = market.book.side(self.is_bid)
                 prefetch_item(self.side.pages, self.book_price // SPAN, 1)
             else:
@@ -148,10 +196,50 @@ class Upcoming:
                     prefetch(position.last_bid, 2)
                 else:
                     prefetch(position.last_ask, 2)
-        elif self.order_id != 0:
-            _fetch_links(self.state.orders.get(self.order_id))
+            return
+        if self.order_id != 0:
+            self.old_order = self.state.orders.get(self.order_id)
         elif 0 <= self.slot < len(self.account.orders_by_client.orders):
-            _fetch_links(self.account.orders_by_client.orders[self.slot])
+            self.old_order = self.account.orders_by_client.orders[self.slot]
+        _fetch_links(self.old_order)
+
+    def fetch_snapshot_pages(self) -> None:
+        """Ask for what marks an old order and its position as changed."""
+        order = self.old_order
+        if order is not None:
+            prefetch(order.position.page, 2)
+            _fetch_lists(order.page)
+
+    def fetch_snapshot_lists(self) -> None:
+        """Ask for the order's slot, and for the position's lists if a snapshot has frozen them."""
+        order = self.old_order
+        if order is not None:
+            _fetch_slots(order.page, order.id)
+            page = order.position.page
+            if isinstance(page, RecordPage) and page.old_records is not None:
+                _fetch_lists(page)
+
+    def fetch_snapshot_slots(self) -> None:
+        """Ask for the position's slots in those lists."""
+        order = self.old_order
+        if order is not None:
+            page = order.position.page
+            if isinstance(page, RecordPage) and page.old_records is not None:
+                _fetch_slots(page, order.position.number)
+
+
+def _fetch_lists(page: RecordPage | None) -> None:
+    if page is not None:
+        prefetch(page.records, 1)
+        prefetch(page.old_records, 1)
+
+
+def _fetch_slots(page: RecordPage | None, number: i64) -> None:
+    if page is not None:
+        prefetch_slot(page.records, number & PAGE_MASK)
+        old_records = page.old_records
+        if old_records is not None:
+            prefetch_slot(old_records, number & PAGE_MASK)
 
 
 def _fetch_links(order: Order | None) -> None:
@@ -163,40 +251,56 @@ def _fetch_links(order: Order | None) -> None:
         prefetch(order.behind, 2)
         prefetch(order.older, 2)
         prefetch(order.newer, 2)
-        prefetch(order.older_of_key, 2)
-        prefetch(order.newer_of_key, 2)
+        prefetch(order.older_of_key, 3)
+        prefetch(order.newer_of_key, 3)
 
 
 class LookAhead:
-    """Stays `STEPS` commands ahead of the one that runs."""
+    """Stays as many commands ahead of the one that runs as there are steps."""
 
     def __init__(self, state: State) -> None:
         """Look into `state`."""
         self.is_on: bool = can_prefetch()
+        self.state: Final[State] = state
+        self.large_orders: i64 = LARGE_ORDERS
+        self.is_large: bool = False
         self.offset: i64 = 0
         self.count: i64 = 0
-        self.ring: Final[list[Upcoming]] = [Upcoming(state) for _ in range(8)]
+        self.ring: Final[list[Upcoming]] = [Upcoming(state) for _ in range(16)]
 
     def begin(self, group: bytes, offset: i64, end: i64) -> bool:
         """Start with the records at `offset`; return whether to `advance` before each of them."""
         if not self.is_on or end - offset < LEAST_BYTES:
             return False
         self.offset = offset
-        for _ in range(STEPS):
+        self.is_large = self.state.orders.table.count >= self.large_orders
+        for _ in range(EARLY_STEPS + STEPS + LATE_STEPS if self.is_large else STEPS):
             self.advance(group, end)
         return True
 
     def advance(self, group: bytes, end: i64) -> None:
         """Read one more record, and take the next step for each of those before it."""
-        newest = (self.count + 1) & 7
+        ring = self.ring
+        newest = (self.count + 1) & 15
         self.count = newest
         frame = self.offset + layout.RECORD_FRAME
-        self.ring[(newest - 5) & 7].fetch_neighbours()
-        self.ring[(newest - 4) & 7].fetch_order()
-        self.ring[(newest - 3) & 7].fetch_references()
-        self.ring[(newest - 2) & 7].fetch_slots()
-        self.ring[(newest - 1) & 7].fetch_tables()
+        first = newest - EARLY_STEPS if self.is_large else newest
+        ring[(first - 5) & 15].fetch_neighbours()
+        ring[(first - 4) & 15].fetch_order()
+        ring[(first - 3) & 15].fetch_references()
+        ring[(first - 2) & 15].fetch_slots()
+        ring[(first - 1) & 15].fetch_tables()
         if frame + layout.CANCEL_SIZE <= end:
             word = read_i64_le(group, frame)
             self.offset = frame + (word & 0xFFFFFFFF)
-            self.ring[newest].read(group, frame, (word >> 32) & 0xFFFF)
+            ring[newest].read(group, frame, (word >> 32) & 0xFFFF)
+        ring[first & 15].fetch_account()
+        if self.is_large:
+            ring[newest].fetch_market()
+            ring[(newest - 1) & 15].fetch_book()
+            ring[(newest - 2) & 15].fetch_sides()
+            ring[(newest - 3) & 15].fetch_page_list()
+            ring[(newest - 4) & 15].fetch_page_slot()
+            ring[(first - 6) & 15].fetch_snapshot_pages()
+            ring[(first - 7) & 15].fetch_snapshot_lists()
+            ring[(first - 8) & 15].fetch_snapshot_slots()

@@ -35,7 +35,7 @@ def tiny_orders_left(state: State, account: Account, market: i64, is_bid: bool) 
 
 
 def _count(account: Account, market: i64, is_bid: bool) -> i64:
-    position = account.positions.get(market)
+    position = account.find_position(market)
     if position is None:
         return 0
     return i64(position.tiny_bids if is_bid else position.tiny_asks)

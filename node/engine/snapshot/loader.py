@@ -27,6 +27,7 @@ from quorumbook.node.engine.records.pages import CLEAN
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.timer import DEAD_MANS_SWITCH, Timer
 from quorumbook.node.engine.snapshot.format import RECORD_SIZES, NewerRulesError, SnapshotError
+from quorumbook.node.engine.snapshot.load_ahead import BATCH, LoadAhead
 from quorumbook.node.engine.snapshot.load_archive import load_archive
 from quorumbook.node.engine.snapshot.load_delays import load_arrival, load_delay, load_waiting_order
 from quorumbook.node.engine.snapshot.load_fees import Agreements
@@ -60,6 +61,7 @@ class Loader:
         self.state: State = state
         self.position_counts: list[int] = [0]
         self.sweep_count: i64 = 0
+        self.ahead: LoadAhead = LoadAhead(state)
         self.agreements: Agreements = Agreements(state)
         # Oldest first, and the number of the key that placed each, because keys are loaded later.
         self.resting: list[Order] = []
@@ -90,6 +92,8 @@ class Loader:
         if records.ARCHIVE <= kind <= records.ARCHIVED_MARKET:
             load_archive(self.state, kind, number, value)
             return
+        if kind == records.ORDER:
+            self.ahead.fetch_owners(value)
         offset: i64 = 0
         while offset < len(value):
             self.load_record(kind, value, offset)
@@ -295,7 +299,7 @@ class Loader:
     def read_order(self, value: bytes, offset: i64) -> Order:
         """Return the order in a record, without its key, group and fee schedule."""
         account, market = self.owner(value, offset + records.ORDER_ACCOUNT)
-        position = account.positions.get(market.number)
+        position = account.find_position(market.number)
         if position is None:
             raise SnapshotError("an order's position is missing")
         if not MIN_PRICE <= i32_at(value, offset + records.ORDER_PRICE) <= MAX_PRICE:
@@ -410,11 +414,14 @@ class Loader:
         places: list[int] = []
         if self.is_requeued:
             places = sorted(range(len(resting)), key=lambda place: resting[place].priority)
+        queue = [resting[place] for place in places] if self.is_requeued else resting
         counted = True
         number: i64 = 0
         while number < len(resting):
+            if number % BATCH == 0:
+                self.ahead.fetch_levels(queue[number : number + BATCH])
             place = places[number] if self.is_requeued else number
-            order = resting[place]
+            order = queue[number]
             self.agreements.agree(order, place)
             counted = seat_order(self.state, order, self.key_numbers[place]) and counted
             order.position.market.book.rest(order)

@@ -11,7 +11,8 @@ from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import RECENT_IDS_PER_ACCOUNT
 from quorumbook.node.engine.records import pages
-from quorumbook.node.engine.venue import Venue
+from quorumbook.node.engine.snapshot import load_ahead
+from quorumbook.node.engine.venue import Venue, restore
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_session_open
 from tests.support.commands.frames import records_of
@@ -68,6 +69,7 @@ def test_replies_and_events_are_the_same_without_it(recent_ids: int) -> None:
     session = plain.session(1)
     assert session is not None
     for index in range(2, 1_000 if build_form() == "compiled" else 30):
+        looking.look_ahead.large_orders = random.choice((0, 10**9))
         group = random_group(random, session.next_sequence)
         looking.apply(index, group)
         plain.apply(index, group)
@@ -91,6 +93,27 @@ def test_snapshot_is_the_same_without_it(monkeypatch: pytest.MonkeyPatch) -> Non
     plain = saved_pages()
     monkeypatch.setattr(pages, "can_prefetch", lambda: True)
     assert saved_pages() == plain
+
+
+def test_frozen_and_loaded_states_go_on_alike(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(load_ahead, "can_prefetch", lambda: True)
+    random, venue = Random(3), opened(8)
+    venue.look_ahead.is_on, venue.look_ahead.large_orders = True, 0
+    session = venue.session(1)
+    assert session is not None
+    groups = {}
+    for index in range(2, 24):
+        if index == 12:
+            checkpoint = venue.freeze()
+        groups[index] = random_group(random, session.next_sequence)
+        venue.apply(index, groups[index])
+    assert checkpoint.step(10_000)
+
+    loaded = restore(venue.genesis, sorted(one for one in checkpoint.changes if one[1]))
+    assert loaded.state.orders.table.count > 0
+    for index in range(12, 24):
+        loaded.apply(index, groups[index])
+    assert loaded.digest == venue.digest
 
 
 def test_only_the_compiled_form_looks_ahead() -> None:

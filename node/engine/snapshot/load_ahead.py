@@ -1,0 +1,86 @@
+"""Prefetches the records that the next orders of a snapshot will need. It changes no state.
+
+Loading an order mostly waits for memory, like placing one. So the steps of `Upcoming` run here too,
+each for a whole page of orders before the next step begins.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from librt.strings import read_i64_le
+from mypy_extensions import i64
+
+from quorumbook.node.domain import records
+from quorumbook.node.engine.look_ahead import Upcoming
+from quorumbook.node.engine.prefetch import can_prefetch, prefetch
+from quorumbook.node.engine.records.fields import i32_at
+from quorumbook.node.engine.records.order import Order
+from quorumbook.node.engine.state.state import State
+
+BATCH: Final = 64
+"""Orders that are prefetched together."""
+
+
+class LoadAhead:
+    """Prefetches for the two passes of the loader over all orders."""
+
+    def __init__(self, state: State) -> None:
+        """Look into the state that is being loaded."""
+        self.batch: Final[list[Upcoming]] = [Upcoming(state) for _ in range(BATCH)]
+        self.is_on: bool = can_prefetch()
+
+    def fetch_owners(self, page: bytes) -> None:
+        """Ask for the accounts and positions of the ORDER records in a page."""
+        batch = self.batch[: len(page) // records.ORDER_SIZE if self.is_on else 0]
+        offset: i64 = 0
+        for one in batch:
+            one.is_new = True
+            one.book_price = 0
+            one.account_number = i32_at(page, offset + records.ORDER_ACCOUNT)
+            one.market = i32_at(page, offset + records.ORDER_MARKET)
+            one.client_order_id = read_i64_le(page, offset + records.ORDER_CLIENT_ORDER_ID)
+            one.fetch_market()
+            offset += records.ORDER_SIZE
+        for one in batch:
+            one.fetch_account()
+            one.fetch_book()
+        for one in batch:
+            one.fetch_tables()
+        for one in batch:
+            one.fetch_slots()
+        for one in batch:
+            one.fetch_references()
+
+    def fetch_levels(self, orders: list[Order]) -> None:
+        """Ask for the price levels that up to `BATCH` loaded orders are about to join."""
+        batch = self.batch[: len(orders) if self.is_on else 0]
+        for order in orders:
+            prefetch(order.position, 4)
+            prefetch(order.account, 3)
+        for order in orders:
+            prefetch(order.position.market, 6)
+        for place, one in enumerate(batch):
+            order = orders[place]
+            one.account_number = 0
+            one.is_new = True
+            one.market = order.position.market.number
+            one.is_bid = order.is_bid
+            one.book_price = order.book_price
+            one.fetch_book()
+        for one in batch:
+            one.fetch_sides()
+        for one in batch:
+            one.fetch_page_list()
+        for one in batch:
+            one.fetch_page_slot()
+        for one in batch:
+            one.fetch_tables()
+        for one in batch:
+            one.fetch_slots()
+        for one in batch:
+            one.fetch_references()
+        for one in batch:
+            one.fetch_order()
+        for one in batch:
+            one.fetch_neighbours()
