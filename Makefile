@@ -193,7 +193,7 @@ $(VENV)/.tools: $(LOCKS)/build.txt | $(BIN)/pip
 	@touch $@
 
 # Old compiled modules would hide edited sources, so they go first. Packages install while the core compiles.
-$(VENV)/.installed: pyproject.toml setup.py node/_compiler_hints.py node/_prefetch.h $(COMPILED) $(LOCKS)/run.txt $(VENV)/.tools
+$(VENV)/.installed: pyproject.toml setup.py node/_compiler_hints.py $(wildcard node/*.[ch]) $(COMPILED) $(LOCKS)/run.txt $(VENV)/.tools
 	@rm -rf build ./quorumbook*__mypyc*.so && find node -name '*.so' -delete
 	@echo "quorumbook: installing packages and compiling the engine"
 	@{ $(INSTALL) -r $(LOCKS)/run.txt && echo "quorumbook: packages installed"; } & packages=$$!; \

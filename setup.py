@@ -23,7 +23,7 @@ OPTIMISATION = os.environ.get("MYPYC_OPT_LEVEL", "3")  # 0 spares the C compiler
 HOT_PATH = re.compile(
     r"___domain___|___protocol___(framing|reply_runs|event_routes|stream)\.|___engine___"
     r"(venue\.|dispatcher|orders|matching|risk|state|events|records|timers|accounts___(sess|agent)"
-    r"|accounts___accounts|authority___signed_writes|look_ahead)"
+    r"|accounts___accounts|authority___signed_writes|look_ahead|snapshot___load_ahead)"
 )
 """The C files that every order passes. They form one unit, so that the compiler can inline."""
 NOT_OPTIMISED = '__attribute__((optimize("O0"), noinline))'
@@ -100,7 +100,8 @@ def extensions() -> list[Extension]:
     declared = hints["declarations"](Path("build/__native_internal_quorumbook.h").read_text())
     core.sources = [write_unit(core, "hot", hot, declared), write_unit(core, "cold", cold)]
     consensus.sources = [write_unit(consensus, "cold", consensus.sources)]
-    made = [core, consensus, *stubs]
+    huge_pages = Extension("quorumbook.node._huge_pages", ["quorumbook/node/_huge_pages.c"])
+    made = [core, consensus, huge_pages, *stubs]
     for extension in made:
         # Only PyInit_* is exported, so calls within a library and to the interpreter are direct.
         flags = ("-fvisibility=hidden", "-fno-plt", "-fno-semantic-interposition")
@@ -189,9 +190,9 @@ class OptionalBuild(build_ext):
             self.extensions = []
 
     def build_extensions(self) -> None:
-        """Build both libraries in parallel, and the stubs that load their modules."""
+        """Build the three libraries in parallel, and the stubs that load their modules."""
         self.compiler.compile = partial(compile_in_parallel, self.compiler.compile)
-        libraries, stubs = self.extensions[:2], self.extensions[2:]
+        libraries, stubs = self.extensions[:3], self.extensions[3:]
         with ThreadPoolExecutor() as pool:
             builds = [pool.submit(self.build_extension, library) for library in libraries]
             while stubs:

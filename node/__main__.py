@@ -29,6 +29,7 @@ from quorumbook.config import ConfigError, NodeConfig, load_node
 from quorumbook.node.consensus.errors import ConsensusError
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.folder_owner import FolderOwner, other_owner
+from quorumbook.node.huge_pages import use_huge_pages
 from quorumbook.node.machine import EXIT_FAILED
 from quorumbook.node.passing_errors import EXIT_TRY_AGAIN, WaitLimitError, is_passing
 from quorumbook.node.protocol.signature_cases import misjudged_cases
@@ -74,6 +75,7 @@ def main(arguments: list[str] | None = None) -> int:
         return EXIT_FAILED
     if owner := other_owner(DataDirectory(Path(config.data)).lock_file):
         return _run_as(owner, given.config, recover=given.recover)
+    use_huge_pages()
     start_watchdog()
     signal.signal(signal.SIGTERM, _end_while_loading)
     signal.signal(signal.SIGINT, _end_while_loading)

@@ -124,6 +124,8 @@ RestartPreventExitStatus=2 70
 RestartSec=2s
 TimeoutStopSec=1min
 LimitNOFILE=65536
+# Transparent huge pages make a node with a large state faster.
+Environment=GLIBC_TUNABLES=glibc.malloc.hugetlb=1
 MemorySwapMax=0
 OOMScoreAdjust=-900
 # The node goes on if the kernel kills the child process that writes a snapshot.

@@ -29,6 +29,7 @@ from quorumbook.cluster.local.status import (
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.node.folder_owner import acting_as
+from quorumbook.node.huge_pages import huge_page_variables
 from quorumbook.node.tls.files import FOLDER
 from quorumbook.node.watchdog import ALIVE_FILE, ALIVE_VARIABLE
 
@@ -266,7 +267,7 @@ def spawn_node(
             stdin=subprocess.DEVNULL,
             stdout=errors,
             stderr=errors,
-            env={**program.variables(), ALIVE_VARIABLE: str(report)},
+            env={**huge_page_variables(), **program.variables(), ALIVE_VARIABLE: str(report)},
             start_new_session=True,
         )
         _children.append((deployment.root, number, process))
