@@ -23,6 +23,7 @@ COMPILED = (
     *("raft.peer_progress", "raft.peer_rules", "raft.raft_guard", "raft.read_index"),
     *("raft.send_window", "raft.spare_followers", "raft.voters"),
     *("backpressure", "read_barriers", "replica", "replica_stats", "replica_status"),
+    "tick_schedule",
 )
 """Modules that each order passes, without those whose classes inherit from interpreted ones."""
 

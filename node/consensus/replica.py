@@ -45,6 +45,7 @@ from quorumbook.node.consensus.replica_status import ReplicaStatus
 from quorumbook.node.consensus.snapshot_port import FileSnapshots, SnapshotSource
 from quorumbook.node.consensus.starvation import Starvation
 from quorumbook.node.consensus.state_age import StateAge
+from quorumbook.node.consensus.tick_schedule import TickSchedule
 from quorumbook.node.environment import Environment
 from quorumbook.node.membership.member_list import Address, Membership
 from quorumbook.node.membership.requests import VOTER_COUNTS, MemberRequest
@@ -173,6 +174,7 @@ class Replica(ReplicaStatus):
         self._backlog: ApplyBacklog | None = None
         self.backpressure = Backpressure(self._core, self.guard.voters, timing)
         self._state_age = StateAge()
+        self._ticks = TickSchedule(self.guard, timing)
         self._starvation = self._open_starvation()
 
     def _open_starvation(self) -> Starvation | None:
@@ -302,13 +304,13 @@ class Replica(ReplicaStatus):
         self._fail(error)
 
     def _on_timer(self) -> None:
-        assert self._loop is not None
-        self._timer = self._loop.call_later(self._timing.heartbeat / 2, self._on_timer)
         try:
+            now = self._now()
+            if self._ticks.is_late(now):
+                self.guard.election.record_own_stall()
             for peer in self._transport.still_arriving():
                 self.guard.receive_part(peer)
             self.guard.heartbeat()
-            now = self._surroundings.monotonic()
             self._update_backpressure(now)
             self._update_state_age(now)
             if self._starvation is not None:
@@ -318,9 +320,17 @@ class Replica(ReplicaStatus):
                 self.journal.cover()
                 self._clock_watch.check()
                 self._members.record_settings(self._core.commit_index)
+            self._set_timer(now)
         except BaseException as error:  # noqa: BLE001 - fail-stop.
             self._fail(error)
         self.schedule_pass()
+
+    def _set_timer(self, now: float) -> None:
+        assert self._loop is not None
+        interval = self._ticks.next_interval(now)
+        self._timer = self._loop.call_later(interval, self._on_timer)
+        if self._starvation is not None:
+            self._starvation.interval = interval
 
     def _update_backpressure(self, now: float) -> None:
         must_be_in_time = self.guard.ahead_limit_ns != 0  # It is set once commands are signed.
@@ -545,6 +555,9 @@ class Replica(ReplicaStatus):
         """Handle a lost connection."""
         self.guard.election.record_lost_connection(peer)
         self.guard.disconnect(peer)
+        if self._ticks.is_idle and self._timer is not None and not self._stopping:
+            self._timer.cancel()  # An election may be due before the slow timer of an idle node.
+            self._set_timer(self._now())
         self.schedule_pass()
 
     def message_received(self, peer: int, message: Message) -> None:

@@ -55,7 +55,8 @@ class Starvation:
         self._processor_ns = processor_ns
         self._queued_ns = queued_ns
         self._queued_before_ns = queued_ns()
-        self._interval = interval
+        self.interval = interval
+        """The time after which the next call of `tick` is expected."""
         self._is_behind = is_behind
         self._last_tick: tuple[float, int] | None = None
         self._elapsed = self._stalled = 0.0
@@ -71,7 +72,7 @@ class Starvation:
             return
         elapsed, used = now - last[0], (used_ns - last[1]) / 1e9
         self._elapsed += elapsed
-        self._stalled += max(0.0, elapsed - self._interval - used - _TIMER_ERROR_SECONDS)
+        self._stalled += max(0.0, elapsed - self.interval - used - _TIMER_ERROR_SECONDS)
         if self._elapsed < 1:
             return
         before_ns, self._queued_before_ns = self._queued_before_ns, self._queued_ns()

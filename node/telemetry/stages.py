@@ -17,6 +17,9 @@ and the total.
 """
 
 _MARKS_MAX: Final = 4_096
+_USUAL_SLOWDOWN: Final = 2
+_SLOWDOWN_MAX: Final = 16
+_GROUPS_AVERAGED: Final = 16
 _SMALL_BYTES: Final = 4_096
 """Up to this size, groups are never reduced. Their processor time is not worth a system call."""
 
@@ -37,10 +40,12 @@ class StageClock:
     ) -> None:
         """Start with nothing proposed; `now_ns` is the monotonic clock.
 
-        With `processor_ns`, waiting for a core does not make a group the slowest.
+        With `processor_ns`, waiting for a core makes a group the slowest only if that is the rule.
         """
         self._processor_ns = processor_ns
         self._used_ns = 0
+        self._slowdown = 1.0
+        """A moving average of the elapsed time of large groups, over their processor time."""
         self.least_quorum_ns = 1 << 40
         """About the shortest time from a proposal to its commit, of the last hundred groups."""
         self._now_ns = now_ns
@@ -92,9 +97,19 @@ class StageClock:
         took_ns = self._applied - self._began
         self.histograms["apply"].observe(took_ns)
         if self._processor_ns is not None:
-            took_ns = self._processor_ns() - self._used_ns if self._size > _SMALL_BYTES else 0
+            is_large = self._size > _SMALL_BYTES
+            took_ns = self._cost(self._processor_ns() - self._used_ns, took_ns) if is_large else 0
         if took_ns > self._slowest[0]:
             self._slowest = took_ns, self._size
+
+    def _cost(self, used_ns: int, elapsed_ns: int) -> int:
+        """Return a group's processor time, scaled up if this node gets less than half a core.
+
+        With a fifth of a core, 40 ms of work keep a leader silent for long enough to be deposed.
+        """
+        slowdown = min(_SLOWDOWN_MAX, elapsed_ns / max(1, used_ns))
+        self._slowdown += (slowdown - self._slowdown) / _GROUPS_AVERAGED
+        return int(used_ns * max(1.0, self._slowdown / _USUAL_SLOWDOWN))
 
     def times(self) -> GroupTimes | None:
         """Return the times of the group just applied; None if another node proposed it."""

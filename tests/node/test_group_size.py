@@ -52,6 +52,17 @@ def test_waiting_for_a_core_reduces_nothing(leader: Leader) -> None:
     assert leader.after(FULL, 10, waited_ms=500) == FULL
 
 
+def test_groups_stay_short_while_the_leader_gets_a_sixth_of_a_core(leader: Leader) -> None:
+    size, elapsed_ms = FULL, []
+    for _ in range(100):
+        used_ms = 40 * size // FULL
+        elapsed_ms.append(6 * used_ms)
+        size = leader.after(size, used_ms, waited_ms=5 * used_ms)
+
+    assert elapsed_ms[0] == 240
+    assert max(elapsed_ms[30:]) <= 100
+
+
 def test_size_is_back_a_second_after_one_slow_group(leader: Leader) -> None:
     sizes = [leader.after(FULL, 200), *(leader.after(5_000, 1, 249) for _ in range(4))]
     assert sizes == [25_600, 51_200, 102_400, 204_800, FULL]

@@ -6,6 +6,7 @@ Practice", 2014.
 
 from collections.abc import Callable
 from random import Random
+from typing import Final
 
 from quorumbook.node.consensus.peers.outbound import Outbound
 from quorumbook.node.consensus.peers.peer_messages import (
@@ -21,6 +22,8 @@ from quorumbook.node.consensus.raft.peer_progress import NEVER, Progress
 from quorumbook.node.consensus.raft.raft_core import CANDIDATE, RaftCore
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.consensus.raft.voters import Voters
+
+_EXCUSED_HEARTBEATS: Final = 3
 
 
 class Election:
@@ -72,6 +75,9 @@ class Election:
         self._defer_until = now() + timing.wrong_clock_delay
         self.transferring_to: int | None = None
         self._transfer_until = NEVER
+        self._excused_until = NEVER
+        """Until when silence is blamed on this node's own stall."""
+        self._may_excuse = False
         self.campaigns = 0
         self._patience = 0.0
         """Time without a leader before an election; another random time after each attempt."""
@@ -104,12 +110,24 @@ class Election:
 
     def _postpone(self, now: float) -> None:
         self._contact_at = now
+        self._may_excuse = True
         self._defer_until = now + self._timing.wrong_clock_delay
         self._pre_term = 0
         self.deadline = now + self._patience + self._grace(self._slow_until, now)
 
     def _grace(self, slow_until: float, now: float) -> float:
         return self._timing.slow_link_grace if now < slow_until else 0.0
+
+    def record_own_stall(self) -> None:
+        """Give the peers time to be heard, because this node's event loop has not run for a while.
+
+        Timers run before sockets are read. So a stalled follower has not seen the heartbeats that
+        wait for it, and a stalled leader has not sent any that could be answered. Only one stall
+        counts until the peers are heard again, so that a node which stalls often still acts.
+        """
+        if self._may_excuse:
+            self._may_excuse = False
+            self._excused_until = self._now() + _EXCUSED_HEARTBEATS * self._timing.heartbeat
 
     def record_lost_connection(self, peer: int) -> None:
         """Count a leader whose connection has closed as silent already: its process may have ended.
@@ -136,7 +154,7 @@ class Election:
             self._wait()
             self._contact_at = now
             self._check_quorum(now)
-        elif now >= self.deadline:
+        elif now >= max(self.deadline, self._excused_until):
             self._wait()
             if self._core.state == CANDIDATE:
                 self._core.step_down()  # Votes that arrive later than this no longer count.
@@ -187,8 +205,11 @@ class Election:
             if one.last_answer_at + self._grace(one.slow_until, now) > least
         ]
         if not self._voters.is_majority(heard):
-            self._core.step_down()
-        elif self.transferring_to is not None:
+            if now >= self._excused_until:
+                self._core.step_down()
+            return
+        self._may_excuse = True
+        if self.transferring_to is not None:
             self._continue_transfer(now)
         elif now >= self._defer_until and self.is_second_choice():
             # Clients are not served meanwhile.
