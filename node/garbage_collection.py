@@ -12,6 +12,8 @@ from typing import Final
 COMMANDS_A_COLLECTION: Final = 1_000
 """Python's own trigger counts only growth. While new orders replace old ones, it would let the
 whole book become young, and then scan it at once."""
+COMMANDS_NEVER_SCANNED: Final = 64
+"""A collection before an entry of this size costs less than scanning its orders afterwards."""
 _YOUNG_OBJECTS: Final = 50_000
 _YOUNG_COLLECTIONS: Final = 1
 _NEVER_FULL: Final = 1_000_000_000

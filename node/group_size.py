@@ -12,8 +12,8 @@ SHORT_NS: Final = 20_000_000
 DOUBLING_NS: Final = 250_000_000
 """A reduced size doubles this often, unless groups exceed their target time."""
 LEAST_BYTES: Final = 4_096
-SNAPSHOT_BYTES: Final = 16_384
-"""The size just after a large snapshot has begun, when each command may have to copy pages."""
+SNAPSHOT_BYTES: Final = 49_152
+"""The size just after a large snapshot has begun, when each command may have to copy records."""
 MANY_PAGES: Final = 2_000
 """To copy fewer takes about `LONG_NS` at most."""
 

@@ -17,7 +17,7 @@ from quorumbook.node.domain.groups import GROUP_COUNT, GROUP_STAMP
 from quorumbook.node.engine.snapshot.checkpoint import Checkpoint
 from quorumbook.node.engine.snapshot.interval import checkpoint_interval
 from quorumbook.node.engine.venue import Venue
-from quorumbook.node.garbage_collection import COMMANDS_A_COLLECTION
+from quorumbook.node.garbage_collection import COMMANDS_A_COLLECTION, COMMANDS_NEVER_SCANNED
 from quorumbook.node.storage.checkpointer import Checkpointer
 from quorumbook.node.storage.errors import NewerVersionError
 from quorumbook.node.storage.event_journal import EventJournal
@@ -109,7 +109,7 @@ class Machine:
         if self.before_entry is not None:
             self.before_entry(venue, group)
         self._uncollected_commands += count
-        if self._uncollected_commands < COMMANDS_A_COLLECTION:
+        if self._uncollected_commands < COMMANDS_A_COLLECTION and count < COMMANDS_NEVER_SCANNED:
             venue.apply(index, group)
         else:
             self._uncollected_commands = 0

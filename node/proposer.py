@@ -14,10 +14,17 @@ from quorumbook.node.machine import Machine
 
 FEW_COMMANDS: Final = 64
 """Fewer than these wait for the commit of the group before them, between near nodes."""
+MANY_COMMANDS: Final = 1_024
+"""Under heavy load, fewer than these wait for that commit, however distant the nodes are."""
+HEAVY_LOAD_COMMANDS: Final = 1_000
+LOAD_WINDOW_NS: Final = 100_000_000
+"""The load is heavy above so many commands in this time, which is 10,000 a second."""
 NEAR_NS: Final = 2_000_000
 """Nodes are near if they can commit a group in this time."""
 WAIT_NS: Final = 10_000_000
 """After this time that commit is late, and the next command or heartbeat ends the wait."""
+HEAVY_LOAD_WAIT_NS: Final = 20_000_000
+"""The same under heavy load."""
 
 LONG_NS: Final = group_size.LONG_NS
 SHORT_NS: Final = group_size.SHORT_NS
@@ -46,6 +53,8 @@ class Proposer:
         self._machine = machine
         self._waiting_since_ns = 0
         self._proposed_ns = 0
+        self._recent_commands = 0
+        """A moving sum of the proposed commands, over about `LOAD_WINDOW_NS`."""
         self._size = group_size.GroupSize(machine, now_ns)
 
     def note_waiting(self) -> None:
@@ -65,7 +74,9 @@ class Proposer:
                 return None
             taken = [], 0
         stamp_ns = self.stamp()
-        self._proposed_ns = self._now_ns()
+        before_ns, self._proposed_ns = self._proposed_ns, self._now_ns()
+        kept_ns = max(0, LOAD_WINDOW_NS - (self._proposed_ns - before_ns))
+        self._recent_commands = self._recent_commands * kept_ns // LOAD_WINDOW_NS + taken[1]
         self._machine.stages.proposed(stamp_ns, since or self._proposed_ns)
         venue = self._machine.venue
         return build_group(
@@ -77,19 +88,24 @@ class Proposer:
         if self.is_closed:
             return False
         if (waiting := self.waiting()) > 0:
-            return waiting >= FEW_COMMANDS or not self._commit_is_near()
+            return not self._should_wait(waiting)
         self._waiting_since_ns = 0  # Commands are dropped when the leadership is lost.
         return self._time_has_work() and not self.in_flight()
 
-    def _commit_is_near(self) -> bool:
-        """Return whether a group in flight should be committed in a moment.
+    def _should_wait(self, waiting: int) -> bool:
+        """Return whether the waiting commands should wait for the commit of a group in flight.
 
-        Each group costs the nodes as much as a hundred commands. So a few commands wait for that
-        commit, and then share one group. Between distant nodes, they do not wait.
+        Each group costs the nodes as much as a hundred commands, so commands that arrive during a
+        commit share the next group. Under light load they wait only between near nodes. Under heavy
+        load a slow commit says nothing about distance, and more groups would make it slower still.
         """
-        if not self.in_flight() or self._machine.stages.least_quorum_ns > NEAR_NS:
+        if not self.in_flight():
             return False
-        return self._now_ns() - self._proposed_ns < WAIT_NS
+        waited_ns = self._now_ns() - self._proposed_ns
+        if self._recent_commands >= HEAVY_LOAD_COMMANDS:
+            return waiting < MANY_COMMANDS and waited_ns < HEAVY_LOAD_WAIT_NS
+        is_near = self._machine.stages.least_quorum_ns <= NEAR_NS
+        return is_near and waiting < FEW_COMMANDS and waited_ns < WAIT_NS
 
     def _time_has_work(self) -> bool:
         venue = self._machine.venue
@@ -155,5 +171,5 @@ class LeadershipView:
     def request_proposal(self) -> None:
         """Note that commands wait."""
         self._proposer.note_waiting()
-        if self.replica is not None:
+        if self.replica is not None and self._proposer.has_group():
             self.replica.schedule_pass()

@@ -237,8 +237,10 @@ class Runtime:
 
     async def start(self) -> None:
         """Serve peers, clients and operators. Raises OSError if an address is in use."""
+        # `node.__main__` has turned the collector off to load. This comes before the first entry
+        # is replayed, whose collection would otherwise scan the whole loaded state.
+        collect_only_young_objects()
         await self._assembly.start()
-        collect_only_young_objects()  # `node.__main__` has turned the collector off to load.
         self._expiry.start()
         self._look_at_folder()
         if self._traces is not None:

@@ -341,6 +341,32 @@ def test_few_commands_wait_only_for_a_commit_that_is_near(
     assert proposer.has_group() == is_proposed
 
 
+@pytest.mark.parametrize(
+    ("per_second", "waiting", "later_ms", "is_proposed"),
+    [
+        (5_000, 100, 1, True),
+        (20_000, 100, 1, False),
+        (20_000, 1_024, 1, True),
+        (20_000, 1, 50, True),
+    ],
+)
+def test_commands_share_one_entry_in_flight_under_heavy_load(
+    venue: Venue, tmp_path: Path, per_second: int, waiting: int, later_ms: int, *, is_proposed: bool
+) -> None:
+    store, now = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH), [1]
+    proposer = Proposer(machine_of(venue, store)[0], lambda: now[0])
+    store.close()
+    proposer.take = lambda _most: ([], per_second // 200)
+    for _ in range(200):
+        now[0] += 5_000_000
+        proposer.take_group(1_000)
+
+    now[0] += later_ms * 1_000_000
+    proposer.waiting, proposer.in_flight = lambda: waiting, lambda: 1
+
+    assert proposer.has_group() == is_proposed
+
+
 def test_empty_entries_are_proposed_while_background_jobs_are_pending(
     venue: Venue, tmp_path: Path
 ) -> None:
