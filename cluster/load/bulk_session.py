@@ -5,9 +5,7 @@ a load generator adds: when each command left, or was due, and when its reply ca
 per command.
 """
 
-import asyncio
 from collections.abc import Sequence
-from contextlib import suppress
 from pathlib import Path
 from random import SystemRandom
 from time import perf_counter_ns
@@ -15,7 +13,7 @@ from typing import Final
 
 from nacl.signing import SigningKey
 
-from quorumbook.client.errors import SessionLostError
+from quorumbook.client.errors import ClientError, SessionLostError
 from quorumbook.client.queries import Queries
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
@@ -104,16 +102,13 @@ class BulkSession:
         if delivery.count == 0:
             return delivery
         self.delivery = delivery
-        pacing = asyncio.create_task(self._pace(delivery)) if rate else None
         try:
             self._fill()
+            if rate:
+                self._pace(delivery)
             await delivery.done
         finally:
             self.delivery = None
-            if pacing is not None:
-                pacing.cancel()
-                with suppress(asyncio.CancelledError):
-                    await pacing
         return delivery
 
     def _fill(self) -> None:
@@ -125,10 +120,16 @@ class BulkSession:
         if frames:
             self._session.send_frames(frames, delivery.sent - sent)
 
-    async def _pace(self, delivery: Delivery) -> None:
-        while delivery.sent < delivery.count:
-            await asyncio.sleep(_PACE_SECONDS)
+    def _pace(self, delivery: Delivery) -> None:
+        # A plain timer costs less than a sleeping task, and the nodes may share this machine.
+        if delivery.sent == delivery.count or delivery.done.done():
+            return
+        try:
             self._fill()
+        except ClientError as error:
+            delivery.fail(error)
+        else:
+            delivery.done.get_loop().call_later(_PACE_SECONDS, self._pace, delivery)
 
     def _take_replies(self, replies: bytes) -> None:
         delivery = self.delivery

@@ -13,6 +13,7 @@ import json
 import os
 import subprocess
 import sys
+import time
 from collections.abc import Callable, Coroutine, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from functools import cache
@@ -32,14 +33,16 @@ from quorumbook.cluster.local.side_processes import running
 from quorumbook.cluster.output.console import print_table
 from quorumbook.cluster.settlement.bound_vault import await_settled, bound_vault
 from quorumbook.node.domain.codes import Code
-from tests.benchmarks import web
+from tests.benchmarks import sustained, web
 from tests.benchmarks.builds import THIS, Build
 from tests.benchmarks.engine import LOG_COMMANDS, write_log
+from tests.benchmarks.process_usage import processor_seconds
 
 Figures = dict[str, float]
 Round = Callable[[], Figures]
 WebSend = Callable[[web.Stage, int, int], Coroutine[None, None, object]]
 STARTS: Final = 3
+IDLE_SECONDS: Final = 5
 PIPELINED_ROWS: Final = 150_000
 ORDINARY_ROWS: Final = 10_000
 WEB_ORDERS: Final = 6_400
@@ -222,7 +225,31 @@ def rest_for_websocket(build: Build) -> AbstractContextManager[Round]:
     return _web_orders(build, WEBSOCKET_FIGURE, web.send)
 
 
+@contextmanager
+def idle(build: Build) -> Iterator[Round]:
+    """Run `up --web` without any client, and count the processor time of all its processes."""
+    with build.cluster("--web") as deployment:
+        nodes = [deployment.running(member.number) or 0 for member in deployment.members]
+        folders = filter(Path.is_dir, deployment.root.iterdir())
+        everything = {*nodes, *filter(None, map(running, folders))}
+        parts = {"idle exchange": everything, "its nodes": nodes}
+
+        def used() -> Figures:
+            return {name: sum(map(processor_seconds, part)) for name, part in parts.items()}
+
+        def measure() -> Figures:
+            before = used()
+            time.sleep(IDLE_SECONDS)
+            return {
+                f"{name}, processor ms a second": (seconds - before[name]) / IDLE_SECONDS * 1e3
+                for name, seconds in used().items()
+            }
+
+        yield measure
+
+
 COMPARISONS: Final = {
+    "idle": Comparison(idle, 2),
     "engine": Comparison(engine, 18),
     "ordinary": Comparison(ordinary, 4),
     "sdk": Comparison(sdk, 40),
@@ -269,6 +296,9 @@ def print_ratios(ratios: Sequence[Ratio], other: str, this: str) -> None:
 
 def main(commit: str, names: Sequence[str]) -> None:
     """Compare, and print the ratios."""
+    if list(names) == ["sustained"]:  # Its rounds take minutes, so it interleaves them itself.
+        sustained.compare(Build.of(commit))
+        return
     if unknown := [name for name in names if name not in COMPARISONS]:
         sys.exit(f"no comparison is called {unknown[0]!r}; there are {', '.join(COMPARISONS)}")
     other, ratios = Build.of(commit), []

@@ -3,6 +3,8 @@
 Both run three replicas with default settings, and each has its own load generator. `ROUNDS=4` sets
 the pairs of rounds, and `CHART=file.svg` draws latency against load. The last line is everything as
 JSON. `QUICK=1` measures only pipelined and lone requests, and gives the peer four clients.
+`SUSTAINED=1` instead sends ten million requests to each, among 100,000 accounts. Quorumbook then
+holds a million open orders, as in `PART=sustained`.
 """
 
 import gc
@@ -23,13 +25,17 @@ from quorumbook.cluster.load.flow_generator import generate_flow
 from quorumbook.cluster.load.replaying import LoadOptions, ReplayResult, replay_flow
 from quorumbook.cluster.output.console import print_table
 from tests.benchmarks import tigerbeetle
+from tests.benchmarks.builds import THIS
 from tests.benchmarks.by_turns import Figures, Ratio, print_ratios, ratios_of, take_turns
+from tests.benchmarks.large_book import large_book, per_second
 from tests.benchmarks.latency_chart import Line, chart
 from tests.benchmarks.quiet_disk import await_quiet_disk
+from tests.benchmarks.restart import ACCOUNTS
 from tests.benchmarks.tigerbeetle import Replicas, replicas
 
 PIPELINED: Final = LOADS[1].pace
 PIPELINED_REQUESTS: Final = 400_000
+SUSTAINED_REQUESTS: Final = 10_000_000
 SINGLE_REQUESTS: Final = {1: 1_000, 32: 4_000, 256: 8_000}
 """By the number of clients that send one request at a time."""
 PEER_CLIENTS: Final = (1, 2, 4)
@@ -59,6 +65,9 @@ class Point(NamedTuple):
 
 def main(program: Path) -> None:
     """Compare, and print the ratios and the latencies."""
+    if os.environ.get("SUSTAINED"):
+        _sustained(program, int(os.environ.get("ROUNDS") or 2))
+        return
     rounds = max(2, int(os.environ.get("ROUNDS") or 6))
     flow = generate_flow(PIPELINED_REQUESTS)
     gc.freeze()  # A scan of the flow would stop the load generator, and count as latency.
@@ -79,6 +88,30 @@ def main(program: Path) -> None:
         Path(file).write_text(chart(_lines(points)))
     latencies = [one._asdict() for one in points]
     print(json.dumps({"ratios": [one._asdict() for one in ratios], "latencies": latencies}))
+
+
+def _sustained(program: Path, rounds: int) -> None:
+    """Measure new clusters of both in the order A B B A, and print the ratio of each pair."""
+
+    def theirs() -> int:
+        await_quiet_disk()
+        with replicas(program) as peer:
+            return peer.run(SUSTAINED_REQUESTS, PEER_CLIENTS[-1], accounts=ACCOUNTS).per_second
+
+    def ours() -> int:
+        with large_book(THIS) as book:
+            parts = book.encode(SUSTAINED_REQUESTS)
+            await_quiet_disk()
+            return per_second(book.send(parts))
+
+    pairs = []
+    for number in range(rounds):
+        rates = {side: side() for side in ((ours, theirs) if number % 2 else (theirs, ours))}
+        pairs.append((rates[theirs], rates[ours], round(rates[ours] / rates[theirs], 2)))
+        _say(f"round {number + 1} of {rounds}: {pairs[-1]}")
+    columns = ("TigerBeetle", "Quorumbook", "ratio")
+    print_table(f"requests a second, over {SUSTAINED_REQUESTS:,} requests", columns, pairs)
+    print(json.dumps({"sustained": [dict(zip(columns, one, strict=True)) for one in pairs]}))
 
 
 def _main_ratios(program: Path, flow: Flow, rounds: int) -> None:

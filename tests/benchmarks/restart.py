@@ -9,10 +9,9 @@ JSON.
 """
 
 import json
-import os
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
@@ -29,6 +28,7 @@ from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.output.console import print_table
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.protocol.command_frames import CommandFrames
+from tests.benchmarks.process_usage import memory_mib, processor_seconds
 
 ORDERS: Final = 1_000_000
 ACCOUNTS: Final = 100_000
@@ -74,8 +74,8 @@ def measure(orders: int = ORDERS, accounts: int = ACCOUNTS, markets: int = MARKE
             }
             fill_and_save(deployment, orders, accounts, markets)
             follower = await_leader(deployment).node % len(processes) + 1
-            before = _memory_mib(processes[follower], "VmRSS")
-            peak = _memory_mib(processes[follower], "VmHWM")
+            before = memory_mib(processes[follower], "VmRSS")
+            peak = memory_mib(processes[follower], "VmHWM")
             stop_nodes(deployment, [follower])
             began = time.monotonic()
             again = start_node(deployment, follower)
@@ -86,9 +86,9 @@ def measure(orders: int = ORDERS, accounts: int = ACCOUNTS, markets: int = MARKE
                 "markets": markets,
                 "memory_mib": before,
                 "memory_peak_mib": peak,
-                "memory_after_restart_mib": _memory_mib(again, "VmRSS"),
+                "memory_after_restart_mib": memory_mib(again, "VmRSS"),
                 "restart_seconds": round(seconds, 1),
-                "restart_cpu_seconds": round(_processor_seconds(again), 1),
+                "restart_cpu_seconds": round(processor_seconds(again), 1),
             }
         finally:
             stop_all(deployment)
@@ -98,8 +98,13 @@ def fill_and_save(deployment: Deployment, orders: int, accounts: int, markets: i
     """Rest orders in a running cluster, and wait until every node has saved them in a snapshot."""
     await_leader(deployment)
     uvloop.run(_fill(deployment, orders, accounts, markets))
+    save_snapshot(deployment)
+
+
+def save_snapshot(deployment: Deployment) -> None:
+    """Ask for a snapshot, and wait until every node has saved it."""
     index = await_leader(deployment).applied_index
-    uvloop.run(_take_snapshot(deployment))
+    uvloop.run(begin_snapshot(deployment))
     for member in deployment.members:
         _await_snapshot(deployment, member.number, index)
     time.sleep(SETTLE_SECONDS)
@@ -113,31 +118,51 @@ def resting_order(number: int, accounts: int, markets: int) -> tuple[int, int, i
     return number % accounts + 1, market, number * 13 % LEVELS + 1, intent
 
 
+async def open_markets(operator: BulkSession, markets: int) -> None:
+    """Create and open the first markets of an exchange."""
+
+    def create(out: CommandFrames, number: int) -> None:
+        if number % MARKETS_PER_EVENT == 1:
+            out.event_create(False, f"event {number}")
+        event = (number - 1) // MARKETS_PER_EVENT + 1
+        out.market_create(event, 1, 0, 0, f"market {number}")
+        out.lifecycle(commands.MARKET_OPEN, number, 0)
+
+    await _send(operator, markets, create)
+
+
+async def fund_accounts(operator: BulkSession, accounts: int) -> None:
+    """Open and credit the first accounts of an exchange without a vault."""
+
+    def fund(out: CommandFrames, number: int) -> None:
+        identity = number.to_bytes(32, "big")
+        out.account_open(terms.NET, identity[12:], identity)
+        out.deposit(number, DEPOSIT_MICRO_USDC, number)
+
+    await _send(operator, accounts, fund)
+
+
+async def rest_orders(
+    session: BulkSession, orders: int, accounts: Sequence[int], markets: int
+) -> None:
+    """Place the orders that `resting_order` describes, for the accounts with these numbers."""
+
+    def place(out: CommandFrames, number: int) -> None:
+        account, market, price, intent = resting_order(number, len(accounts), markets)
+        out.place(accounts[account - 1], market, number, price, intent, terms.GTC, LOTS)
+
+    await _send(session, orders, place)
+
+
 async def _fill(deployment: Deployment, orders: int, accounts: int, markets: int) -> None:
     async with operator_session(deployment) as operator:
-
-        def create(out: CommandFrames, number: int) -> None:
-            if number % MARKETS_PER_EVENT == 1:
-                out.event_create(False, f"event {number}")
-            event = (number - 1) // MARKETS_PER_EVENT + 1
-            out.market_create(event, 1, 0, 0, f"market {number}")
-            out.lifecycle(commands.MARKET_OPEN, number, 0)
-
-        def fund(out: CommandFrames, number: int) -> None:
-            identity = number.to_bytes(32, "big")
-            out.account_open(terms.NET, identity[12:], identity)
-            out.deposit(number, DEPOSIT_MICRO_USDC, number)
-
-        def place(out: CommandFrames, number: int) -> None:
-            account, market, price, intent = resting_order(number, accounts, markets)
-            out.place(account, market, number, price, intent, terms.GTC, LOTS)
-
-        await _send(operator, markets, create)
-        await _send(operator, accounts, fund)
-        await _send(operator, orders, place)
+        await open_markets(operator, markets)
+        await fund_accounts(operator, accounts)
+        await rest_orders(operator, orders, range(1, accounts + 1), markets)
 
 
-async def _take_snapshot(deployment: Deployment) -> None:
+async def begin_snapshot(deployment: Deployment) -> None:
+    """Ask for a snapshot, which also begins a new interval between snapshots."""
     async with operator_session(deployment) as operator:
         await execute(operator, lambda out: out.checkpoint())
 
@@ -159,17 +184,6 @@ async def _send(
                 write(out, number)
 
         await execute(operator, chunk)
-
-
-def _memory_mib(process: int, field: str) -> int:
-    status = Path(f"/proc/{process}/status").read_text(encoding="ascii")
-    return int(status.partition(f"{field}:")[2].split()[0]) >> 10
-
-
-def _processor_seconds(process: int) -> float:
-    """Return the processor time of a process and of the children that it has waited for."""
-    fields = Path(f"/proc/{process}/stat").read_text(encoding="ascii").rpartition(")")[2].split()
-    return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
 
 
 if __name__ == "__main__":

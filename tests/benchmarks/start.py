@@ -5,7 +5,6 @@ It adds up all processes until the command ends. Other built checkouts are measu
 
 import argparse
 import json
-import os
 import resource
 import subprocess
 from pathlib import Path
@@ -13,6 +12,7 @@ from statistics import median
 from tempfile import TemporaryDirectory
 
 from quorumbook.cluster.load.demonstration import free_base_port
+from tests.benchmarks.process_usage import processor_seconds
 from tests.support.paths import ROOT
 
 
@@ -25,7 +25,9 @@ def seconds_of_start(checkout: Path) -> dict[str, float]:
         before = _seconds_of_children()
         started = json.loads(subprocess.check_output([program, "up", *options, *data], cwd=folder))
         nodes = {f"node-{one['node']}": one["process"] for one in started["nodes"]}
-        found = {name: _seconds(one) for name, one in (nodes | started["programs"]).items()}
+        found = {
+            name: processor_seconds(one) for name, one in (nodes | started["programs"]).items()
+        }
         found["up"] = _seconds_of_children() - before
         subprocess.check_output([program, "down", *data])
     return found
@@ -34,12 +36,6 @@ def seconds_of_start(checkout: Path) -> dict[str, float]:
 def _seconds_of_children() -> float:
     used = resource.getrusage(resource.RUSAGE_CHILDREN)
     return used.ru_utime + used.ru_stime
-
-
-def _seconds(process: int) -> float:
-    """Return the user and system time of a process, and of its children that have ended."""
-    fields = Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()
-    return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
 
 
 def main() -> None:

@@ -1,105 +1,161 @@
-"""`make bench PART=sustained`: latency and pauses of a large exchange under a lasting load.
+"""`make bench PART=sustained`: capacity and latency of a large exchange under a lasting load.
 
-Three nodes hold 1,000,000 open orders of 100,000 accounts in 10,000 markets.
-Eight connections replace random orders, at half of the capacity that a first run finds. That goes
-on through three snapshots, with deletions of journal segments and event files. The settings are
-the defaults, but past events get an eighth of their room, so that it fills within the run.
+Three nodes hold 1,000,000 open orders of 100,000 accounts in 10,000 markets, and eight connections
+replace random ones. The steps are:
 
-`BUILD=COMMIT` measures that build instead, `RATE` sets the commands a second, and `SNAPSHOTS` the
-length of the run. Lengths are in intervals between snapshots, which differ between builds.
-The last line is everything as JSON.
+1. Capacity: as fast as possible, for whole intervals that each begin with a snapshot.
+2. Latency: half of that rate, through three snapshots and deletions of old files.
+3. Restart: a follower is killed just before the next snapshot, and must catch up.
+
+`RATE` sets the commands a second of step 2, and `SNAPSHOTS` its length. `BUILD=COMMIT` measures
+another build, and `KIND=real` a whole exchange with a vault and signed commands. `AGAINST=COMMIT`
+interleaves the steps of that build and this one. Both then get about the same number of commands,
+at half of the other build's capacity. The last line is everything as JSON.
 """
 
-import asyncio
 import gc
 import json
 import os
+import signal
 import sys
 import time
-from contextlib import AsyncExitStack
-from itertools import pairwise
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, chdir, contextmanager
+from itertools import pairwise, starmap
 from pathlib import Path
-from random import Random
 from typing import Final
 
 import uvloop
 
 from quorumbook.cluster.commands.bench import describe
-from quorumbook.cluster.load.benchmark import MANY_CONNECTIONS, machine
-from quorumbook.cluster.load.bulk_session import BulkSession
+from quorumbook.cluster.load.benchmark import machine
 from quorumbook.cluster.load.delivery import Delivery, latencies
-from quorumbook.cluster.load.flow_frames import FRAME_SIZE
-from quorumbook.cluster.load.flow_setup import SESSIONS_PER_KEY, grant_brokers
-from quorumbook.cluster.load.replaying import broker_keys, operator_session
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.processes import await_leader
+from quorumbook.cluster.local.processes import await_leader, await_stopped, signal_node, spawn_node
+from quorumbook.cluster.local.programs import Program
+from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.output.console import print_table
 from quorumbook.node.consensus.journal.journal_segment import segment_name
-from quorumbook.node.domain import terms
-from quorumbook.node.domain.commands import RECORD_FRAME
-from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.benchmarks.builds import THIS, Build
+from tests.benchmarks.large_book import LargeBook, large_book, per_second
 from tests.benchmarks.machine_pauses import watching_pauses
+from tests.benchmarks.process_usage import processor_seconds, watching_memory
 from tests.benchmarks.quiet_disk import await_quiet_disk
-from tests.benchmarks.restart import ACCOUNTS, LOTS, MARKETS, ORDERS, fill_and_save, resting_order
+from tests.benchmarks.restart import begin_snapshot
 
-CAPACITY_INTERVALS: Final = 5 / 3
-"""The run that finds the capacity has one snapshot, and the time that it needs to end."""
 SNAPSHOTS: Final = int(os.environ.get("SNAPSHOTS") or 3)
-FIXED_INTERVAL_BYTES: Final = 64 << 20
-"""Of builds up to 0.5.0, which do not report their interval."""
-WINDOW: Final = 2_048
-EVENT_ARCHIVE_BYTES: Final = 512 << 20
+MARGIN: Final = 0.04
+"""Each step ends this share of an interval early, because the headers of entries count too."""
+CAPACITY_COMMANDS: Final = 3_200_000
+"""The length of step 1, which each build rounds to a whole number of its own intervals."""
+_LONGEST_GAPS: Final = 1_000
+_STEP_NS: Final = 100_000
 Span = tuple[int, int]
 
 
-class Replacements:
-    """Ends random orders, and places each again under a new id."""
+class Run:
+    """The measurements of one cluster. Call the steps in order."""
 
-    def __init__(self) -> None:
-        """Begin with the orders of `fill_and_save`."""
-        self._ids = list(range(ORDERS + 1))
-        self._random = Random(1)
+    def __init__(self, build: Build, book: LargeBook) -> None:
+        """Measure a cluster that is filled."""
+        self.build = build
+        self.interval = book.commands_an_interval()
+        self.figures: dict[str, float] = {}
+        self._book = book
+        self._deployment = book.deployment
+        self._nodes = [self._deployment.running(one.number) or 0 for one in book.deployment.members]
 
-    def frames(self, connection: int, first_sequence: int, commands: int) -> bytes:
-        """Return commands for one connection, which has its own share of the orders."""
-        out = CommandFrames(first_sequence)
-        own = range(connection + 1, ORDERS + 1, MANY_CONNECTIONS)
-        for number in self._random.choices(own, k=commands // 2):
-            account, market, price, intent = resting_order(number, ACCOUNTS, MARKETS)
-            out.reduce(account, market, 0, self._ids[number], LOTS)
-            self._ids[number] += ORDERS
-            out.place(account, market, self._ids[number], price, intent, terms.GTC, LOTS)
-        return out.take()
+    def measure_capacity(self) -> None:
+        """Send commands as fast as possible."""
+        parts = self._book.encode(self._whole_intervals(CAPACITY_COMMANDS))
+        await_quiet_disk()
+        snapshots = self._snapshots()
+        uvloop.run(begin_snapshot(self._deployment))
+        self.figures["capacity_per_second"] = per_second(self._book.send(parts))
+        self._await_end_of_snapshot(snapshots)
 
+    def measure_latency(self, rate: int, length: int) -> None:
+        """Send commands at a fixed rate, for the whole intervals nearest to `length` commands."""
+        commands = self._whole_intervals(length)
+        self._say(f"{rate:,} commands a second for {commands // rate} s")
+        parts = self._book.encode(commands)
+        await_quiet_disk()
+        term, snapshots = await_leader(self._deployment).term, self._snapshots()
+        files, used_before = self._large_files(), self._processor_seconds()
+        with (
+            watching_pauses() as pauses,
+            watching_pauses(of_disk=True) as syncs,
+            watching_memory(self._nodes[0]) as memory,
+        ):
+            deliveries = self._book.send(parts, rate)
+        used = self._processor_seconds() - used_before
+        if not all(old - new for old, new in zip(files, self._large_files(), strict=True)):
+            self._say("warning: the run was too short to delete both journal segments and events")
+        self.figures |= {
+            "elections": await_leader(self._deployment).term - term,
+            "snapshots": self._snapshots() - snapshots,
+            "sent_per_second": per_second(deliveries),
+            "processor_us_a_command": used / commands * 1e6,
+            "peak_memory_mib": max(memory),
+            **_latency_figures(deliveries, pauses, syncs),
+        }
+        self._await_end_of_snapshot(snapshots)
 
-async def send(
-    deployment: Deployment, load: Replacements, commands: int, rate: int
-) -> list[Delivery]:
-    """Send `commands` over all connections; as fast as possible if `rate` is 0."""
-    keys = broker_keys(deployment, MANY_CONNECTIONS)
-    async with operator_session(deployment) as operator:
-        await grant_brokers(operator, keys)
-    endpoints = [member.client for member in deployment.members]
-    parts = [load.frames(one, 1, commands // MANY_CONNECTIONS) for one in range(MANY_CONNECTIONS)]
-    async with AsyncExitStack() as stack:
-        sending = []
-        for number, frames in enumerate(parts):
-            key = keys[number // SESSIONS_PER_KEY]
-            session = BulkSession(endpoints, key, WINDOW, deployment.client_authorities())
-            await session.open()
-            stack.push_async_callback(session.close)
-            offsets = range(0, len(frames) + 1, FRAME_SIZE)
-            sending.append(session.send(frames, offsets, rate // MANY_CONNECTIONS))
-        deliveries = await asyncio.gather(*sending)
-    assert not any(any(one.code_numbers()) for one in deliveries), deliveries[0].codes()
-    return deliveries
+    def measure_restart(self) -> None:
+        """Kill a follower, start it, and wait until it has applied the whole log."""
+        leader = await_leader(self._deployment)
+        number = leader.node % len(self._nodes) + 1
+        signal_node(self._deployment, number, signal.SIGKILL)
+        await_stopped(self._deployment, [number])
+        began = time.monotonic()
+        with chdir(self.build.folder):  # Python imports from its working directory first.
+            node = spawn_node(self._deployment, number, program=Program(str(self.build.python)))
+        self._nodes[number - 1] = node.pid
+        while True:
+            status = poll_status(self._deployment)[number]
+            if status is not None and status.applied_index >= leader.applied_index:
+                break
+            assert node.poll() is None, "the follower has ended"
+            time.sleep(0.25)
+        self.figures["catch_up_seconds"] = time.monotonic() - began
 
+    @contextmanager
+    def suspended(self) -> Iterator[None]:
+        """Stop the nodes in the block, so that they take no time from another cluster."""
+        for node in self._nodes:
+            os.kill(node, signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            for node in self._nodes:
+                os.kill(node, signal.SIGCONT)
 
-def seconds_of(deliveries: list[Delivery]) -> float:
-    """Return the time from the first command to the last reply."""
-    ended_ns = max(one.ended_ns for one in deliveries)
-    return (ended_ns - min(one.started_ns for one in deliveries)) / 1e9
+    def _whole_intervals(self, commands: int) -> int:
+        return int((max(1, round(commands / self.interval)) - MARGIN) * self.interval)
+
+    def _snapshots(self) -> int:
+        files = self._deployment.folder(1).glob("log/*")
+        return sum(one.read_bytes().count(b'"snapshot_saved"') for one in files)
+
+    def _await_end_of_snapshot(self, snapshots_before: int) -> None:
+        """Wait until one is saved, and the nodes together use less than half a core."""
+        while True:
+            used = self._processor_seconds()
+            time.sleep(2)
+            if self._processor_seconds() - used < 1 and self._snapshots() > snapshots_before:
+                self._say(json.dumps(self.figures))
+                return
+
+    def _processor_seconds(self) -> float:
+        return time.process_time() + sum(map(processor_seconds, self._nodes))
+
+    def _large_files(self) -> tuple[set[Path], set[Path]]:
+        """Return the first node's journal segments, and its files of past events."""
+        folder = self._deployment.folder(1)
+        return set(folder.rglob(segment_name(0).replace("0", "?"))), set(folder.rglob("*.events"))
+
+    def _say(self, text: str) -> None:
+        print(f"{self.build.name}: {text}", file=sys.stderr)
 
 
 def without_pauses(gap: Span, pauses: list[Span]) -> int:
@@ -108,96 +164,78 @@ def without_pauses(gap: Span, pauses: list[Span]) -> int:
     return ended - began - sum(max(0, min(ended, to) - max(began, since)) for since, to in pauses)
 
 
-def snapshots_of(deployment: Deployment) -> int:
-    """Return how many snapshots the first node has saved."""
-    files = deployment.folder(1).glob("log/*")
-    return sum(one.read_bytes().count(b'"snapshot_saved"') for one in files)
-
-
-def await_snapshots(deployment: Deployment, after: int) -> None:
-    """Wait until the first node has saved more snapshots than that."""
-    while snapshots_of(deployment) <= after:
-        time.sleep(0.5)
-
-
-def commands_in(deployment: Deployment, intervals: float) -> int:
-    """Return how many commands fill so many intervals between snapshots."""
-    reported = await_leader(deployment).checkpoint.interval_bytes
-    return int(intervals * (reported or FIXED_INTERVAL_BYTES) / (FRAME_SIZE + RECORD_FRAME))
-
-
-def processor_seconds(deployment: Deployment) -> float:
-    """Return the processor time of this process, of the nodes, and of their ended children."""
-    ticks = 0
-    for member in deployment.members:
-        stat = Path(f"/proc/{deployment.running(member.number)}/stat").read_text()
-        ticks += sum(map(int, stat.rpartition(")")[2].split()[11:15]))
-    return time.process_time() + ticks / os.sysconf("SC_CLK_TCK")
-
-
-def large_files(deployment: Deployment) -> tuple[set[Path], set[Path]]:
-    """Return the first node's journal segments, and its event files."""
-    folder = deployment.folder(1)
-    segments = segment_name(0).replace("0", "?")
-    return set(folder.rglob(segments)), set(folder.rglob("*.events"))
-
-
-def measure(deployment: Deployment) -> dict[str, float]:
-    """Fill a running cluster, and measure it."""
-    print("placing the orders", file=sys.stderr)
-    fill_and_save(deployment, ORDERS, ACCOUNTS, MARKETS)
-    gc.disable()  # This process's own pauses would count as gaps.
-    load, snapshots = Replacements(), snapshots_of(deployment)
-    commands = commands_in(deployment, CAPACITY_INTERVALS)
-    capacity = commands / seconds_of(uvloop.run(send(deployment, load, commands, 0)))
-    commands = commands_in(deployment, SNAPSHOTS + 0.1)
-    rate = int(os.environ.get("RATE") or capacity / 2)
-    print(f"{rate:,} commands a second for {commands // rate} s", file=sys.stderr)
-    await_snapshots(deployment, snapshots)
-    await_quiet_disk()
-    term, snapshots = await_leader(deployment).term, snapshots_of(deployment)
-    before, used_before = large_files(deployment), processor_seconds(deployment)
-    with watching_pauses() as pauses, watching_pauses(of_disk=True) as syncs:
-        deliveries = uvloop.run(send(deployment, load, commands, rate))
-    used = processor_seconds(deployment) - used_before
-    for old, new in zip(before, large_files(deployment), strict=True):
-        assert old - new, "the run was too short for a deletion"
-    if snapshots_of(deployment) < snapshots + SNAPSHOTS:
-        print(f"warning: the nodes have saved fewer than {SNAPSHOTS} snapshots", file=sys.stderr)
+def _latency_figures(
+    deliveries: list[Delivery], pauses: list[Span], syncs: list[Span]
+) -> dict[str, float]:
     arrivals = sorted(at for one in deliveries for at in one.arrivals_ns)
-    gaps = sorted(pairwise(arrivals), key=lambda gap: gap[0] - gap[1])[:1_000]
-    latency = latencies(pair for one in deliveries for pair in one.durations)
-    return {
-        "capacity_per_second": round(capacity),
-        "sent_per_second": round(commands / seconds_of(deliveries)),
-        "processor_us_a_command": used / commands * 1e6,
-        "p50_ms": latency.p50_ns / 1e6,
-        "p99_ms": latency.p99_ns / 1e6,
-        "p99.9_ms": latency.p999_ns / 1e6,
-        "longest_gap_ms": (gaps[0][1] - gaps[0][0]) / 1e6,
-        "longest_gap_beyond_machine_pauses_ms": max(without_pauses(one, pauses) for one in gaps)
-        / 1e6,
-        "longest_gap_beyond_slow_syncs_ms": max(without_pauses(one, syncs) for one in gaps) / 1e6,
-        "longest_sync_ms": max((to - since for since, to in syncs), default=0) / 1e6,
-        "machine_pauses": len(pauses),
-        "longest_machine_pause_ms": max((to - since for since, to in pauses), default=0) / 1e6,
-        "elections": await_leader(deployment).term - term,
-        "snapshots": snapshots_of(deployment) - snapshots,
+    gaps = sorted(pairwise(arrivals), key=lambda gap: gap[0] - gap[1])[:_LONGEST_GAPS]
+    # Rounding up to 0.1 ms leaves thousands of values to sort instead of millions.
+    steps = Counter(-(-took // _STEP_NS) for one in deliveries for took, _ in one.durations)
+    latency = latencies((step * _STEP_NS, count) for step, count in steps.items())
+    nanoseconds = {
+        "p50": latency.p50_ns,
+        "p99": latency.p99_ns,
+        "p99.9": latency.p999_ns,
+        "longest_gap": gaps[0][1] - gaps[0][0],
+        "longest_gap_beyond_machine_pauses": max(without_pauses(one, pauses) for one in gaps),
+        "longest_gap_beyond_slow_syncs": max(without_pauses(one, syncs) for one in gaps),
+        "longest_sync": max((to - since for since, to in syncs), default=0),
+        "longest_machine_pause": max((to - since for since, to in pauses), default=0),
     }
+    figures = {f"{name}_ms": value / 1e6 for name, value in nanoseconds.items()}
+    return {**figures, "machine_pauses": len(pauses)}
+
+
+def _each_alone(runs: list[Run], step: Callable[[Run], None]) -> None:
+    for run in runs:
+        with ExitStack() as stack:
+            for other in runs:
+                if other is not run:
+                    stack.enter_context(other.suspended())
+            step(run)
+
+
+def measure(builds: list[Build]) -> list[dict[str, float]]:
+    """Return the figures of each build. The first one's capacity sets the rate for all."""
+    kind = os.environ.get("KIND", "").lower()
+    if kind not in {"", "real"} or (kind and len(builds) > 1):
+        sys.exit("KIND can only be `real`, and only without AGAINST")
+    gc.disable()  # This process's own pauses would count as gaps.
+    with ExitStack() as stack:
+        runs = [
+            Run(build, stack.enter_context(large_book(build, is_real=bool(kind))))
+            for build in builds
+        ]
+        _each_alone(runs, Run.measure_capacity)
+        rate = int(os.environ.get("RATE") or runs[0].figures["capacity_per_second"] / 2)
+        commands = SNAPSHOTS * max(run.interval for run in runs)
+        _each_alone(runs[::-1], lambda run: run.measure_latency(rate, commands))
+        _each_alone(runs, Run.measure_restart)
+    return [run.figures for run in runs]
+
+
+def compare(other: Build) -> None:
+    """Measure another build and this one with interleaved steps, and print the ratios."""
+    theirs, ours = measure([other, THIS])
+    ratios = {name: ours[name] / value for name, value in theirs.items() if value}
+    rows = [
+        (*_row(name, theirs[name], value), f"{ratios[name]:.2f}" if name in ratios else "")
+        for name, value in ours.items()
+    ]
+    print_table(describe(machine()), ("figure", other.name, THIS.name, "ratio"), rows)
+    print(json.dumps({**ours, "against": other.name, "other": theirs, "ratios": ratios}))
+
+
+def _row(name: str, *values: float) -> tuple[str, ...]:
+    return name.replace("_", " "), *(f"{round(value, 1):,}" for value in values)
 
 
 def main() -> None:
-    """Measure and print."""
+    """Measure one build and print its figures."""
     other = os.environ.get("BUILD")
     build = Build.of(other) if other else THIS
-    with build.cluster() as deployment:
-        build.ask(deployment.root, "down")
-        for member in deployment.members:
-            with deployment.config_file(member.number).open("a") as settings:
-                settings.write(f"\n[storage]\nevent_archive_bytes_max = {EVENT_ARCHIVE_BYTES}\n")
-        build.ask(deployment.root, "up", "--detach")
-        figures = measure(deployment)
-    rows = [(name.replace("_", " "), f"{round(value, 1):,}") for name, value in figures.items()]
+    (figures,) = measure([build])
+    rows = list(starmap(_row, figures.items()))
     print_table(describe(machine()), ("figure", build.name), rows)
     print(json.dumps(figures))
 

@@ -12,7 +12,7 @@ from tests.support.free_ports import free_ports
 
 _REPLICAS: Final = 3
 _ACCOUNTS: Final = 1_000
-_SECONDS_MAX: Final = 120
+_SECONDS_MAX: Final = 1_800
 
 
 class Figures(NamedTuple):
@@ -29,11 +29,13 @@ class Replicas(NamedTuple):
     program: Path
     addresses: str
 
-    def run(self, transfers: int, clients: int, batch: int | None = None) -> Figures:
+    def run(
+        self, transfers: int, clients: int, batch: int | None = None, accounts: int = _ACCOUNTS
+    ) -> Figures:
         """Let each client send one batch after another; without `batch`, the largest ones."""
         command = [
             *(str(self.program), "benchmark", f"--addresses={self.addresses}"),
-            *(f"--account-count={_ACCOUNTS}", f"--transfer-count={transfers}"),
+            *(f"--account-count={accounts}", f"--transfer-count={transfers}"),
             *(f"--clients={clients}", "--query-count=0"),
             *([f"--transfer-batch-count={batch}"] if batch else []),
         ]

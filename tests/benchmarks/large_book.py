@@ -1,0 +1,144 @@
+"""A cluster with a million open orders, and a load that replaces random ones among them."""
+
+import asyncio
+import sys
+from collections.abc import AsyncIterator, Iterator, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager, contextmanager
+from random import Random
+from typing import Final
+
+import uvloop
+from nacl.signing import SigningKey
+
+from quorumbook.cluster.load.approved_accounts import open_approved_accounts
+from quorumbook.cluster.load.benchmark import MANY_CONNECTIONS
+from quorumbook.cluster.load.bulk_session import BulkSession
+from quorumbook.cluster.load.delivery import Delivery
+from quorumbook.cluster.load.flow_frames import FRAME_SIZE
+from quorumbook.cluster.load.flow_setup import grant_brokers
+from quorumbook.cluster.load.replaying import broker_keys, operator_session
+from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.local.processes import await_leader
+from quorumbook.cluster.venue.roles import grant_role
+from quorumbook.node.domain import terms
+from quorumbook.node.domain.commands import RECORD_FRAME
+from quorumbook.node.protocol.command_frames import CommandFrames
+from tests.benchmarks import restart
+from tests.benchmarks.builds import Build
+from tests.benchmarks.restart import ACCOUNTS, LOTS, MARKETS, ORDERS, resting_order
+
+FIXED_INTERVAL_BYTES: Final = 64 << 20
+"""The interval between snapshots of builds up to 0.5.0, which do not report it."""
+WINDOW: Final = 2_048
+EVENT_ARCHIVE_BYTES: Final = 512 << 20
+"""An eighth of the default, so that files of past events are deleted within a run."""
+WARM_UP_COMMANDS: Final = 400_000
+"""These change nearly every page, so that the first measured snapshot has the full size."""
+WALLETS: Final = 40
+ACCOUNTS_OF_A_WALLET: Final = 5
+"""The kind `real` has fewer accounts, because each wallet needs a transaction on the chain."""
+_WALLET_ACCOUNT_MICRO_USDC: Final = 1_000_000_000
+
+
+class LargeBook:
+    """Sends commands that cancel random orders, and place each again under a new ID."""
+
+    def __init__(self, deployment: Deployment) -> None:
+        """Use a running cluster. Call `fill` first."""
+        self.deployment = deployment
+        (self._broker,) = broker_keys(deployment, MANY_CONNECTIONS)
+        self._accounts: Sequence[int] = range(1, ACCOUNTS + 1)
+        self._ids = list(range(ORDERS + 1))
+        self._random = Random(1)
+
+    async def fill(self, *, is_real: bool) -> None:
+        """Open the markets and accounts, and place the orders."""
+        async with operator_session(self.deployment) as operator:
+            await restart.open_markets(operator, MARKETS)
+            if is_real:
+                self._accounts = await self._accounts_of_wallets()
+            else:
+                await restart.fund_accounts(operator, ACCOUNTS)
+                await grant_brokers(operator, [self._broker])
+        async with self._session() as broker:
+            await restart.rest_orders(broker, ORDERS, self._accounts, MARKETS)
+
+    async def _accounts_of_wallets(self) -> list[int]:
+        public_key = bytes(self._broker.verify_key)
+        await asyncio.to_thread(grant_role, self.deployment.root, terms.Role.BROKER, public_key)
+        return await open_approved_accounts(
+            self.deployment,
+            [SigningKey.generate() for _ in range(WALLETS)],
+            [terms.NET] * (ACCOUNTS_OF_A_WALLET - 1),
+            [self._broker],
+            _WALLET_ACCOUNT_MICRO_USDC,
+        )
+
+    @asynccontextmanager
+    async def _session(self) -> AsyncIterator[BulkSession]:
+        endpoints = [member.client for member in self.deployment.members]
+        session = BulkSession(endpoints, self._broker, WINDOW, self.deployment.client_authorities())
+        await session.open()
+        try:
+            yield session
+        finally:
+            await session.close()
+
+    def commands_an_interval(self) -> int:
+        """Return how many commands fill the log between two snapshots."""
+        reported = await_leader(self.deployment).checkpoint.interval_bytes
+        return (reported or FIXED_INTERVAL_BYTES) // (FRAME_SIZE + RECORD_FRAME)
+
+    def encode(self, commands: int) -> list[bytes]:
+        """Return the next commands for each connection, which has its own share of the orders."""
+        return [self._frames(one, commands // MANY_CONNECTIONS) for one in range(MANY_CONNECTIONS)]
+
+    def _frames(self, connection: int, commands: int) -> bytes:
+        out, accounts = CommandFrames(1), self._accounts
+        own = range(connection + 1, ORDERS + 1, MANY_CONNECTIONS)
+        for number in self._random.choices(own, k=commands // 2):
+            ordinal, market, price, intent = resting_order(number, len(accounts), MARKETS)
+            account = accounts[ordinal - 1]
+            out.reduce(account, market, 0, self._ids[number], LOTS)
+            self._ids[number] += ORDERS
+            out.place(account, market, self._ids[number], price, intent, terms.GTC, LOTS)
+        return out.take()
+
+    def send(self, parts: list[bytes], rate: int = 0) -> list[Delivery]:
+        """Send what `encode` has returned, as fast as possible if `rate` is 0."""
+        deliveries = uvloop.run(self._send(parts, rate))
+        assert not any(any(one.code_numbers()) for one in deliveries), deliveries[0].codes()
+        return deliveries
+
+    async def _send(self, parts: list[bytes], rate: int) -> list[Delivery]:
+        async with AsyncExitStack() as stack:
+            sending = []
+            for frames in parts:
+                session = await stack.enter_async_context(self._session())
+                offsets = range(0, len(frames) + 1, FRAME_SIZE)
+                sending.append(session.send(frames, offsets, rate // MANY_CONNECTIONS))
+            return await asyncio.gather(*sending)
+
+
+def per_second(deliveries: list[Delivery]) -> int:
+    """Return the commands a second, from the first command to the last reply."""
+    took_ns = max(one.ended_ns for one in deliveries) - min(one.started_ns for one in deliveries)
+    return round(sum(one.count for one in deliveries) * 1e9 / took_ns)
+
+
+@contextmanager
+def large_book(build: Build, *, is_real: bool = False) -> Iterator[LargeBook]:
+    """Run and fill a cluster of a build, and delete it afterwards."""
+    options = ("--kind", "real", "--profile", "default") if is_real else ()
+    with build.cluster(*options) as deployment:
+        build.ask(deployment.root, "down")
+        for member in deployment.members:
+            with deployment.config_file(member.number).open("a") as settings:
+                settings.write(f"\n[storage]\nevent_archive_bytes_max = {EVENT_ARCHIVE_BYTES}\n")
+        build.ask(deployment.root, "up", "--detach")
+        print(f"{build.name}: placing the orders", file=sys.stderr)
+        book = LargeBook(deployment)
+        uvloop.run(book.fill(is_real=is_real))
+        restart.save_snapshot(deployment)
+        book.send(book.encode(WARM_UP_COMMANDS))
+        yield book

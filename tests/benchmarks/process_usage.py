@@ -1,0 +1,67 @@
+"""Reads the processor time and the memory of other processes from /proc."""
+
+import os
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Final
+
+_SAMPLE_SECONDS: Final = 0.25
+
+
+def processor_seconds(process: int) -> float:
+    """Return the processor time of a process and of the children that it has waited for."""
+    fields = Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()
+    return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
+
+
+def memory_mib(process: int, field: str) -> int:
+    """Return a field of the process's status, such as `VmRSS`. It is 0 once the process exits."""
+    value = Path(f"/proc/{process}/status").read_text().partition(f"{field}:")[2]
+    return int(value.split()[0]) >> 10 if value else 0
+
+
+def own_memory_mib(process: int) -> int:
+    """Return the anonymous memory of a process and its children, and its files in memory.
+
+    Mapped files are left out, because the kernel can drop those pages at any time.
+    """
+    total = memory_mib(process, "RssAnon")
+    command = Path(f"/proc/{process}/cmdline").read_bytes()
+    for child in _children(process):
+        # Until it runs its own program, a child shows the memory of its parent.
+        if Path(f"/proc/{child}/cmdline").read_bytes() != command:
+            total += memory_mib(child, "RssAnon")
+    for file in Path(f"/proc/{process}/fd").iterdir():
+        if file.readlink().name.startswith("memfd:"):
+            total += file.stat().st_size >> 20
+    return total
+
+
+def _children(process: int) -> Iterator[int]:
+    """Yield the other processes of its session. Every node starts a session of its own."""
+    for other in map(int, filter(str.isdigit, os.listdir("/proc"))):  # noqa: PTH208 - names only
+        with suppress(ProcessLookupError):
+            if other != process and os.getsid(other) == process:
+                yield other
+
+
+@contextmanager
+def watching_memory(process: int) -> Iterator[list[int]]:
+    """Yield a list that gets a sample of `own_memory_mib` four times a second."""
+    samples: list[int] = []
+    ended = threading.Event()
+
+    def watch() -> None:
+        while not ended.wait(_SAMPLE_SECONDS):
+            with suppress(FileNotFoundError, ProcessLookupError):  # A thread or file has gone.
+                samples.append(own_memory_mib(process))
+
+    thread = threading.Thread(target=watch)
+    thread.start()
+    try:
+        yield samples
+    finally:
+        ended.set()
+        thread.join()
