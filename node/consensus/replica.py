@@ -332,6 +332,12 @@ class Replica(ReplicaStatus):
         if self._starvation is not None:
             self._starvation.interval = interval
 
+    def _end_idle_wait(self) -> None:
+        """Reset the slow timer of an idle node, because an election or a heartbeat may be due."""
+        if self._ticks.is_idle and self._timer is not None and not self._stopping:
+            self._timer.cancel()
+            self._set_timer(self._now())
+
     def _update_backpressure(self, now: float) -> None:
         must_be_in_time = self.guard.ahead_limit_ns != 0  # It is set once commands are signed.
         self.backpressure.update(now, self.clock.log_time_ns, must_be_in_time=must_be_in_time)
@@ -511,6 +517,7 @@ class Replica(ReplicaStatus):
         now = (core.state, self.ready)
         if now != self._told:
             self._told = now
+            self._end_idle_wait()
             if not core.is_leader:
                 self._members.fail_requests()
             self._on_role(Role(core.state), self.ready)
@@ -555,9 +562,7 @@ class Replica(ReplicaStatus):
         """Handle a lost connection."""
         self.guard.election.record_lost_connection(peer)
         self.guard.disconnect(peer)
-        if self._ticks.is_idle and self._timer is not None and not self._stopping:
-            self._timer.cancel()  # An election may be due before the slow timer of an idle node.
-            self._set_timer(self._now())
+        self._end_idle_wait()
         self.schedule_pass()
 
     def message_received(self, peer: int, message: Message) -> None:

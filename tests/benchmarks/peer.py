@@ -92,11 +92,13 @@ def main(program: Path) -> None:
 
 def _sustained(program: Path, rounds: int) -> None:
     """Measure new clusters of both in the order A B B A, and print the ratio of each pair."""
+    clients = _best(PEER_CLIENTS, lambda one: _new_peer(program, one).per_second)
+    _say(f"TigerBeetle gets {clients} clients")
 
     def theirs() -> int:
         await_quiet_disk()
         with replicas(program) as peer:
-            return peer.run(SUSTAINED_REQUESTS, PEER_CLIENTS[-1], accounts=ACCOUNTS).per_second
+            return peer.run(SUSTAINED_REQUESTS, clients, accounts=ACCOUNTS).per_second
 
     def ours() -> int:
         with large_book(THIS) as book:

@@ -10,7 +10,8 @@ replace random ones. The steps are:
 `RATE` sets the commands a second of step 2, and `SNAPSHOTS` its length. `BUILD=COMMIT` measures
 another build, and `KIND=real` a whole exchange with a vault and signed commands. `AGAINST=COMMIT`
 interleaves the steps of that build and this one. Both then get about the same number of commands,
-at half of the other build's capacity. The last line is everything as JSON.
+at half of the other build's capacity. Processor time is that of the nodes and the load generator,
+and memory that of node 1 with its children. The last line is everything as JSON.
 """
 
 import gc
@@ -62,6 +63,8 @@ class Run:
         self.interval = book.commands_an_interval()
         self.figures: dict[str, float] = {}
         self._book = book
+        self._nearly_last_index = 0
+        """The log index half an interval before the end of step 2."""
         self._deployment = book.deployment
         self._nodes = [self._deployment.running(one.number) or 0 for one in book.deployment.members]
 
@@ -89,6 +92,8 @@ class Run:
         ):
             deliveries = self._book.send(parts, rate)
         used = self._processor_seconds() - used_before
+        indexes = deliveries[0].log_indexes()
+        self._nearly_last_index = indexes[-self.interval // (2 * len(deliveries))]
         if not all(old - new for old, new in zip(files, self._large_files(), strict=True)):
             self._say("warning: the run was too short to delete both journal segments and events")
         self.figures |= {
@@ -103,7 +108,10 @@ class Run:
 
     def measure_restart(self) -> None:
         """Kill a follower, start it, and wait until it has applied the whole log."""
+        await_quiet_disk()  # Nodes that were suspended also connect again meanwhile.
         leader = await_leader(self._deployment)
+        if leader.checkpoint.index > self._nearly_last_index:
+            self._say("warning: the last snapshot came late, so there is little log to replay")
         number = leader.node % len(self._nodes) + 1
         signal_node(self._deployment, number, signal.SIGKILL)
         await_stopped(self._deployment, [number])

@@ -127,7 +127,10 @@ class Election:
         """
         if self._may_excuse:
             self._may_excuse = False
-            self._excused_until = self._now() + _EXCUSED_HEARTBEATS * self._timing.heartbeat
+            # Followers that have stalled together must still campaign at different times.
+            jitter = self._patience - self._timing.election_least
+            wait = _EXCUSED_HEARTBEATS * self._timing.heartbeat + jitter
+            self._excused_until = self._now() + wait
 
     def record_lost_connection(self, peer: int) -> None:
         """Count a leader whose connection has closed as silent already: its process may have ended.
@@ -137,7 +140,8 @@ class Election:
         """
         if peer != self._core.leader:
             return
-        self._slow_until = NEVER
+        self._slow_until = self._excused_until = NEVER
+        self._may_excuse = False
         silent_since = self._now() - self._timing.election_least
         self._contact_at = min(self._contact_at, silent_since)
         self.deadline = min(self.deadline, silent_since + self._patience)

@@ -64,6 +64,14 @@ def test_stalled_follower_campaigns_only_if_the_leader_stays_silent() -> None:
     assert follower.take_sent(PreVoteRequest)
 
 
+def test_stall_does_not_delay_the_election_after_the_leaders_crash() -> None:
+    follower = GuardHarness()
+    hear_leader(follower)
+    follower.guard.election.record_lost_connection(2)
+    stall(follower)
+    assert follower.take_sent(PreVoteRequest)
+
+
 def test_idle_leader_wakes_once_for_each_heartbeat(leader: GuardHarness) -> None:
     schedule, heartbeats = TickSchedule(leader.guard, TIMING), []
     for _ in range(100):
