@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from quorumbook.client.event_types.events import Event, iterate_events
 from quorumbook.client.event_types.vault_events import BatchCut, BatchesSettled
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.event_log import frames_after
+from quorumbook.client.history.records import FillRecord
 from quorumbook.node.protocol.messages import VENUE
 
 
@@ -20,10 +21,18 @@ class BatchTimes(NamedTuple):
     final: int = 0
 
 
-def read_batch_after(transaction: Transaction, log_index: int, ordinal: int) -> BatchCut | None:
-    """Return the first batch that was sealed after an event."""
-    events = _events_after(transaction, log_index, ordinal)
-    return next((one for one in events if isinstance(one, BatchCut)), None)
+def read_batches(
+    transaction: Transaction, fills: Sequence[FillRecord]
+) -> dict[FillRecord, BatchCut | None]:
+    """Return the first batch that was sealed after each fill, with one search for each batch."""
+    found: dict[FillRecord, BatchCut | None] = {}
+    batch = None
+    for place, fill in sorted(((one.log_index, one.ordinal), one) for one in fills):
+        if not found or (batch and (batch.header.log_index, batch.header.ordinal) < place):
+            events = _events_after(transaction, *place)
+            batch = next((one for one in events if isinstance(one, BatchCut)), None)
+        found[fill] = batch
+    return found
 
 
 def read_batch_times(transaction: Transaction, batch: BatchCut) -> BatchTimes:

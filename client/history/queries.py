@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple, Self, TypeVar
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.event_types.vault_events import BatchCut
-from quorumbook.client.history.batches import BatchTimes, read_batch_after, read_batch_times
+from quorumbook.client.history.batches import BatchTimes, read_batch_times, read_batches
 from quorumbook.client.history.books import levels_at
 from quorumbook.client.history.candles import (
     read_candles,
@@ -272,10 +272,10 @@ class History:
         by_time = Order(_EVENT_ORDER, oldest_first=True, cursor=cursor)
         return self._page(FillRecord, "history_entries", where, by_time, limit)
 
-    def batch_of(self, fill: FillRecord) -> BatchCut | None:
-        """Return the settlement batch that contains a fill; None until it is sealed."""
+    def batches_of(self, fills: Sequence[FillRecord]) -> dict[FillRecord, BatchCut | None]:
+        """Return the settlement batch that contains each fill; None until it is sealed."""
         with self._reading() as transaction:
-            return read_batch_after(transaction, fill.log_index, fill.ordinal)
+            return read_batches(transaction, fills)
 
     def batch_times(self, batch: BatchCut) -> BatchTimes:
         """Return when a batch became posted, safe and final."""

@@ -50,8 +50,8 @@ class ParquetFollower:
         """Write the next file, if there are new rows. Return whether more are waiting."""
         at, kind = self._recover(), self._kind
         with self._database.transaction(read_only=True) as transaction:
-            until = self._recorded_index(transaction, at)
-            entries = log_ranges.next_range(transaction, kind.feed, at.log_index, until, events)
+            after, until = self._available(transaction, at)
+            entries = log_ranges.next_range(transaction, kind.feed, after, until, events)
             if entries is None:
                 return False
             rows = [
@@ -61,7 +61,7 @@ class ParquetFollower:
             ]
             names = log_ranges.names_of(transaction, kind, rows)
         last = entries.last
-        name = f"{at.kind}-{at.log_index + 1:015}-{last.log_index:015}.parquet" if rows else ""
+        name = f"{at.kind}-{after + 1:015}-{last.log_index:015}.parquet" if rows else ""
         if rows:
             texts = {**code_names(kind.record, rows), **names}
             write_parquet(self._draft(name), kind.record, rows, texts)
@@ -97,8 +97,8 @@ class ParquetFollower:
                 draft.unlink()
         return at
 
-    def _recorded_index(self, transaction: Transaction, at: Position) -> int:
-        """Return how far all feeds are recorded, if the history continues the folder's files."""
+    def _available(self, transaction: Transaction, at: Position) -> tuple[int, int]:
+        """Return after and up to which log index the history continues the folder's files."""
         require_readable(transaction)
         feed, removed = self._kind.feed, 0
         if transaction.has_table("history_removed_feeds"):
@@ -117,4 +117,4 @@ class ParquetFollower:
                     "exchange was restored, the files have undone trades: export into a new folder"
                 )
         indexes = transaction.rows("SELECT complete_index FROM history_streams")
-        return int(min(indexes)[0]) if len(indexes) == len(FEEDS) else 0
+        return max(at.log_index, removed), int(min(indexes)[0]) if len(indexes) == len(FEEDS) else 0

@@ -265,7 +265,7 @@ class UncheckedCreditAlarm(Alarm):
     def __init__(self, index: int) -> None:
         super().__init__(
             f"entry {index} of the inbox is credited and may not be final, and no two providers "
-            "agree whether the chain still has it. Repair them: `quorumbook doctor`. If all "
+            "show that the chain still has it. Repair them: `quorumbook doctor`. If all "
             "settlers say so, check with other providers: `quorumbook settlement repair`"
         )
 

@@ -28,7 +28,7 @@ from quorumbook.cluster.output.progress import Progress
 from quorumbook.cluster.output.times import at_text
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.history.export import Output, State
+    from quorumbook.cluster.history.export import Output, Selection, State
     from quorumbook.cluster.history.parquet_follower import Position
 
 _BAR: Final = 30
@@ -128,7 +128,7 @@ def export(  # noqa: PLR0913 - each option is an argument
 
     def await_window(end_ns: int) -> None:
         if not is_partial:
-            _await_window(data, end_ns, wait, is_chosen=bool(until_ns))
+            _await_window(data, end_ns, wait, selection)
 
     rows = 0
     with failures_explained(ClientError), open_history(data) as history, Progress() as progress:
@@ -141,28 +141,28 @@ def export(  # noqa: PLR0913 - each option is an argument
         print_lines(f"{rows:,} rows in {target}")
 
 
-def _await_window(data: Path, until_ns: int, seconds: int, *, is_chosen: bool) -> None:
+def _await_window(data: Path, until_ns: int, seconds: int, asked: "Selection") -> None:
     """Raise DeploymentError unless everything before a time is recorded.
 
-    Without a chosen end, a history to which nothing can be added now is exported as it is.
+    Without a period, a history to which nothing can be added now is exported as it is.
     """
     from quorumbook.client.history import History
     from quorumbook.client.history.database import open_database
     from quorumbook.cluster.history.completeness import MARGIN_NS, await_recorded
 
     with closing(open_database(history_address(data), create=False)) as database:
-        confirmed_ns = History(database).source().confirmed_ns
-        if not is_chosen and not confirmed_ns:
-            return  # It was rebuilt from logs, and has never had a recorder.
-        if not is_chosen and _is_stopped(data):
-            print_lines(
-                f"warning: the exchange is stopped, and was recorded until {at_text(confirmed_ns)}",
-                err=True,
-            )
-            return
+        if not asked.since_ns and not asked.until_ns:
+            is_lone_file = database.kind == "sqlite" and not holds_cluster(data)
+            if is_lone_file and not History(database).source().confirmed_ns:
+                return  # It was rebuilt from logs.
+            if _is_stopped(data):
+                print_lines(
+                    "warning: the exchange is stopped, and its last events may be missing", err=True
+                )
+                return
         is_future = until_ns > time.time_ns() + seconds * 10**9
         if not await_recorded(
-            database, until_ns, 0 if is_future else seconds, MARGIN_NS * is_chosen
+            database, until_ns, 0 if is_future else seconds, MARGIN_NS if asked.until_ns else 0
         ):
             reason = "that time has not come" if is_future else "the recorder is behind or stopped"
             raise DeploymentError(

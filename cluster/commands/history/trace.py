@@ -51,7 +51,7 @@ def trace(*, order_id: int | None, fill_id: int | None, market: int, access: Acc
         raise click.UsageError("give either --order or --fill")
     with failures_explained(ClientError), open_history(access.data) as history:
         orders, fills = _find(history, order_id or 0, fill_id or 0, market)
-        batches = {one: history.batch_of(one) for one in fills}
+        batches = history.batches_of(fills)
         sealed = list(dict.fromkeys(filter(None, batches.values())))
         stages = [*_trading_stages(orders, batches), *_batch_stages(history, sealed)]
     stages.sort(key=lambda one: one.stamp_ns)

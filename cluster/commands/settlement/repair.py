@@ -156,8 +156,12 @@ def _restore_steps(lost: "LostCredit", store: str, vault: str) -> Result:
         f"       quorumbook launch exchange.toml --safe SAFE --to-index {index}",
         "     Otherwise:",
         f"       quorumbook backup restore {store} NEW --secrets SAFE --to-index {index}",
-        "  4. Two operators run `quorumbook pause none`.",
-        "  5. Check all balances with `quorumbook settlement reconcile`.",
+        f"       quorumbook backup restore-database {store} --data NEW",
+        "     Start all programs, with a new store for the backups.",
+        "  4. Repeat what was undone: revocations, stops, results and disputes.",
+        "  5. Cancelled orders rest again. Two operators run `quorumbook pause cancel-only`, and",
+        "     `quorumbook pause none` once the traders have had time to cancel.",
+        "  6. Check all balances with `quorumbook settlement reconcile`.",
     )
 
 

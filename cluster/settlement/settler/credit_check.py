@@ -17,6 +17,7 @@ CLOCK_MARGIN_S: Final = 10.0
 LAG_BLOCKS_MAX: Final = 480
 """A list drops a provider that lags by over a minute, at up to 8 blocks a second."""
 UNCHECKED_S_MAX: Final = 30.0
+_CONFIRMING_LOOKS: Final = 10
 _FINALITY_LOOKS: Final = 30
 """Only one of so many looks asks whether the entry has become final."""
 
@@ -64,7 +65,7 @@ class CreditCheck:
         self._inbox: Final = inbox
         self._exchange: Final = exchange
         self._is_fast: Final = is_fast
-        self._failing_since: float | None = None
+        self._doubted_since: float | None = None
         self._credit: _Credit | None = None
 
     async def step(self) -> None:
@@ -94,14 +95,22 @@ class CreditCheck:
         credit.looks += 1
 
     async def _compare(self, credit: _Credit) -> None:
-        is_open = credit.block is None or credit.missed_in is not None
+        """Ask two providers if there is doubt, and now and then: a peek may believe only one."""
+        is_due = credit.block is None or self._doubted_since is not None
+        is_due = is_due or credit.looks % _CONFIRMING_LOOKS == 0
         try:
-            if is_open or await self._inbox.peek_hash(credit.index) != credit.hash:
+            if is_due or await self._inbox.peek_hash(credit.index) != credit.hash:
                 credit.compare(await self._inbox.hash_at("latest", credit.index))
-        except ChainError as error:
-            self._failing_since = self._failing_since or time.monotonic()
-            is_long = time.monotonic() >= self._failing_since + UNCHECKED_S_MAX
-            if self._is_fast and is_long and not credit.is_removed:
-                raise UncheckedCreditAlarm(credit.index) from error
+        except ChainError:
+            self._doubt(credit)
             raise
-        self._failing_since = None
+        if credit.missed_in is None:
+            self._doubted_since = None
+        else:  # The providers lag, or the chain has gone back and stands still.
+            self._doubt(credit)
+
+    def _doubt(self, credit: _Credit) -> None:
+        self._doubted_since = self._doubted_since or time.monotonic()
+        is_long = time.monotonic() >= self._doubted_since + UNCHECKED_S_MAX
+        if self._is_fast and is_long and not credit.is_removed:
+            raise UncheckedCreditAlarm(credit.index)

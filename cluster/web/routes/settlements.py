@@ -13,7 +13,6 @@ from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.chain.lookups.batch_transactions import (
     BatchTransaction,
     explorer_url,
-    find_transactions,
 )
 from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.cluster.web.http.lists import Page
@@ -63,14 +62,14 @@ async def list_settlements(call: Call, query: SettlementsQuery) -> Page[FillSett
 
     def find(history: History) -> tuple[dict[FillRecord, BatchCut | None], str]:
         page = history.fills_of(order, **msgspec.structs.asdict(query))
-        return {one: history.batch_of(one) for one in page.items}, page.cursor
+        return history.batches_of(page.items), page.cursor
 
     batches, cursor = await services.past.ask(find)
     vault, chain = await services.exchange.client.vault.state() or known, services.chain
     posted = {one.sequence for one in batches.values() if one and one.sequence <= vault.posted}
     found: Mapping[int, BatchTransaction] = {}
     if chain is not None and posted and contract_of(vault.version).has_root:
-        found = await chain.run(find_transactions(vault.address, sorted(posted)))
+        found = await chain.transactions(vault, sorted(posted))
     shown = []
     for fill, batch in batches.items():
         name = url = None

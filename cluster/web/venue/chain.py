@@ -1,6 +1,8 @@
 """A node of the vault's chain, as far as the web process needs one."""
 
 import asyncio
+import math
+import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Final
@@ -8,6 +10,8 @@ from weakref import WeakValueDictionary
 
 import structlog
 
+from quorumbook.client.record_types.vault_records import VaultRecord
+from quorumbook.cluster.chain.lookups.batch_transactions import BatchTransaction, find_transactions
 from quorumbook.cluster.chain.relaying import Token
 from quorumbook.cluster.chain.steps import Result, Steps, run_async
 from quorumbook.cluster.web.fairness.metering import Meter
@@ -25,6 +29,8 @@ ANSWER_SECONDS: Final = 8.0
 """Includes the wait for a thread. The page waits for ten seconds."""
 _THREADS_MAX: Final = 8
 _RETRY_MS: Final = 2_000
+_TRANSACTIONS_KEPT: Final = 50_000
+_UNFINAL_SECONDS: Final = 60.0
 _WORD_SIZE: Final = 32
 
 
@@ -52,6 +58,8 @@ class Chain:
         self._is_logged = is_logged
         self._delay: int | None = None
         self._token: Token | None = None
+        self._transactions: dict[int, tuple[float, BatchTransaction]] = {}
+        """By batch, with the time until which each may be used."""
         self._threads = ThreadPoolExecutor(_THREADS_MAX, "chain")
         providers = ProviderList(settings.url, agree=settings.agree, tries=2)
         # A silent provider must leave time for the next.
@@ -99,6 +107,20 @@ class Chain:
             (separator,) = await self.call(token.address, [keccak(b"DOMAIN_SEPARATOR()")[:4]])
             self._token = token if separator == token.separator() else None
         return token == self._token
+
+    async def transactions(
+        self, vault: VaultRecord, batches: Sequence[int]
+    ) -> dict[int, BatchTransaction]:
+        """Return the transactions of some batches, mostly from memory. Raises ChainError."""
+        known, now = self._transactions, time.monotonic()
+        found = {one: known[one][1] for one in batches if one in known and now < known[one][0]}
+        if missing := [one for one in batches if one not in found]:
+            for batch, sent in (await self.run(find_transactions(vault.address, missing))).items():
+                found[batch] = sent
+                known[batch] = math.inf if batch <= vault.final else now + _UNFINAL_SECONDS, sent
+        while len(known) > _TRANSACTIONS_KEPT:
+            del known[next(iter(known))]
+        return found
 
     async def withdrawal_delay(self, vault: bytes) -> int:
         """Return for how many seconds a vault keeps a withdrawal. Raises ChainError."""

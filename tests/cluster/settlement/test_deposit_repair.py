@@ -100,6 +100,7 @@ def _restore(exchange: FastExchange, index: int) -> None:
     exchange.terminal = Operators(new)
     exchange.terminal("backup", "restore-database", exchange.store)
     exchange.terminal("up", "--detach", "--backups", f"{exchange.store}-new")
+    exchange.terminal("pause", "cancel-only")
     exchange.terminal("pause", "none")
 
 

@@ -138,14 +138,19 @@ def test_settler_that_never_saw_the_deposit_notices_its_loss(
         credited.mine(3)
 
 
+@pytest.mark.parametrize("fault", ["one provider is left", "the chain goes back and stalls"])
 def test_fast_credit_that_no_two_providers_confirm_is_an_alarm(
-    credited: Credited, monkeypatch: pytest.MonkeyPatch
+    credited: Credited, fault: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(credit_check, "UNCHECKED_S_MAX", 0)
     check = CreditCheck(credited.inbox(), credited, is_fast=True)  # type: ignore[arg-type]
     credited.run(check.step())
-    credited.remove()
-    credited.providers[1].outage = credited.providers[2].outage = DOWN
+    monkeypatch.setattr(credit_check, "_CONFIRMING_LOOKS", 1)
+    if fault == "one provider is left":
+        credited.providers[1].outage = credited.providers[2].outage = DOWN
+    else:
+        for one in credited.providers:
+            one.last_block = credited.before
     with pytest.raises(UncheckedCreditAlarm):
         credited.run(check.step())
 

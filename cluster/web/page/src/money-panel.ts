@@ -11,7 +11,7 @@ import { date, decimal, dollars, fee, hour, read, shares, shortAddress, typed } 
 import { onDemand } from './on-demand';
 import { tabs } from './tabs';
 import { View } from './view';
-import { deposit, depositWait, noteBooked, send, Step, steps, unbooked, usdcOf } from './transfers';
+import { areOnChain, unconfirmed, deposit, depositWait, noteBooked, send, Step, steps, unbooked, usdcOf } from './transfers';
 import { currentWallet, isContract, isTestWallet, passkeyWallet, type Wallet, walletTrouble } from './wallet';
 import { withdrawWithKey } from './withdrawal-key';
 
@@ -27,7 +27,8 @@ const NOT_RELAYED = [
 const PAID_SHOWN = 3;
 const EVERY_MS = 2_000;
 const APPROVALS_EVERY_MS = 15_000;
-const SERVER_EVERY_MS = 5_000;
+const SERVER_EVERY_MS = 3_000;
+const SERVER_EVERY_MS_MAX = 30_000;
 const TERMS_EVERY_MS = 10_000;
 
 const FAST_RISK =
@@ -97,6 +98,7 @@ export class MoneyPanel extends View {
   #approvalsDue = 0;
   #termsDue = 0;
   #serverDue = 0;
+  #serverLooks = 0;
   #holdsByServer?: number;
   #loadTrouble = '';
   #forms?: typeof import('./relay-forms');
@@ -155,12 +157,17 @@ export class MoneyPanel extends View {
   async #askServer(): Promise<void> {
     const isWanted = this.#holds === undefined || unbooked().length;
     if (!isWanted || !this.#showsAddress() || this.works || document.hidden || elapsed() < this.#serverDue) return;
-    this.#serverDue = elapsed() + SERVER_EVERY_MS;
+    this.#serverDue = elapsed() + Math.min(SERVER_EVERY_MS + 1_000 * this.#serverLooks++, SERVER_EVERY_MS_MAX);
     const view = await get<Schemas['WalletView']>('/v1/wallet').catch(() => undefined);
     this.#holdsByServer = view && Number(view.usdc);
     const isBooked = view && unbooked().some(({ entry }) => entry <= view.booked_entry);
     if (isBooked && !exchange.session?.account) await exchange.checkLogin();
-    if (isBooked && exchange.session?.account) this.done = `${dollars(noteBooked(view.booked_entry))} is in your cash.`;
+    if (isBooked && exchange.session?.account) {
+      const wallet = currentWallet();
+      const isSure = wallet && (await areOnChain(wallet, view.booked_entry));
+      const amount = dollars(noteBooked(view.booked_entry));
+      this.done = isSure ? `${amount} is in your cash.` : unconfirmed(amount);
+    }
     this.requestUpdate();
   }
 

@@ -8,7 +8,7 @@ import { prepareWallet } from './network';
 import { dollars, shortAddress } from './numbers';
 import { onDemand } from './on-demand';
 import { listIn, stored } from './storage';
-import { pause } from './transfers';
+import { pause, unconfirmed } from './transfers';
 import { redrawNow } from './view';
 import { passkeyWallet, type Wallet } from './wallet';
 
@@ -70,6 +70,13 @@ export const isHeld = ({ tappedAt, signedAt }: Payment): boolean =>
 
 export const sendAgain = (payment: Payment): void => keep(owner(), { ...payment, tappedAt: now() });
 
+/** Asks once more about an old deposit: if the chain has removed it, another one has taken its entry's number. */
+async function bookingNews({ authorization, signature, amount, signedAt }: Payment): Promise<string> {
+  const isOld = now() > signedAt + EXPIRED_MS;
+  const relay = isOld && (await post<Relay>('/v1/relays', { authorization, signature }).catch(() => undefined));
+  return !isOld || (relay && relay.state === 'done') ? `${dollars(amount)} is in your cash.` : unconfirmed(dollars(amount));
+}
+
 /** Reads the wallet, and goes on with the payments of an earlier visit. */
 export async function readWallet(): Promise<WalletView> {
   const whose = owner();
@@ -79,7 +86,7 @@ export async function readWallet(): Promise<WalletView> {
   for (const payment of payments(whose)) {
     if (payment.entry === undefined || payment.entry > view.booked_entry) continue;
     if (exchange.session?.account || (await exchange.loadSession()).account)
-      keep(whose, payment, `${dollars(payment.amount)} is in your cash.`);
+      keep(whose, payment, await bookingNews(payment));
   }
   redrawNow();
   return view;

@@ -12,6 +12,7 @@ export const pause = (): Promise<void> => new Promise((resolve) => setTimeout(re
 
 interface Receipt {
   status: string;
+  transactionHash: string;
   logs?: { topics: string[] }[];
 }
 
@@ -85,7 +86,7 @@ const ENTERED = '0x2325351ac6ca09ffaaeb2d36a648492404681bcbd8f3d337e277c5678bc47
 const unbookedKey = (): string => `deposits ${exchange.session?.address}`;
 
 /** The deposits that the wallet has sent itself, and that are in a block. They outlast a reload. */
-export const unbooked = (): { amount: string; entry: number }[] => listIn(stored[unbookedKey()]);
+export const unbooked = (): { amount: string; entry: number; hash: string }[] => listIn(stored[unbookedKey()]);
 
 /** Forgets the deposits up to an entry of the inbox, and returns their sum. */
 export function noteBooked(booked: number): number {
@@ -94,6 +95,17 @@ export function noteBooked(booked: number): number {
   return all.reduce((sum, { amount, entry }) => sum + (entry > booked ? 0 : Number(amount)), 0);
 }
 
+/** Whether the chain still has the deposits up to an entry. After a removal, another deposit takes the number. */
+export async function areOnChain(wallet: Wallet, booked: number): Promise<boolean> {
+  for (const { hash } of unbooked().filter(({ entry }) => entry <= booked)) {
+    const receipt = await wallet.request({ method: 'eth_getTransactionReceipt', params: [hash] }).catch(() => null);
+    if (!receipt) return false;
+  }
+  return true;
+}
+
+export const unconfirmed = (amount: string): string => `We can’t confirm your deposit of ${amount}. Check your cash and your wallet.`;
+
 /** Deposits `amount`, and returns once it is in the cash. The first deposit opens the account. */
 export async function deposit(wallet: Wallet, amount: string, reached: (step: Step) => void): Promise<void> {
   reached(Step.Wallet);
@@ -101,7 +113,7 @@ export async function deposit(wallet: Wallet, amount: string, reached: (step: St
   const receipt = await withTerms(() => send(wallet, '/v1/deposits/prepare', { amount }, () => reached(Step.Network)));
   reached(Step.Exchange);
   const entry = Number(receipt?.logs?.find(({ topics }) => topics[0] === ENTERED)?.topics[1] ?? 0);
-  if (entry) stored[unbookedKey()] = JSON.stringify([...unbooked(), { amount, entry }]);
+  if (entry) stored[unbookedKey()] = JSON.stringify([...unbooked(), { amount, entry, hash: receipt!.transactionHash }]);
   await arrived;
   // The deposit is in a block, so a lost request must not look like its failure.
   for (; !exchange.session?.account; await exchange.checkLogin()) {
