@@ -11,7 +11,18 @@ import { date, decimal, dollars, fee, hour, read, shares, shortAddress, typed } 
 import { onDemand } from './on-demand';
 import { tabs } from './tabs';
 import { View } from './view';
-import { areOnChain, unconfirmed, deposit, depositWait, noteBooked, send, Step, steps, unbooked, usdcOf } from './transfers';
+import {
+  areOnChain,
+  unconfirmed,
+  deposit,
+  depositWait,
+  noteBooked,
+  send,
+  Step,
+  steps,
+  unbooked,
+  usdcOf,
+} from './transfers';
 import { currentWallet, isContract, isTestWallet, passkeyWallet, type Wallet, walletTrouble } from './wallet';
 import { withdrawWithKey } from './withdrawal-key';
 

@@ -74,7 +74,9 @@ export const sendAgain = (payment: Payment): void => keep(owner(), { ...payment,
 async function bookingNews({ authorization, signature, amount, signedAt }: Payment): Promise<string> {
   const isOld = now() > signedAt + EXPIRED_MS;
   const relay = isOld && (await post<Relay>('/v1/relays', { authorization, signature }).catch(() => undefined));
-  return !isOld || (relay && relay.state === 'done') ? `${dollars(amount)} is in your cash.` : unconfirmed(dollars(amount));
+  return !isOld || (relay && relay.state === 'done')
+    ? `${dollars(amount)} is in your cash.`
+    : unconfirmed(dollars(amount));
 }
 
 /** Reads the wallet, and goes on with the payments of an earlier visit. */

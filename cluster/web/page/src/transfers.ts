@@ -104,7 +104,8 @@ export async function areOnChain(wallet: Wallet, booked: number): Promise<boolea
   return true;
 }
 
-export const unconfirmed = (amount: string): string => `We can’t confirm your deposit of ${amount}. Check your cash and your wallet.`;
+export const unconfirmed = (amount: string): string =>
+  `We can’t confirm your deposit of ${amount}. Check your cash and your wallet.`;
 
 /** Deposits `amount`, and returns once it is in the cash. The first deposit opens the account. */
 export async function deposit(wallet: Wallet, amount: string, reached: (step: Step) => void): Promise<void> {
