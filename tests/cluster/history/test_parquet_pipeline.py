@@ -123,7 +123,7 @@ def test_period_is_exported_only_when_every_feed_has_it(tmp_path: Path) -> None:
         end_ns, index = last.stamp_ns + 10**9, last.log_index + 1
         until = ("--until", at_text(end_ns))
         assert not export(*until)
-        assert not export("--since", at_text(last.stamp_ns))
+        assert not export("--since", at_text(end_ns))
         assert export(*until, "--partial")
         writer.write({}, {VENUE: index, MARKET_DATA: index}, confirmed_ns=end_ns + 10**10)
         assert not export(*until)

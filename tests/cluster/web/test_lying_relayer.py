@@ -67,11 +67,11 @@ def test_false_terms_and_outcomes_do_not_reach_the_user(venue: Venue, tmp_path: 
 
             relayer.terms = true
             prepared["signature"] = wallet.sign_typed_data(prepared.pop("typed_data"))
-            for told, state in (
+            for progress, state in (
                 (Progress("failed", EXPIRED), "waiting"),
                 (Progress("failed", Obstacle("signature_invalid", "sign again")), "waiting"),
                 (Progress("done", transaction="no hash"), "sent"),
             ):
-                relayer.progress = told
+                relayer.progress = progress
                 answer = user("POST", "/v1/relays", prepared).json
                 assert (answer["state"], answer["transaction"]) == (state, None)

@@ -83,12 +83,12 @@ def test_resting_order_leads_to_the_transaction_of_each_fill(
             )
             assert bob("GET", path).status == 404
 
-            told = terminal("history", "trace", "--order", order)
-            assert [one["hash"] for one in told["transactions"]] == hashes
-            told = terminal("history", "trace", "--fill", fills[1]["fill_id"])
-            assert [one["hash"] for one in told["transactions"]] == hashes[1:]
+            shown = terminal("history", "trace", "--order", order)
+            assert [one["hash"] for one in shown["transactions"]] == hashes
+            shown = terminal("history", "trace", "--fill", fills[1]["fill_id"])
+            assert [one["hash"] for one in shown["transactions"]] == hashes[1:]
             assert (
-                " ".join(one["stage"] for one in told["stages"])
+                " ".join(one["stage"] for one in shown["stages"])
                 == "placed placed filled sealed posted safe final"
             )
             assert "has no order 999" in terminal("history", "trace", "--order", "999", code=1)
