@@ -33,7 +33,11 @@ from quorumbook.cluster.markets.matches.payouts import is_without_result
 from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
 from quorumbook.cluster.markets.matches.table import LISTINGS_MAX, Matches
 from quorumbook.cluster.markets.model import EventPlan, Match
-from quorumbook.cluster.markets.resolvers.fixtures import coming_fixtures, fixtures_by_id
+from quorumbook.cluster.markets.resolvers.fixture_requests import (
+    PastDays,
+    coming_fixtures,
+    fixtures_by_id,
+)
 from quorumbook.cluster.markets.resolvers.payout_trials import PayoutTrials
 from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError
 from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
@@ -92,6 +96,7 @@ class MatchScheduler:
         self._answers = BelievedFixtures()
         self._second = SecondProvider(sources, table) if table.provider.second else None
         self._left_out = LeftOut(table.name)
+        self._past_days = PastDays()
         self._trials = PayoutTrials(sources, table)
         self._scores = MatchScores(catalogue, table.poll_ns)
         self._read_ns = 0
@@ -193,7 +198,7 @@ class MatchScheduler:
             deadlines = {one.id: one.deadline_ns for one in map(_match, trading)}
             missing = deadlines.keys() - self._fixtures.keys()
             self._fixtures |= await fixtures_by_id(
-                self._sources, self.table, missing, deadlines, self._fixtures
+                self._sources, self.table, missing, deadlines, self._fixtures, self._past_days
             )
         except SourceFailedError as error:
             return str(error)

@@ -17,7 +17,7 @@ from quorumbook.cluster.markets.false_matches import falsehood
 from quorumbook.cluster.markets.matches.fixture import Fixture, Status
 from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
 from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.resolvers.fixtures import coming_fixtures
+from quorumbook.cluster.markets.resolvers.fixture_requests import coming_fixtures
 from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND

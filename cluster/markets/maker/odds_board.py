@@ -42,6 +42,8 @@ class _Course:
     standing_ns: int = 0
     """When the maker first saw that."""
     chances: tuple[float, ...] = ()
+    chances_before: tuple[float, ...] = ()
+    """A return to them is no sign of life: two frozen caches can take turns."""
     moved_ns: int = 0
     """When the chances last changed; 0 if the maker has not seen them change."""
     jumped_ns: int = 0
@@ -91,7 +93,9 @@ class OddsBoard:
             chances = line.chances[:: _direction(fixture)]
             course.updated_ns = min(line.updated_ns, self.lines_ns)
             if course.chances and chances != course.chances:
-                course.moved_ns = course.updated_ns or self.lines_ns
+                if chances != course.chances_before or line.updated_ns:
+                    course.moved_ns = course.updated_ns or self.lines_ns
+                course.chances_before = course.chances
                 moves = (abs(new - old) for new, old in zip(chances, course.chances, strict=True))
                 course.jumped_ns = self.lines_ns if max(moves) > _JUMP else course.jumped_ns
             course.chances = chances
@@ -102,12 +106,16 @@ class OddsBoard:
         if pairing is None or pairing.doubt or not pairing.fixture.has_teams(match.teams):
             return None
         fixture, course = pairing.fixture, self._courses[match.id]
-        if fixture.starts_ns >= match.deadline_ns or now_ns < course.jumped_ns + odds.pause_ns:
+        # After a jump, a second answer must agree, however long that takes.
+        has_jumped = self.lines_ns == course.jumped_ns or now_ns < course.jumped_ns + odds.pause_ns
+        if fixture.starts_ns >= match.deadline_ns or has_jumped:
             return None
         is_live = fixture.status is Status.PLAYING
         # Odds move all the time during a match, so a source that repeats itself has frozen.
         known_ns = course.updated_ns or (course.moved_ns if is_live else self.lines_ns)
         until_ns = min(known_ns + odds.max_age_ns, self._allowed_until(fixture, course, now_ns))
+        if pairing.line and not is_live:  # The odds may know of an earlier start than the feed.
+            until_ns = min(until_ns, pairing.line.starts_ns)
         if now_ns >= until_ns:
             return None
         late_ns = max(0, now_ns - known_ns - odds.poll_ns)

@@ -11,7 +11,7 @@ from quorumbook.cluster.markets.maker.odds_board import OddsBoard
 from quorumbook.cluster.markets.maker.odds_lines import Pairing, fetch_lines, pair
 from quorumbook.cluster.markets.matches.fixture import Status
 from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.resolvers.fixtures import coming_fixtures
+from quorumbook.cluster.markets.resolvers.fixture_requests import coming_fixtures
 from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -118,6 +118,8 @@ def _to_show(table: Matches, pairings: list[Pairing]) -> list[Pairing]:
         doubt = "its score is not known" if is_live and not one.fixture.score else ""
         if one.line and 0 < one.line.updated_ns <= now_ns - table.odds.max_age_ns:
             doubt = "its odds are older than `max_age`"
+        if one.line and not is_live and one.line.starts_ns <= now_ns:
+            doubt = "its odds say that it has started, and the feed of matches does not"
         if is_live or table.coming([one.fixture], now_ns):
             shown.append(one._replace(doubt=one.doubt or doubt))
     return shown

@@ -16,10 +16,9 @@ from quorumbook.cluster.markets.matches.pairing import APART_MAX_NS, plain_name
 from quorumbook.cluster.markets.matches.provider import ODDS
 from quorumbook.cluster.markets.resolvers.json_fields import number_at, text_at
 from quorumbook.cluster.markets.resolvers.list_entries import (
-    entries_at,
-    is_wanted,
     pages_of,
     time_at,
+    wanted_entries,
     with_teams,
 )
 from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
@@ -74,10 +73,9 @@ def read_lines(pages: Iterable[object], odds: OddsSource) -> list[Line]:
     """Return the lines of some answers. Raises SourceFailedError if no entry can be read."""
     lines, failure = [], None
     for page in pages:
-        for entry in entries_at(page, odds.provider.list_pointer):
+        for entry in wanted_entries(page, odds.provider.list_pointer, odds.provider):
             try:
-                if is_wanted(entry, odds.provider):
-                    lines.append(_line(entry, odds))
+                lines.append(_line(entry, odds))
             except SourceFailedError as error:
                 failure = error
     if failure and not lines:

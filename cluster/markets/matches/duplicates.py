@@ -24,6 +24,8 @@ def _current(entries: list[Fixture], provider: str) -> Fixture:
     dated = [one for one in entries if one.status is not Status.POSTPONED] or entries
     latest_ns = max(one.starts_ns for one in dated)
     counting = [one for one in dated if one.result or one.starts_ns == latest_ns]
+    if any(one.status is Status.CANCELLED for one in counting):
+        counting = dated  # The match may have been brought forward, and its old date cancelled.
     if len(set(map(_meaning, counting))) > 1:
         name = entries[0].id
         return Fixture(name, fault=f"{provider} lists match {name} twice, and the entries differ")

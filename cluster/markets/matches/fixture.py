@@ -67,6 +67,11 @@ class Fixture(NamedTuple):
         """The names of its teams."""
         return " v ".join(one.name for one in self.teams)
 
+    @property
+    def may_be_placeholder(self) -> bool:
+        """Whether it is finished at 0:0 without a winner, as some unplayed matches are shown."""
+        return self.status is Status.FINISHED and self.score == (0, 0) and self.result in {"", DRAW}
+
     def ends_before_start(self, now_ns: int) -> bool:
         """Return whether it is shown as finished, although its start is still to come."""
         return self.status is Status.FINISHED and now_ns < self.starts_ns

@@ -16,6 +16,8 @@ _REPEATS_BACKWARDS: Final = 15
 """In recordings, a match in play was shown as not started for up to ten minutes."""
 _REPEATS_OF_EARLY_END: Final = 30
 """In a recording, a match was shown as finished for 20 minutes, and then went to extra time."""
+_GOALLESS_NS: Final = 100 * 60 * 10**9
+"""A match that nobody has seen in play cannot have ended 0:0 sooner after its start."""
 _BEGUN: Final = (Status.PLAYING, Status.FINISHED)
 _WAITING: Final = (Status.UPCOMING, Status.POSTPONED)
 
@@ -68,7 +70,8 @@ class BelievedFixtures:
         if old is not None and old.status in _BEGUN:
             return new
         is_early, is_level = new.ends_before_start(now_ns), new.result in {"", DRAW}
-        if is_early and is_level:
+        is_too_soon = not new.starts_ns or now_ns < new.starts_ns + _GOALLESS_NS
+        if (is_early and is_level) or (new.may_be_placeholder and is_too_soon):
             self._placeholders[new.id] = new.score
         if is_early or (is_level and self._placeholders.get(new.id) == new.score):
             return new._replace(status=Status.UPCOMING, result="", doubt="", may_go_on=False)

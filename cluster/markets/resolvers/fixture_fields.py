@@ -20,9 +20,8 @@ from quorumbook.cluster.markets.resolvers.json_fields import (
     text_if_any,
 )
 from quorumbook.cluster.markets.resolvers.list_entries import (
-    entries_at,
-    is_wanted,
     time_at,
+    wanted_entries,
     with_teams,
 )
 from quorumbook.cluster.markets.resolvers.reading import (
@@ -47,18 +46,16 @@ def read_fixtures(
     about the same matches. So these entries count too, and with `everywhere` all of theirs.
     """
     pointer = provider.list_pointer
-    found = _read_entries(entries_at(document, pointer), provider)
+    found = _read_entries(document, pointer, provider)
     all_groups = re.sub(r"/\d+(?=/)", "/*", pointer)
     if all_groups == pointer:
         return found
-    named, entries = {one.id for one in found}, entries_at(document, all_groups)
-    return [one for one in _read_entries(entries, provider) if everywhere or one.id in named]
+    named, entries = {one.id for one in found}, _read_entries(document, all_groups, provider)
+    return [one for one in entries if everywhere or one.id in named]
 
 
-def _read_entries(entries: list[object], provider: Provider) -> list[Fixture]:
-    return [
-        _read_entry(one, provider) for one in entries if one is None or is_wanted(one, provider)
-    ]
+def _read_entries(document: object, pointer: str, provider: Provider) -> list[Fixture]:
+    return [_read_entry(one, provider) for one in wanted_entries(document, pointer, provider)]
 
 
 def _read_entry(entry: object, provider: Provider) -> Fixture:

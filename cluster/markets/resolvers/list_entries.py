@@ -57,11 +57,22 @@ def entries_at(document: object, pointer: str) -> list[object]:
     return entries
 
 
-def is_wanted(entry: object, provider: Provider) -> bool:
-    """Return whether an entry has the values that `only` demands."""
+def wanted_entries(document: object, pointer: str, provider: Provider) -> list[object]:
+    """Return the entries that have the values which `only` demands. Raises SourceFailedError."""
+    entries = entries_at(document, pointer)
+    for at, word in provider.only.items():
+        values = [_value_if_any(one, at) for one in entries]
+        if set(values) == {None}:  # A misspelled pointer must not look like an empty list.
+            raise BrokenSourceError(f"has no entry with a value at {at}, which `only` names")
+        pairs = zip(entries, values, strict=True)
+        entries = [one for one, value in pairs if one is None or value == word]
+    return entries
+
+
+def _value_if_any(entry: object, pointer: str) -> str | None:
     with suppress(SourceFailedError):
-        return all(text_at(entry, at).casefold() == word for at, word in provider.only.items())
-    return False
+        return text_at(entry, pointer).casefold()
+    return None
 
 
 def with_teams(pointer: str, values: Mapping[str, str]) -> str:

@@ -4,6 +4,7 @@ import asyncio
 import time
 from collections.abc import Callable, Iterable
 from dataclasses import replace
+from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.life_records import ResolutionRecord
@@ -14,7 +15,7 @@ from quorumbook.cluster.markets.matches.fixture import Fixture, Status
 from quorumbook.cluster.markets.matches.payouts import Payout, payout, without_result
 from quorumbook.cluster.markets.matches.stale_answers import REPEATS, is_overdue
 from quorumbook.cluster.markets.matches.table import last_reading_ns
-from quorumbook.cluster.markets.model import MarketsFileError, Match, Rule
+from quorumbook.cluster.markets.model import HOUR_NS, MarketsFileError, Match, Rule
 from quorumbook.cluster.markets.resolvers.cases import Case
 from quorumbook.cluster.markets.resolvers.findings import Finding, match_finding
 from quorumbook.cluster.markets.resolvers.fixtures import FixtureRounds
@@ -28,6 +29,8 @@ from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.node.domain.terms import ResolutionStage
+
+_LONGEST_MATCH_NS: Final = 6 * HOUR_NS
 
 
 class MatchResults:
@@ -99,6 +102,11 @@ class MatchResults:
             found = payout(match, fixture, now_ns)
             if found is None and fixture.doubt:
                 raise SourceFailedError(fixture.doubt)
+            if _is_disbelieved(case, fixture):
+                raise SourceFailedError(
+                    f"{source} shows match {match.id} as finished at 0:0, but the scheduler did "
+                    "not close it: check that it was played, and decide it"
+                )
             void = without_result(match, "").price
             if is_overdue(fixture, now_ns) and await self._was_played(case, resolution, void):
                 raise SourceFailedError(f"{source} shows match {match.id} as not started again")
@@ -172,6 +180,13 @@ class MatchResults:
             one.price for one in resolutions if one and one.stage != ResolutionStage.ATTESTING
         ]
         return any(abs(price - void) > 1 for price in prices)  # One third is rounded up.
+
+
+def _is_disbelieved(case: Case, fixture: Fixture) -> bool:
+    """Return whether a 0:0 has stayed open until its deadline, long after it was played."""
+    deadline_ns = _match(case.listed).deadline_ns
+    was_over = fixture.starts_ns + _LONGEST_MATCH_NS < deadline_ns
+    return fixture.may_be_placeholder and was_over and case.rule.end_ns >= deadline_ns
 
 
 def _match(listed: Listed) -> Match:

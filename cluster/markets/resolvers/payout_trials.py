@@ -6,7 +6,7 @@ from typing import Final
 
 from quorumbook.cluster.markets.matches.fixture import Fixture, Status
 from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.resolvers.fixtures import (
+from quorumbook.cluster.markets.resolvers.fixture_requests import (
     IDS_AT_ONCE,
     fixtures_around,
     fixtures_by_id,

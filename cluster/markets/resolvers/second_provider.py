@@ -10,7 +10,7 @@ from quorumbook.cluster.markets.matches.fixture import Fixture, Status
 from quorumbook.cluster.markets.matches.pairing import counterpart, not_paired, spellings
 from quorumbook.cluster.markets.matches.table import Matches
 from quorumbook.cluster.markets.model import HOUR_NS, Match
-from quorumbook.cluster.markets.resolvers.fixtures import fixtures_around
+from quorumbook.cluster.markets.resolvers.fixture_requests import fixtures_around
 from quorumbook.cluster.markets.resolvers.reading import (
     ContradictionError,
     NoAccessError,

@@ -101,7 +101,8 @@ async def create_quote(call: Call, body: QuoteRequest) -> Quoted:
 async def send_heartbeat(call: Call) -> HeartbeatTaken:
     """Keep this API key's orders with `heartbeat` open for 10 more seconds.
 
-    Without another heartbeat they are then cancelled, even if every web process has failed.
+    Without another heartbeat they are then cancelled. If every web process has failed, they expire
+    after 20 seconds.
     """
     await take_heartbeat(call)
     return HeartbeatTaken(PROMISED_MS)

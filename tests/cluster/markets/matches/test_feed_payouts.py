@@ -3,7 +3,7 @@
 import pytest
 from aiohttp import web
 
-from quorumbook.cluster.markets.resolvers.fixtures import fixtures_by_id
+from quorumbook.cluster.markets.resolvers.fixture_requests import PastDays, fixtures_by_id
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.scheduler import Scheduler
 from quorumbook.node.domain.terms import MarketState
@@ -120,3 +120,34 @@ async def test_outage_alone_does_not_dispute_a_result(world: World, outage: str)
     league.fixed["/games"] = [] if outage == "next day" else 503
     world.is_mute = lambda: outage == "mute"
     assert await world.paid(second + 25) == (None if "doubt" in outage else YES)
+
+
+@pytest.mark.parametrize("starts", [10, None])
+@with_world
+async def test_goalless_end_of_a_match_that_nobody_saw_is_not_believed(
+    world: World, starts: int | None
+) -> None:
+    league = League(game(1, 10))
+    await start(world, league)
+    await world.until(15)
+    league.games[0] |= {"state": "over"} | ({} if starts else {"start": None})
+    league.fixed["/games"] = league.games
+    await world.until(40)
+    assert [one.state for one in await world.queries.markets()] == [MarketState.OPEN]
+    if starts is None:  # The deadline closes it, and then it waits for an operator.
+        assert await world.paid(110) is None
+
+
+@with_world
+async def test_failed_search_for_one_match_spares_the_others_and_the_provider(world: World) -> None:
+    (table,) = world.file(SOURCE.replace('"60s"', '"7d"')).matches
+    league, past_days = League(game(1, -600, state="over", score=[4, 8])), PastDays()
+    world.answer = lambda request: (
+        web.Response(status=500) if request.query["day"] < "2026-12-31" else league.answer(request)
+    )
+    for _ in range(2):
+        world.asked.clear()
+        deadlines = {"2": BEGINS * 10**9}
+        found = await fixtures_by_id(Sources(), table, ["1", "2"], deadlines, past_days=past_days)
+        assert (found["1"].result, "HTTP 500" in found["2"].fault) == ("away", True)
+    assert len(world.asked) == 3  # Only yesterday, today and tomorrow.

@@ -12,6 +12,7 @@ from quorumbook.cluster.markets.matches.fixture import Fixture, Status
 from quorumbook.cluster.markets.model import MarketsFileError
 from quorumbook.cluster.markets.resolvers.fixture_fields import NO_ID, read_fixtures
 from quorumbook.cluster.markets.resolvers.json_fields import read_document
+from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
 from tests.cluster.markets.matches.test_settings import ENTRY, MANUAL, fixture
 from tests.support.markets import file_of
 from tests.support.sports import EXAMPLES
@@ -38,6 +39,7 @@ def read(text: str, document: object) -> dict[str, Fixture]:
         ({"winner": "Foxes"}, {"winner": "Owls", "start": NEXT_DAY}, ""),
         ({"winner": "Foxes"}, {"state": "planned", "start": NEXT_DAY}, ""),
         ({"winner": "Foxes"}, {"state": "cancelled"}, ""),
+        ({"state": "live"}, {"state": "cancelled", "start": NEXT_DAY}, ""),
         ({"state": "postponed"}, {"state": "odd", "start": NEXT_DAY}, ""),
     ],
 )
@@ -60,6 +62,8 @@ def test_entry_without_an_id_holds_up_no_other(odd: object) -> None:
 def test_only_leaves_out_entries_that_are_no_matches() -> None:
     entries = [{"type": "show"}, ENTRY | {"type": "Match"}]
     assert list(read(MANUAL + 'only = { "/type" = "match" }', {"matches": entries})) == ["7"]
+    with pytest.raises(SourceFailedError, match="at /kind, which `only` names"):
+        read(MANUAL + 'only = { "/kind" = "match" }', {"matches": entries})
 
 
 @pytest.mark.parametrize(

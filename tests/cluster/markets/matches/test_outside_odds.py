@@ -111,14 +111,21 @@ def test_running_match_needs_odds_that_move_and_a_fresh_score() -> None:
     assert [is_quoted(108, 1, 1.26), is_quoted(114, 1, 1.26)] == [False, False]  # A goal.
     assert is_quoted(115, 1, 1.2)
     assert not is_quoted(126, 1, 1.2)  # The odds have frozen.
+    assert not is_quoted(126, 1, 1.26)  # Another cache has an older copy.
     assert [is_quoted(127, None, 1.21), is_quoted(132, None, 1.22)] == [True, False]
 
 
-def test_odds_that_jump_count_only_after_a_pause() -> None:
+def test_odds_that_jump_count_only_after_a_pause_and_a_second_answer() -> None:
     board, games = Board(), [game(1, 100)]
     board.at(0, games, [game(1, 100, odds=FAVOURITE)])
     swapped = [game(1, 100, odds=FAVOURITE[::-1])]
-    assert [board.at(one, games, swapped) for one in (1, 6)] == [[], [(2_500, 400)]]
+    assert board.at(1, games, swapped) == board.at(6, games) == []
+    assert board.at(7, games, swapped) == [(2_500, 400)]
+
+
+def test_quotes_end_at_the_earlier_of_the_two_sources_starts() -> None:
+    board, answers = Board(), ([game(1, 100)], [game(1, 50, odds=FAVOURITE)])
+    assert [bool(board.at(one, *answers)) for one in (49, 50)] == [True, False]
 
 
 POLYMARKET = {
@@ -206,8 +213,8 @@ async def test_maker_follows_the_odds_through_a_match(
     assert [await best(world, 11), await best(world, 16)] == [[7_800, 8_200], []]
     league.games[0]["state"] = "live"
     assert await best(world, 24) == []
-    league.odds[0]["odds"] = FAVOURITE
-    assert await best(world, 26) == [7_100, 7_900] * has_delay
+    league.odds[0]["odds"] = [1.2, 2.8]
+    assert await best(world, 26) == [6_600, 7_400] * has_delay
     league.games[0]["score"] = [0, 1]
     assert await best(world, 28.6) == []
     league.fixed["/odds"] = 503
