@@ -21,7 +21,7 @@ _PAUSE_SECONDS: Final = 1.2
 _FIRST_PAUSE_SECONDS: Final = 0.2
 _FIRST_ROUNDS: Final = 200
 """So many rounds are quick, to fill the charts."""
-_LIVE_EVERY: Final = 2
+_SERIES_EVERY: Final = 3
 _MOOD_SPREAD: Final = 0.25
 """How far opinion strays from a market's first price, in log odds."""
 _MOOD_KEPT: Final = 0.9
@@ -55,7 +55,10 @@ class SimulatedTraders:
         if running := await self._running():
             await self._trade(self._random.choice(running))
         live = [one for one in running if _has_source(one)]
-        if live and self._rounds % _LIVE_EVERY == 0:
+        timed = [one for one in live if one.plan.rule]
+        if timed and self._rounds % _SERIES_EVERY == 0:
+            await self._trade(min(timed, key=lambda one: one.plan.closes_ns))
+        elif live and self._rounds % _SERIES_EVERY == 1:
             await self._trade(self._random.choice(live))
         is_early = self._rounds < _FIRST_ROUNDS
         await asyncio.sleep(_FIRST_PAUSE_SECONDS if is_early else _PAUSE_SECONDS)

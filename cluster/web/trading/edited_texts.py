@@ -21,7 +21,7 @@ async def read_texts(services: Services, markets: Iterable[int]) -> None:
 
 
 def refusal_after_edit(services: Services, market: int, last_edit: int) -> Problem | None:
-    """Return the rejection if a market or its event was edited after `last_edit`, a time in ms.
+    """Return the rejection if a market's event was edited after `last_edit`, a time in ms.
 
     Call `read_texts` first.
     """
@@ -30,10 +30,10 @@ def refusal_after_edit(services: Services, market: int, last_edit: int) -> Probl
     event = known.events.get(record.event) if record else None
     if record is None or event is None:
         return None  # The exchange itself rejects an unknown market.
-    changes = (
-        *catalogue.about(Kind.MARKET, market, record.name).changes,
-        *catalogue.about(Kind.EVENT, event.number, event.name).changes,
-    )
+    # Renaming one answer can change what another one means, such as "Somebody else".
+    changes = [*catalogue.about(Kind.EVENT, event.number, event.name).changes]
+    for number in known.of_event[event.number]:
+        changes += catalogue.about(Kind.MARKET, number, known.markets[number].name).changes
     if all(one.changed_at <= last_edit for one in changes):
         return None
     return Problem(409, "texts_changed", "this question was edited: read it again before you trade")

@@ -1,5 +1,6 @@
 """The short form of an event, for lists that many people look at."""
 
+from itertools import chain
 from typing import Final
 
 import msgspec
@@ -39,6 +40,7 @@ class Card(msgspec.Struct, frozen=True):
     """An event without its texts. `markets` has the two likeliest of its `market_count`.
 
     For a match that can end in a draw, `match_markets` has home, draw and away, in this order.
+    `last_edit` is when a text of the event or of one of its markets was last edited, or 0.
     """
 
     id: int
@@ -52,11 +54,13 @@ class Card(msgspec.Struct, frozen=True):
     market_count: int
     markets: list[CardMarket]
     match_markets: tuple[CardMarket, ...] = ()
+    last_edit: int = 0
 
 
 def card_of(event: EventView) -> Card:
     """Return an event's card. Without a picture of its own, it has that of a market."""
     likeliest = likeliest_first(event.markets)[:MARKETS_SHOWN]
+    changes = chain(event.text_changes, *(one.text_changes for one in event.markets))
     return Card(
         id=event.id,
         name=event.name,
@@ -66,6 +70,7 @@ def card_of(event: EventView) -> Card:
         volume=event.volume,
         closes_at=event.closes_at,
         series=event.series,
+        last_edit=max((one.changed_at for one in changes), default=0),
         market_count=len(event.markets),
         markets=msgspec.convert(likeliest, list[CardMarket], from_attributes=True),
         match_markets=msgspec.convert(

@@ -105,7 +105,7 @@ class OrderRequest(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=Tru
 
     For a market order use `ioc` with the worst price that you accept. To buy for an amount of
     money, give `spend` in the place of `shares`: the most that the order may cost, fees included.
-    `last_edit` is the newest `changed_at` in the `text_changes` of the market and its event that
+    `last_edit` is the newest `changed_at` in the `text_changes` of the event and its markets that
     you have seen, or 0 for none. If you give it, a later edit rejects the order (`texts_changed`).
     With `heartbeat`, it stays open only while its API key sends `POST /v1/heartbeats`.
     """

@@ -176,6 +176,13 @@ def test_open_page_never_bets_on_old_words_and_shows_the_history(
         phone.tap("Buy YES for")
         phone.expect_bet()
 
+        page.goto("/?search=stay+dry")
+        expect(page.locator(".card")).to_contain_text("Will it stay dry?")
+        page.route("**/v1/cards?*", lambda route: route.abort())  # The card keeps its old title.
+        mona.do("edit", event, title="Will it hail?")
+        phone.tap(page.locator(".card").get_by_role("link", name="YES"))
+        expect(page.locator("#ticket .warning")).to_contain_text("just edited")
+
 
 def test_moderator_keeps_a_draft_takes_a_gift_back_and_is_warned_of_a_colleague(
     exchange: PlayExchange, chromium: Chromium, tmp_path: Path

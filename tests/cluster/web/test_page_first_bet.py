@@ -11,6 +11,7 @@ from playwright.sync_api import expect
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.catalogue.live_prices import LivePrice, write_live_price
 from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.node.domain.limits import Limit
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_front_page import HOUR_NS, open_period
 from tests.cluster.web.test_page import Visitor, chromium, offer
@@ -49,7 +50,10 @@ def test_ticket_is_simple_until_a_trader_opens_it_and_back_keeps_the_draft(phone
 
     open_ticket(phone, "Remembered?")
     page.get_by_label("Worst price").fill("90")
+    page.locator("#ticket").get_by_text("Shares", exact=True).click()
     page.get_by_role("button", name="Fewer options").click()
+    expect(page.get_by_label("Amount", exact=True)).to_be_empty()  # Shares never become dollars.
+    page.get_by_label("Amount", exact=True).fill("10")
     expect(page.locator(".worst")).to_contain_text("52¢")
 
 
@@ -89,6 +93,19 @@ def test_default_bet_survives_a_usual_move_during_the_delay_but_no_jump(
     offer(maker, market, "no", maker_pays)
 
     expect(page.locator("#ticket .answer h3")).to_contain_text(result)
+
+
+def test_delayed_bet_names_its_least_win_and_fills_within_a_size_limit(phone: Visitor) -> None:
+    page, venue = phone.page, phone.venue
+    market, path = new_market(venue, "Limited?")
+    operate(venue, lambda admin: admin.set_taker_delay(market, 10**9))
+    operate(venue, lambda admin: admin.configure(Limit.LOTS_PER_ORDER, 50_000))
+    settle(lambda: venue.reader("GET", f"/v1/markets/{market}").json["taker_delay_ms"], 120)
+    offer(venue.trader(), market, "no", "0.5")
+    page.goto(f"{path}&side=yes")
+    expect(page.locator(".payout")).to_contain_text("At least $181.81")
+    buy(page)
+    expect(page.get_by_role("heading", name="✓ Bought 200 YES")).to_be_visible()
 
 
 def test_price_that_moves_under_the_finger_is_not_accepted(phone: Visitor) -> None:

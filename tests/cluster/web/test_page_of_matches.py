@@ -61,7 +61,7 @@ def test_sides_have_the_names_of_the_teams(site: tuple[str, Provider]) -> None:
         page.set_default_timeout(PATIENCE_MS)
         page.goto(url)
         provider.games[0] = provider.games[0].then(0, status="postponed")
-        await_text(page, "postponed")
+        await_text(page, "Postponed")
         expect(page.locator(".card:has-text('Pandas') .picks .button")).to_contain_text(
             TEAMS, timeout=PATIENCE_MS
         )

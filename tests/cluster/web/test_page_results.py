@@ -46,6 +46,7 @@ def test_bet_fills_whole_through_several_prices_but_not_at_a_far_one(phone: Visi
     expect(page.get_by_text("Only this much fills at 48¢")).to_be_visible()
 
     page.get_by_label("Amount", exact=True).fill("100")
+    page.get_by_role("button", name="More options").click()
     expect(page.get_by_text("Fills now, at prices from 40¢ to 46¢.")).to_be_visible()
     page.get_by_role("button", name="Buy YES for $100.00").click()
     expect(page.get_by_role("heading", name="✓ Bought 236.95 YES")).to_be_visible()

@@ -45,4 +45,4 @@ export type Withdrawal = Schemas['Withdrawal'];
 export type Ticker = Pick<Schemas['TickerView'], 'market' | 'state' | 'bid' | 'ask' | 'last_price' | 'volume'>;
 
 /** The short form of an event, with its likeliest markets. A whole event can stand for it. */
-export type Card = Omit<Schemas['Card'], 'market_count' | 'match_markets'> & Partial<Schemas['Card']>;
+export type Card = Omit<Schemas['Card'], 'market_count' | 'match_markets' | 'last_edit'> & Partial<Schemas['Card']>;

@@ -24,6 +24,7 @@ import { peopleView } from './question-people';
 import { eventPath, seriesPath } from './routes';
 import { periodView, resultSigns, seriesOf } from './series';
 import { coinSparkline, sparkline } from './sparklines';
+import { readEdits } from './text-changes';
 
 const ANSWERS_SHOWN = 2;
 const RESULTS_SHOWN = 6;
@@ -43,8 +44,11 @@ export function cardView(listed: Card, follows: boolean): TemplateResult {
   const others = (event.market_count ?? event.markets.length) - shown.length;
   const traded = event.markets.length === 1 ? shown[0]!.volume : event.volume;
   const results = resultsOf(event.name, withImpliedProposals(shown));
+  const noteRead = (): void => {
+    if (event.last_edit !== undefined && !readEdits.has(event.id)) readEdits.set(event.id, event.last_edit);
+  };
   const isLive = follows && Boolean(name || (results && (shown[0]!.starts_at ?? Infinity) <= now()));
-  return html`<li class="card" ?data-live=${isLive}>
+  return html`<li class="card" ?data-live=${isLive} @click=${noteRead}>
     <header>
       ${pictureView(event)}
       <h2><a href=${path()}>${titleOf(event)}</a></h2>

@@ -84,7 +84,9 @@ export class EventList extends View {
     if (data.length && !shown.data.length) return this.#start();
     const newest = new Map(data.map((event) => [keyOf(event), event]));
     for (const event of shown.data) {
-      event.volume = newest.get(keyOf(event))?.volume ?? event.volume;
+      const { volume, name, markets } = newest.get(keyOf(event)) ?? event;
+      Object.assign(event, { volume, name }); // a moderator may have edited the words
+      for (const market of event.markets) market.name = markets.find(({ id }) => id === market.id)?.name ?? market.name;
       newest.delete(keyOf(event));
     }
     this.#hasNews = newest.size > 0;

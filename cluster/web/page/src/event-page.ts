@@ -169,7 +169,7 @@ export class EventPage extends View {
     const ticket = html`<order-ticket
       .market=${market}
       .outcome=${this.#outcome}
-      .lastEdit=${lastEditOf(event, market)}
+      .lastEdit=${lastEditOf(event)}
       @outcome=${({ detail }: CustomEvent<Outcome>) => this.#choose(market.id, detail)}
     ></order-ticket>`;
     const editor = html`<catalogue-editor .about=${event} .market=${market} @saved=${this.#reload}></catalogue-editor>`;

@@ -12,7 +12,7 @@ import { eventNameOf, nameOf, sideName } from './market-words';
 import { afterBet } from './member-parts';
 import { cents, dollars, fee, shortTime, typed } from './numbers';
 import { MISSING } from './on-demand';
-import { type Draft, firstPrice, type Kind, orderOf, type Unit, withSpareSize } from './order-draft';
+import { type Draft, feeEach, firstPrice, type Kind, orderOf, type Unit, withSpareSize } from './order-draft';
 import { joining, mayJoin } from './play';
 import { go } from './routes';
 import { delayOf, detailsView, payoutView, sentence, totals } from './order-words';
@@ -20,6 +20,7 @@ import { forgetOrder, maySendAgain, type Report, reportOf, sendAgain, sendOrder,
 import { periodView } from './series';
 import { draftOf, keepDraft, stored } from './storage';
 import { choice } from './tabs';
+import { readEdits } from './text-changes';
 import { amountField, type Entered, priceField, sidesField } from './ticket-fields';
 import { needsApproval, TicketPreview, UNAPPROVED } from './ticket-preview';
 import { noteOf, obstacleOf, offerOf, type Ticket } from './ticket-words';
@@ -35,7 +36,6 @@ export class OrderTicket extends View {
   @property({ attribute: false }) outcome: Outcome = 'yes';
   /** When the question's texts were last edited; 0 if never. */
   @property({ attribute: false }) lastEdit = 0;
-  @state() private readEdit = 0; // the last edit that the user knows of
   @state() private isDetailed = Boolean(stored.detailedTicket);
   @state() private side: Side = 'buy';
   @state() private kind: Kind = 'market';
@@ -137,6 +137,10 @@ export class OrderTicket extends View {
     this.requestUpdate();
   }
 
+  get #hasUnreadEdit(): boolean {
+    return this.lastEdit > readEdits.get(this.market.event)!;
+  }
+
   get #draftName(): string {
     return `order ${this.market.series?.name ?? this.market.id} ${this.outcome}`;
   }
@@ -161,8 +165,9 @@ export class OrderTicket extends View {
   readonly #toggleDetails = (): void => {
     this.isDetailed = !this.isDetailed;
     stored.detailedTicket = this.isDetailed ? 'yes' : undefined;
-    // No hidden field may have an effect.
-    if (!this.isDetailed) this.#enter({ kind: 'market', unit: this.side === 'buy' ? 'money' : 'shares' });
+    // No hidden field may have an effect, and a number of shares must not turn into an amount of money.
+    const unit = this.side === 'buy' ? 'money' : 'shares';
+    if (!this.isDetailed) this.#enter({ kind: 'market', unit, amount: unit === this.unit ? this.amount : '' });
   };
 
   protected override willUpdate(changes: PropertyValues<this>): void {
@@ -174,9 +179,7 @@ export class OrderTicket extends View {
       if (this.side === 'sell') this.amount = this.#allHeld;
     }
     if (!this.hasUpdated) this.#restoreDraft();
-    // An unread edit stays unread when another answer is chosen.
-    const wasRead = (changes.get('lastEdit') ?? this.lastEdit) <= this.readEdit;
-    if (!this.hasUpdated || (wasRead && before && before.id !== this.market.id)) this.readEdit = this.lastEdit;
+    if (!readEdits.has(this.market.event)) readEdits.set(this.market.event, this.lastEdit);
     if (!this.#isPriceFixed) this.price = firstPrice(this.#draft);
   }
 
@@ -213,7 +216,7 @@ export class OrderTicket extends View {
       ${amountField(ticket, this.#enter)} ${isDetailed ? priceField(ticket, this.#enter) : ''}
       <div class="end">
         <div class="last" ?inert=${Boolean(this.answer)}>
-          ${this.lastEdit > this.readEdit ? this.#editNotice() : this.#summary(ticket)}
+          ${this.#hasUnreadEdit ? this.#editNotice() : this.#summary(ticket)}
         </div>
         <div class="answer" role="alert">${this.answer && this.#answerView(this.answer)}</div>
       </div>
@@ -226,7 +229,7 @@ export class OrderTicket extends View {
   #submit(event: SubmitEvent, { order, preview }: Ticket): void {
     event.preventDefault();
     // Enter in a field submits, too.
-    if (typeof order === 'string' || this.sending || this.answer || this.lastEdit > this.readEdit) return;
+    if (typeof order === 'string' || this.sending || this.answer || this.#hasUnreadEdit) return;
     const accepted = { ...withSpareSize(this.#preview.asShown(order), this.market), last_edit: this.lastEdit };
     if (!exchange.hasLostLogin && (testWalletOnOffer() || mayJoin())) void this.#sendWithPlayMoney(accepted);
     else if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
@@ -250,8 +253,10 @@ export class OrderTicket extends View {
     // While an order is on its way, the line keeps the price with which it was sent.
     const worst =
       (this.joiningFor ?? this.sent?.order)?.price ?? (typeof order === 'string' ? '' : this.#preview.show(order));
+    const mayWinLess = sum && market.taker_delay_ms && typeof order !== 'string' && order.spend;
+    const least = mayWinLess ? sum.total / (Number(worst) + feeEach(market, Number(worst))) : undefined;
     return html`${this.isDetailed ? detailsView(side, sum) : ''}
-      ${payoutView(side, name, sum, exchange.position(market.id)?.average_price)}
+      ${payoutView(side, name, sum, exchange.position(market.id)?.average_price, least)}
       <p class="worst">Worst price <b>${worst ? cents(worst) : '–'}</b> · Fee <b>${fee(sum?.fee ?? 0)}</b></p>
       <button class="send" ?disabled=${Boolean(stop || sending)}>
         ${sending || stop || offerOf(ticket, `${side === 'buy' ? 'Buy' : 'Sell'} ${name} for ${dollars(sum?.total ?? 0)}`)}
@@ -261,7 +266,8 @@ export class OrderTicket extends View {
 
   #editNotice(): TemplateResult {
     const confirm = (): void => {
-      this.readEdit = this.lastEdit;
+      readEdits.set(this.market.event, this.lastEdit);
+      this.requestUpdate();
       if (this.isSheet) this.querySelector('form')!.hidePopover();
       const changes = document.querySelector('.changes');
       changes?.setAttribute('open', '');

@@ -43,14 +43,25 @@ function gainView(value: number): TemplateResult {
   return html`<span class=${tone}>${text}</span>`;
 }
 
-/** What a purchase wins, or a sale brings. `paid` is the average price of the shares that are held. */
-export function payoutView(side: Side, name: string, sum?: Totals, paid?: string | null): TemplateResult {
+/**
+ * What a purchase wins, or a sale brings. `paid` is the average price of the shares that are held. `least` is what the
+ * amount wins at the worst price, where prices can move during a delay.
+ */
+export function payoutView(
+  side: Side,
+  name: string,
+  sum?: Totals,
+  paid?: string | null,
+  least?: number,
+): TemplateResult {
   const { count = 0, total = 0 } = sum ?? {};
   const profit = side === 'buy' ? count - total : paid ? total - Number(paid) * count : undefined;
   return html`<dl class="payout">
     <dt>
-      ${side === 'buy' ? `If ${name}, you get` : 'You receive'}
-      <small>${count && profit !== undefined ? html`Profit ${gainView(profit)}` : '\u00a0'}</small>
+      ${side === 'buy' ? `If ${name}, you get${least ? ' about' : ''}` : 'You receive'}
+      <small
+        >${least ? `At least ${bare(Math.floor(100 * least) / 100)}` : count && profit !== undefined ? html`Profit ${gainView(profit)}` : '\u00a0'}</small
+      >
     </dt>
     <dd class="live">${count ? bare(side === 'buy' ? count : total) : '–'}</dd>
   </dl>`;

@@ -34,6 +34,7 @@ export interface SentOrder {
 const LOOK_EVERY_MS = 2_000;
 const REPEATABLE_MS = 100_000; // the server recognises a repetition for two minutes
 const REMEMBERED_MS = 600_000; // nodes may have dropped older events
+const TOO_LARGE = ['size_out_of_range', 'order_too_large', 'position_limit_exceeded', 'reduce_only'];
 const UNKNOWN: Report = {
   title: '? We don’t know yet',
   text: 'The connection broke before the answer came. Your order may have gone through. We keep asking until we know.',
@@ -100,8 +101,7 @@ export function sendAgain(sent: SentOrder): void {
   else redrawNow(); // the button is out of date
 }
 
-async function transmit(sent: SentOrder, isFirst: boolean): Promise<void> {
-  const tappedAt = elapsed();
+async function transmit(sent: SentOrder, isFirst: boolean, tappedAt = elapsed()): Promise<void> {
   sent.lastSentAt = now();
   note(sent, 'sending');
   try {
@@ -110,6 +110,17 @@ async function transmit(sent: SentOrder, isFirst: boolean): Promise<void> {
     note(sent, 'done', accepted(sent.order, placed, sent.market));
   } catch (error) {
     if (error instanceof Failure && error.code === 'texts_changed') dispatchEvent(new Event('texts-changed'));
+    if (
+      isFirst &&
+      error instanceof Failure &&
+      TOO_LARGE.includes(error.code) &&
+      sent.order.spend &&
+      sent.order.shares
+    ) {
+      // The spare size of `withSpareSize` has hit a limit. Nothing was placed, so the same bet goes out without it.
+      Object.assign(sent, { order: { ...sent.order, shares: undefined }, key: newKey() });
+      return transmit(sent, true, tappedAt);
+    }
     // That a repetition has failed says nothing about the first request.
     if (isFirst && error instanceof Failure && error.status !== 'unknown')
       return note(sent, 'done', notPlaced(reason(error), error.status === 'refused' ? undefined : 'Change the order'));

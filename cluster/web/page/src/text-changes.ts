@@ -10,9 +10,12 @@ const NAMES = {
   source_url: 'address of the source',
 } as const;
 
-/** When the texts that a bet on this market relies on were last edited; 0 if never. */
-export const lastEditOf = (event: Event, market: Market): number =>
-  Math.max(0, ...[...event.text_changes, ...market.text_changes].map(({ changed_at: at }) => at));
+/** When a text of an event or of any of its answers was last edited; 0 if never. */
+export const lastEditOf = (event: Event): number =>
+  Math.max(0, ...[event, ...event.markets].flatMap((one) => one.text_changes.map(({ changed_at: at }) => at)));
+
+/** The last edit that the user has read, on a card or on the event's page, by the event's number. */
+export const readEdits = new Map<number, number>();
 
 /** The changes of an event and of all its answers, without those that only repeat the event's. */
 function allChanges({ text_changes: own, markets }: Event): (TextChange & { answer?: string })[] {

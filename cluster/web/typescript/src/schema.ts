@@ -2046,7 +2046,7 @@ export interface components {
      *
      *     For a market order use `ioc` with the worst price that you accept. To buy for an amount of
      *     money, give `spend` in the place of `shares`: the most that the order may cost, fees included.
-     *     `last_edit` is the newest `changed_at` in the `text_changes` of the market and its event that
+     *     `last_edit` is the newest `changed_at` in the `text_changes` of the event and its markets that
      *     you have seen, or 0 for none. If you give it, a later edit rejects the order (`texts_changed`).
      *     With `heartbeat`, it stays open only while its API key sends `POST /v1/heartbeats`.
      */
@@ -2581,6 +2581,7 @@ export interface components {
      * @description An event without its texts. `markets` has the two likeliest of its `market_count`.
      *
      *     For a match that can end in a draw, `match_markets` has home, draw and away, in this order.
+     *     `last_edit` is when a text of the event or of one of its markets was last edited, or 0.
      */
     Card: {
       id: number;
@@ -2595,6 +2596,8 @@ export interface components {
       markets: components['schemas']['CardMarket'][];
       /** @default [] */
       match_markets: components['schemas']['CardMarket'][];
+      /** @default 0 */
+      last_edit: number;
     };
     /**
      * CardMarket
