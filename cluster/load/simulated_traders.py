@@ -102,7 +102,8 @@ class SimulatedTraders:
             return
         # Where the maker follows a source, small bets leave its quotes for the visitors.
         if cheap := [one for one in offers if one[1] < one[2] and not _has_source(market)]:
-            (intent, _, limit), lots = cheap[0], _LOTS_MAX
+            # Only the best offer, so that no price jumps past the worst price of a visitor.
+            (intent, limit, _), lots = cheap[0], _LOTS_MAX
         else:
             intent, limit, _ = self._random.choice(offers)
             lots = 100 + int(self._random.lognormvariate(log(_LOTS_MEDIAN), 1))
