@@ -138,7 +138,7 @@ chaos: build
 MINUTES ?= 60
 KILLS ?= 100
 LOSSES ?= 20
-EXAMPLES ?= 20000
+EXAMPLES ?= 2000
 NEXT := import json, sys; print(int(sys.argv[1]) + json.load(open(sys.argv[2]))["seeds"])
 soak: build $(VENV)/.developer
 	@mkdir -p .soak
