@@ -1,6 +1,6 @@
 """What runs contracts: py-evm's rules of Cancun over a state that lives in memory."""
 
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, cast
 
 from eth.abc import ComputationAPI, SignedTransactionAPI, StateAPI
 from eth.db.atomic import AtomicDB
@@ -16,6 +16,7 @@ from trie.constants import BLANK_NODE_HASH
 GAS_LIMIT: Final = 32_000_000
 """Of a block and so of a transaction: what Arbitrum lets one use."""
 _NOWHERE: Final = Address(bytes(20))
+_OUTCOMES_KEPT: Final = 64
 _ESTIMATE_SPARE: Final = 10
 """A tenth more than was used: a call hands on 63 of 64 parts of its gas only."""
 
@@ -67,12 +68,25 @@ class Trace(NamedTuple):
     calls: "tuple[Trace, ...]"
 
 
+class _Context(ExecutionContext):
+    """Notes whether code has read something that changes from block to block."""
+
+    was_read = False
+
+    def __getattribute__(self, name: str) -> object:
+        if name in {"timestamp", "block_number", "base_fee_per_gas"}:
+            self.was_read = True
+        return super().__getattribute__(name)
+
+
 class Machine:
     """Executes against any state there ever was, by its root."""
 
     def __init__(self, chain_id: int) -> None:
         self.chain_id: Final = chain_id
         self._database: Final = AtomicDB()
+        self._outcomes: Final[dict[tuple[bytes, Call], Outcome]] = {}
+        """Of calls that depend only on the state. Programs repeat them in every empty block."""
 
     def begin(self, balances: dict[bytes, int]) -> bytes:
         """Return the root of a state in which these accounts have so many wei."""
@@ -104,7 +118,17 @@ class Machine:
 
     def call(self, root: bytes, where: Surroundings, call: Call) -> Outcome:
         """Return what a call would give; no fee is taken, and nothing is kept."""
+        if (root, call) in self._outcomes:
+            return self._outcomes[root, call]
         state = self._state(root, where)
+        outcome = self._call(state, call)
+        if len(self._outcomes) >= _OUTCOMES_KEPT:
+            self._outcomes.clear()
+        if not cast("_Context", state.execution_context).was_read:
+            self._outcomes[root, call] = outcome
+        return outcome
+
+    def _call(self, state: StateAPI, call: Call) -> Outcome:
         context = state.get_transaction_context_class()(gas_price=0, origin=Address(call.sender))
         intrinsic = CancunTransactionBuilder.new_unsigned_dynamic_fee_transaction(
             self.chain_id, 0, 0, 0, call.gas, Address(call.to), call.value, call.data, ()
@@ -163,7 +187,7 @@ class Machine:
         return self._state(root, Surroundings(0, 0, 0))
 
     def _state(self, root: bytes, where: Surroundings) -> StateAPI:
-        context = ExecutionContext(
+        context = _Context(
             coinbase=_NOWHERE,
             timestamp=where.seconds,
             block_number=BlockNumber(where.number),

@@ -13,6 +13,7 @@ from web3.exceptions import Web3RPCError
 
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import WEI, development_keys
+from quorumbook.contracts.devchain.machine import Call, Machine, Surroundings
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration
@@ -127,3 +128,12 @@ def test_devchain_allows_cross_origin_requests(development: Development) -> None
     ):
         assert answer.ok
         assert answer.headers["Access-Control-Allow-Origin"] == "*"
+
+
+@pytest.mark.parametrize("opcode", ["42", "43", "48", "46"], ids=["time", "block", "fee", "chain"])
+def test_repeated_call_is_remembered_unless_it_reads_its_block(opcode: str) -> None:
+    machine = Machine(1)
+    root = machine.begin({})
+    call = Call(bytes(20), b"", bytes.fromhex(f"{opcode}5f5260205ff3"), 0, 100_000)
+    first, second = (machine.call(root, Surroundings(n, n, n), call) for n in (1, 2))
+    assert (first is second) == (first.output == second.output) == (opcode == "46")
