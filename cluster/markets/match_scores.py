@@ -59,9 +59,17 @@ class MatchScores:
         home, away = (0, 1) if fixture.teams[0].digest == match.teams[0] else (1, 0)
         points = fixture.score or (None, None)
         return LiveScore(
-            *(event, match.event_name, _STATUSES.get(fixture.status, "suspended")),
-            *(fixture.teams[home].name, fixture.teams[away].name, points[home], points[away]),
-            *(fixture.clock, fixture.period, read_ns, read_ns + self._fresh_ns),
+            event=event,
+            event_name=match.event_name,
+            status=_STATUSES.get(fixture.status, "suspended"),
+            home=fixture.teams[home].name,
+            away=fixture.teams[away].name,
+            home_score=points[home],
+            away_score=points[away],
+            clock=fixture.clock,
+            period=fixture.period,
+            read_ns=read_ns,
+            stale_ns=read_ns + self._fresh_ns,
         )
 
     def _write(self, scores: list[LiveScore]) -> None:

@@ -165,7 +165,7 @@ def two_wallets(scenario: Scenario, periods: int, recorded: list[float] | None) 
             run = TwoWallets(way, scenario._replace(rules=rules), recorded)
             losses = [run.period() / LIQUIDITY for _ in range(periods)]
             rows[-1].append(f"{fmean(losses):.1%} ± {stdev(losses) / periods**0.5:.1%}")
-        is_safe &= fmean(losses) <= 0.02
+            is_safe &= rules == 5 or fmean(losses) <= 0.02
     print_table("the maker's loss in a period", ("the second wallet", "rules 5", "rules 6"), rows)
     return is_safe
 

@@ -46,7 +46,7 @@ def test_takers_keep_their_makers_under_rules_6_only(
     )
     monkeypatch.setattr(setting, "RULES_VERSION", rules)
     monkeypatch.setattr(TakersKeepTheirMakers, "since_rules", rules)
-    for seed in range(int(os.environ.get("CHAOS_SEEDS", "6"))):
-        if not (result := run_case(Case(seed, seconds=3))).held:
-            break
-    assert result.invariant == ("" if rules == 6 else TakersKeepTheirMakers.name), result.what
+    seeds = range(int(os.environ.get("CHAOS_SEEDS", "6")))
+    results = (run_case(Case(seed, seconds=3)) for seed in seeds)
+    broken, what = next(((one.invariant, one.what) for one in results if not one.held), ("", ""))
+    assert broken == ("" if rules == 6 else TakersKeepTheirMakers.name), what

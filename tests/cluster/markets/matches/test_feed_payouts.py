@@ -55,8 +55,8 @@ async def test_result_that_resolvers_have_missed_does_not_pay_half(
     league.games[0] |= {"state": "over", "score": [2, 1]}
     await world.until(18)
     league.games.clear()
-    for _ in range(2):
-        resolver = await world.resolver(world.file(SOURCE + by_id), has_database=True)
+    file = world.file(SOURCE + by_id)
+    resolver, _ = [await world.resolver(file, has_database=True) for _ in range(2)]
     assert await world.paid(100) is None
     assert "no longer" in resolver.status.cases[1].failure
 
