@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 import click
+from click.core import ParameterSource
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
@@ -41,7 +42,9 @@ _ONLY_WHOLE_PARQUET: Final = (
 @click.command("export")
 @click.argument("what", type=click.Choice(["fills", "trades", "orders", "statement"]))
 @click.argument("target", type=click.Path(path_type=Path))
-@click.option("--format", "form", type=click.Choice(["csv", "parquet"]), help="[default: csv]")
+@click.option(
+    "--format", "form", type=click.Choice(["csv", "parquet"]), default="csv", show_default=True
+)
 @click.option("--account", help="Only this one; not for trades, which name none.")
 @click.option("--market", type=MARKET_OR_ALL, default=0, help="Only this one; 0: all.")
 @click.option("--since", "since_ns", type=TIME, default=0, help="From this time on.")
@@ -74,7 +77,7 @@ def export(  # noqa: PLR0913 - each option is an argument
     what: str,
     target: Path,
     *,
-    form: str | None,
+    form: str,
     account: str | None,
     market: int,
     since_ns: int,
@@ -107,17 +110,15 @@ def export(  # noqa: PLR0913 - each option is an argument
         raise click.UsageError("--decimal-comma is for CSV: Parquet has numbers and not text")
     number = account_number(data, account) if account else 0
     if follow:
-        if (
-            what == "orders"
-            or form == "csv"
-            or any((since_ns, until_ns, decimal_comma, is_partial))
-        ):
+        source = click.get_current_context().get_parameter_source("form")
+        wants_csv = form == "csv" and source is not ParameterSource.DEFAULT
+        if what == "orders" or wants_csv or any((since_ns, until_ns, decimal_comma, is_partial)):
             raise click.UsageError(_ONLY_WHOLE_PARQUET)
         _follow(Position(what, number, market), target, every or 60, metrics, data, as_json=as_json)
         return
     if every or metrics:
         raise click.UsageError("--every and --metrics need --follow")
-    layout = (form or "csv") + ", decimal comma" * decimal_comma + ", partial" * is_partial
+    layout = form + ", decimal comma" * decimal_comma + ", partial" * is_partial
     selection = Selection(what, number, market, since_ns, until_ns, layout)
     record = KINDS[what]
 
