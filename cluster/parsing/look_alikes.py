@@ -30,6 +30,6 @@ def _prototype(letter: str) -> str:
 
     # It puts direction marks around the letters of scripts that run from right to left.
     key = letter if letter in confusables_data else f"\u200e{letter}\u200e"
-    alike = [key, *(one["c"] for one in confusables_data.get(key, ()))]
+    alike: list[str] = [key, *(one["c"] for one in confusables_data.get(key, ()))]
     # A prototype lists all its look-alikes, and each of them lists only the prototype.
     return min(alike, key=lambda one: (not one.isascii(), -len(confusables_data.get(one, ())), one))
