@@ -81,7 +81,7 @@ def test_idle_leader_wakes_once_for_each_heartbeat(leader: GuardHarness) -> None
         leader.now += interval
 
     assert heartbeats[-20:] == [2] * 20
-    assert interval == pytest.approx(TIMING.heartbeat, abs=0.002)
+    assert schedule.next_interval(leader.now) == pytest.approx(TIMING.heartbeat, abs=0.002)
 
 
 def test_idle_follower_sleeps_until_gossip_or_an_election_is_due() -> None:

@@ -102,9 +102,10 @@ def test_frozen_and_loaded_states_go_on_alike(monkeypatch: pytest.MonkeyPatch) -
     session = venue.session(1)
     assert session is not None
     groups = {}
-    for index in range(2, 24):
-        if index == 12:
-            checkpoint = venue.freeze()
+    for index in range(2, 12):
+        venue.apply(index, random_group(random, session.next_sequence))
+    checkpoint = venue.freeze()
+    for index in range(12, 24):
         groups[index] = random_group(random, session.next_sequence)
         venue.apply(index, groups[index])
     assert checkpoint.step(10_000)
