@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from quorumbook.cluster.history.exporter import Exporter
 from quorumbook.cluster.history.metrics import PREFIX, PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.history.progress import Progress, PublisherProgress
 from quorumbook.node.domain.terms import Intent
@@ -37,7 +38,7 @@ def test_history_docs_example_prints_fills_and_profit(
 
 
 def test_history_docs_list_every_metric() -> None:
-    collectors = RecorderMetrics(Progress()), PublisherMetrics(PublisherProgress())
+    collectors = RecorderMetrics(Progress()), PublisherMetrics(PublisherProgress()), Exporter()
     found = [one for collector in collectors for one in collector.collect()]
     families = [one for one in found if one.name.startswith(PREFIX)]
     names = [one.name + ("_total" if one.type == "counter" else "") for one in families]
