@@ -75,6 +75,8 @@ def largest(command: str, name: str, annotation: str) -> object:
         return records[annotation]
     if name in {"shares", "min_shares"}:
         return None  # The same as `lots`.
+    if (command, name) == ("orders.quote", "accept_by_ns"):
+        return 0  # A quote cannot have both this and `expiry_ns`.
     rule = rule_of(name, annotation, command.partition(".")[2])
     return next(value for value in FITTING if rule.holds(value))
 
