@@ -62,7 +62,7 @@ def test_cancellation_that_is_not_final_does_not_look_like_a_result(
 def test_refund_of_a_result_that_was_seen_is_shown_once(
     exchange: PlayExchange, new_phone: NewPhone
 ) -> None:
-    moderator, phone = Moderator(exchange), new_phone()
+    moderator, phone = Moderator(exchange, "founder"), new_phone()
     event, _ = moderator.ask("Will it thaw?", liquidity=100_000, challenge_seconds=1)
     page = phone.page
 

@@ -60,7 +60,7 @@ async def test_refused_visitor_gets_a_page_that_loads_again_and_a_trader_the_rea
         logins=SimpleNamespace(of_cookie=of_cookie),
         owners=SimpleNamespace(play_currency=""),
         share_of=lambda *_: SimpleNamespace(name=""),
-        settings=SimpleNamespace(url="http://127.0.0.1", site=SiteSettings()),
+        settings=SimpleNamespace(url="http://127.0.0.1", site=SiteSettings(), demo_port=0),
     )
     pages = Pages(PAGES, services)
     visitor = await pages._answer("", {b"cookie": b"made up"}, "")

@@ -82,7 +82,7 @@ def test_visitor_with_the_test_wallet_is_not_asked(protected_visitor: Visitor) -
     protected_visitor.hold("/v1/approvals/prepare")
     open_ticket(protected_visitor, "Fog")
     button = page.locator("form.ticket .send")
-    expect(page.get_by_text("166.66 shares")).to_be_visible()
+    expect(page.locator(".payout dd")).to_have_text("$166.66")
     button.evaluate(RECORD_TEXTS)
     button.evaluate(RECORD_TEXT_AT_CLOSE)
 
