@@ -32,6 +32,8 @@ def require_built(root: Path = _ROOT) -> None:
         return
     for module in root.glob(f"node/**/*{EXTENSION_SUFFIXES[0]}"):
         source = module.with_name(module.name.partition(".")[0] + ".py")
+        if source.with_suffix(".c").exists():
+            source = source.with_suffix(".c")
         if not source.exists() or source.stat().st_mtime > module.stat().st_mtime:
             raise DeploymentError(
                 f"{source} has changed since it was compiled: run `make server` in {root} first"

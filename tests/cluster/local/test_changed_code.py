@@ -54,3 +54,15 @@ def test_upgrade_restarts_only_what_is_older_than_the_code(
 
     assert sorted(cluster("upgrade")["restarted"]) == ["history", "node-1", "node-3"]
     assert cluster("upgrade")["restarted"] == []
+
+
+def test_module_written_in_c_is_compared_with_its_own_source(tmp_path: Path) -> None:
+    (tmp_path / "node").mkdir()
+    module = tmp_path / f"node/pages{EXTENSION_SUFFIXES[0]}"
+    for file in (tmp_path / "Makefile", tmp_path / "node/pages.c", module):
+        file.touch()
+    require_built(tmp_path)
+
+    os.utime(module, (0, 0))
+    with pytest.raises(DeploymentError, match=r"pages\.c has changed"):
+        require_built(tmp_path)
