@@ -154,7 +154,8 @@ export interface paths {
     put?: never;
     /**
      * Keep this API key's orders with `heartbeat` open for 10 more seconds
-     * @description Without another heartbeat they are then cancelled, even if every web process has failed.
+     * @description Without another heartbeat they are then cancelled. If every web process has failed, they expire
+     *     after 20 seconds.
      */
     post: operations['send_heartbeat'];
     delete?: never;
