@@ -70,6 +70,6 @@ def test_sides_have_the_names_of_the_teams(site: tuple[str, Provider]) -> None:
         expect(page.locator("order-ticket")).to_contain_text(TEAMS[1], timeout=PATIENCE_MS)
         look(page, "open")
         assert page.locator("#ticket").evaluate("one => one.scrollWidth <= one.clientWidth")
-        provider.games[1] = provider.games[1].played(0, 0, (0, 2))
+        provider.games[1] = provider.games[1].then(0, starts=0).played(0, 0, (0, 2))
         await_text(page, "Red Pandas won")
         look(page, "over")
