@@ -55,10 +55,14 @@ class ArbitrumProvider(Provider):
         """The number of recent blocks whose state it has; None for an archive node."""
         self.tip = 0
 
-    def _refusal(self, calls: list[dict[str, Any]]) -> CannedResponse | None:
+    def respond(self, content: bytes) -> CannedResponse:
+        """Let one of the nodes behind this address answer the whole request."""
         self._request.last_block = self.last_block
         if lags := self.lags:
             self._request.last_block = self._number("latest") - lags[len(self.requests) % len(lags)]
+        return super().respond(content)
+
+    def _refusal(self, calls: list[dict[str, Any]]) -> CannedResponse | None:
         too_many = CannedResponse(json.dumps(refused(-32600, "batch too large")))
         return self.outage or (too_many if len(calls) > _CALLS_MAX else None)
 
