@@ -72,7 +72,9 @@ def test_every_writing_route_refuses_a_blocked_wallet_or_opens_no_position(
     agent = {"slot": "new", "budget": "5", "deposit": "1"}
     owner = bytes.fromhex(fork.wallet.address[2:])
     relayed = msgspec.json.encode(Authorization(True, owner, owner, 1, 1, bytes(32))).decode()
+    leg = {"market": market, "side": "buy", "outcome": "yes", "price": "0.4", "shares": "10"}
     answers = {
+        "/v1/quotes": user("POST", "/v1/quotes", {"orders": [leg]}),
         "/v1/orders": user("POST", "/v1/orders", buy),
         "/v1/orders/batch": user("POST", "/v1/orders/batch", {"orders": [buy]}),
         "/v1/orders/{order_id:int}": user("PATCH", f"/v1/orders/{resting}", {"shares": "11"}),
