@@ -61,6 +61,6 @@ def command(
         written = read_exchange(file)  # It names what the exchange lacks, such as a third operator.
     return Result(
         {"file": str(file), "exchange": msgspec.to_builtins(written)},
-        f"wrote {file}. Any two of these keys sign a release. Ask whose each one is:",
+        f"wrote {file}. A quorum of these keys signs a release. Ask whose each one is:",
         *(f"{name} {key}" for name, key in written.operators.items()),
     )

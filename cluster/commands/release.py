@@ -1,6 +1,7 @@
 """`quorumbook release`: operators sign the version that their machines will run."""
 
 import time
+from contextlib import suppress
 from pathlib import Path
 
 import click
@@ -13,7 +14,9 @@ from quorumbook.cluster.machines.exchange_file import FILE, read_exchange
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.releases.installed import own_release
 from quorumbook.cluster.releases.installing import InstallError, commit_of, hash_of, pack
-from quorumbook.cluster.releases.signing import QUORUM, VALID_DAYS, sign_release
+from quorumbook.cluster.releases.quorum import refresh_quorum, stored_quorum
+from quorumbook.cluster.releases.signing import VALID_DAYS, sign_release
+from quorumbook.cluster.venue.clients import OPERATOR
 
 _CHECKOUT = click.Path(exists=True, file_okay=False, path_type=Path)
 
@@ -34,7 +37,7 @@ def command() -> None:
 def sign(file: Path, *, source: Path, data: Path) -> Result:
     """Sign the commit in --source for this exchange, as an operator.
 
-    The first operator's run writes FILE. The second one's signs it, if it has exactly the files of
+    The first operator's run writes FILE. Each further run signs it, if it has exactly the files of
     that operator's own checkout.
 
     Example: quorumbook release sign next.release --source source
@@ -46,12 +49,15 @@ def sign(file: Path, *, source: Path, data: Path) -> Result:
         exchange, archive = read_exchange(data / FILE), pack(source)
         key, now = deployment.operator_key(), time.time_ns()
         release = sign_release(file, archive, exchange, deployment.cluster_id, key, now)
-    signers, commit = release.signers(exchange), commit_of(archive)
+        with suppress(DeploymentError):  # A release may be the repair of an outage.
+            refresh_quorum(data, data, OPERATOR)
+        quorum = stored_quorum(data)
+    signers, commit = release.signers(exchange, quorum.revoked), commit_of(archive)
     return Result(
         {"release": release.statement.release, "commit": commit, "signers": signers},
         f"{file} has commit {commit} for {exchange.url}, signed by {' and '.join(signers)}",
         "send it to another operator, who runs the same command"
-        if len(signers) < QUORUM
+        if len(signers) < quorum.size
         else f"within {VALID_DAYS} days, run on each machine: quorumbook upgrade {file.name}",
     )
 

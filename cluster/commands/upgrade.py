@@ -79,7 +79,7 @@ def command(
     After an interruption, run it again. Until `quorumbook config rules` switches to new rules,
     --back returns to the old version.
 
-    On machines with systemd, root gives RELEASE, a file that two operators have signed with
+    On machines with systemd, root gives RELEASE, a file that the operators have signed with
     `quorumbook release sign`. The machine installs it, and switches when the others are well.
 
     Example: quorumbook upgrade --check

@@ -89,7 +89,7 @@ def _check(
     data, person, proposal = operator.data, operator.person, proposed.proposal
     person.check_release(proposal.file.release)
     if proposal.replaced:
-        old = operator_folder.own_files(data)
+        old = operator_folder.current_files(data)
     else:
         operator_folder.require_no_exchange(data)
     review.check_proposal(proposed, old)

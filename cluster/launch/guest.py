@@ -6,7 +6,7 @@ from typing import Final
 from nacl.signing import SigningKey
 
 from quorumbook.cluster.launch.invitations import parse_invitation
-from quorumbook.cluster.launch.messages import QUORUM, Agreement, Answer, Letter, Purpose, digest_of
+from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Purpose, digest_of
 from quorumbook.cluster.launch.waiting import FixedTextError, Waits, retried
 
 ALL_KEYS: Final = "all machines to join; the first operator's `launch` names the missing ones"
@@ -46,7 +46,9 @@ class Guest:
     def signed_letter(
         self, purpose: Purpose, compared: Agreement, operators: Collection[str]
     ) -> Waits[Letter]:
-        """Wait until two of these operators have signed what people have compared."""
+        """Wait until a quorum of these operators has signed what people have compared."""
+        quorum = compared.proposal.quorum
+        operators = set(operators) - quorum.revoked
 
         def has_quorum(letter: Letter) -> bool:
             found, signatures = letter.agreement, letter.signatures.get(purpose, {})
@@ -54,8 +56,10 @@ class Guest:
                 return False
             if found.fingerprint != compared.fingerprint or compared.vault not in {"", found.vault}:
                 raise FixedTextError("the first operator has changed a key or the vault meanwhile")
-            if len(found.signed_by(purpose, signatures, operators)) < QUORUM:
-                raise FixedTextError(f"no {QUORUM} operators whom this machine knows have signed")
+            if len(found.signed_by(purpose, signatures, operators)) < quorum.size:
+                raise FixedTextError(
+                    f"no {quorum.size} operators whom this machine knows have signed"
+                )
             return True
 
         what = "approve" if purpose == "approved" else "check the running nodes"

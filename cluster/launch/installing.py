@@ -1,4 +1,4 @@
-"""Gives one machine its settings, keys and data, once two operators have approved them."""
+"""Gives one machine its settings, keys and data, once the operators have approved them."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -16,6 +16,7 @@ from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import CLUSTER_KEY
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, make_own_keys, read_own_keys
+from quorumbook.cluster.releases.quorum import store_quorum
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.tls.files import CLIENTS, FOLDER, PEERS
 
@@ -59,6 +60,7 @@ class Installation:
         public = {PUBLIC_FILE: proposal.text.encode(), AGREEMENT: encode(self.agreement)}
         write_files(machine.settings, {**public, HOST: self.host.encode()})
         (machine.settings / PUBLIC_FILE).chmod(0o644)
+        store_quorum(machine.settings, proposal.quorum)
 
     def _complete_node(self, node: Path) -> None:
         proposal, secrets = self.agreement.proposal, self.secrets
@@ -73,7 +75,7 @@ class Installation:
             from quorumbook.cluster.launch.restored_data import restore_node
 
             folder = self.machine.progress
-            restore_node(self._backups(), proposal.restore, node, folder, self.person)
+            restore_node(self._backups(), proposal, node, folder, self.person)
 
     def fill_database(self, *, has_history: bool) -> None:
         """Let the web processes in, and restore the tables of an exchange that has run."""

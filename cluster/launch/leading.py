@@ -13,7 +13,7 @@ from quorumbook.cluster.launch import messages, operator_folder, proposing, rest
 from quorumbook.cluster.launch.installing import replicas_of
 from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
 from quorumbook.cluster.launch.letters import Letters, Progress, saved_progress
-from quorumbook.cluster.launch.messages import QUORUM, Agreement, MachineKeys, Purpose, Stage
+from quorumbook.cluster.launch.messages import Agreement, MachineKeys, Purpose, Stage
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.settings import needs_of
 from quorumbook.cluster.launch.vault import GAS_WEI, VaultWork
@@ -60,7 +60,7 @@ class _Leading:
         self._old = operator_folder.old_safe(operator)
         self._name, self._key = operator_folder.own_key(self._data, file)
         if host:
-            self._old = operator_folder.own_files(self._data)
+            self._old = operator_folder.current_files(self._data)
             if host not in (hosts := self._old.agreement.machines):
                 raise RefusedError(f"the exchange has no machine {host}, only {', '.join(hosts)}")
         proposing.bucket_access(file.backups, operator)
@@ -179,14 +179,14 @@ class _Leading:
     def _await_operators(self, purpose: Purpose, what: str) -> Waits[dict[str, bytes]]:
         """Return enough signatures. A launch needs all, which shows that each key works."""
         agreement, answers = self._progress.agreement, self._progress.answers
-        needs_all = self._proposal.is_new
+        needs_all, quorum = self._proposal.is_new, self._proposal.quorum
         found = {messages.public_of(self._key): agreement.sign(purpose, self._key)}
         while True:
             for name in self._others.keys() & answers.keys():
                 found[self._others[name]] = answers[name].signatures.get(purpose, b"")
-            valid = agreement.signed_by(purpose, found, found)
+            valid = agreement.signed_by(purpose, found, found.keys() - quorum.revoked)
             late = [name for name, key in self._others.items() if key not in valid]
-            if not late or (len(valid) >= QUORUM and not needs_all):
+            if not late or (len(valid) >= quorum.size and not needs_all):
                 return {key: found[key] for key in valid}
             yield f"{(' and ' if needs_all else ' or ').join(late)} {what}"
 

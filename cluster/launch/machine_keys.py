@@ -11,12 +11,13 @@ from quorumbook.cluster.launch.key_lists import kinds_of
 from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.messages import SIGNER, Agreement, decode
 from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, write_safe
+from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, files_in, write_safe
 from quorumbook.cluster.launch.settings import Needs, needs_of
 from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.local.deployment import read_key
 from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, SERVER_KEY, new_secret, public_part
 from quorumbook.cluster.machines.placement import is_address
+from quorumbook.cluster.releases import quorum
 
 HOST: Final = "host"
 WEB_KEYS: Final = frozenset({"web", SERVER_KEY, DATABASE_LOGIN})
@@ -37,6 +38,7 @@ def choose_keys(
         if proposal.is_new:
             raise FixedTextError("this invitation is for a new exchange: leave --safe out")
         safe.require_exchange(proposed)
+        safe.require_quorum(proposed)
         names = set(kept)
         if (owner := safe.read(HOST).decode()) != host and proposal.replaced:
             names &= WEB_KEYS  # Its owner still runs, and uses its other keys.
@@ -76,6 +78,7 @@ def write_machine_safe(machine: Machine, person: Person) -> Path:
     agreement = decode(files[AGREEMENT], Agreement, machine.settings / AGREEMENT)
     # Programs can change the data folder, so only root's files say which keys there are.
     files[HOST] = (machine.settings / HOST).read_bytes()
+    files |= files_in(machine.settings, quorum.FILE)
     host = files[HOST].decode()
     needs = needs_of(agreement.proposal, machine.progress)[host]
     places = {one.name: machine.data / one.file for one in needs.keys}

@@ -15,9 +15,9 @@ from nacl.signing import SigningKey, VerifyKey
 from quorumbook.cluster.backups.restore_point import RestorePoint
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.releases.quorum import Quorum
 
 _T = TypeVar("_T")
-QUORUM: Final = 2
 SIGNER: Final = "signer"
 """The name of the key with which a node's machine signs for the vault."""
 _FINGERPRINT_BYTES: Final = 20
@@ -72,6 +72,8 @@ class Proposal(Struct, frozen=True):
     restore: Restore | None = None
     replaced: _Name = ""
     """The one host that joins, if the exchange runs."""
+    quorum: Quorum = Quorum()
+    """Machines store it. They demand more signatures if their safe or the backups say so."""
 
     @property
     def file(self) -> ExchangeFile:

@@ -22,6 +22,8 @@ from quorumbook.cluster.local.secret_files import make_folder
 from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.signing_record import record_signing
+from quorumbook.cluster.releases import quorum
+from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.node.confirmation import replica_keys
 
 KEY: Final = "operator.key"
@@ -31,7 +33,13 @@ _KEPT: Final = (*_WRITTEN, "*.key", "*.toml", "keys/*", "authority/*", "restored
 
 def own_files(data: Path) -> Safe:
     """Return what a new file for the safe would have."""
-    return Safe(safes.files_in(data, *_KEPT, OLD_KEYS), data)
+    return Safe(safes.files_in(data, *_KEPT, OLD_KEYS, quorum.FILE), data)
+
+
+def current_files(data: Path) -> Safe:
+    """Return the same, with the quorum that the running exchange has now."""
+    quorum.refresh_quorum(data, data, OPERATOR)
+    return own_files(data)
 
 
 def old_safe(operator: Operator) -> Safe | None:
@@ -85,6 +93,7 @@ def write_folder(data: Path, agreement: Agreement, secrets: Secrets) -> None:
     files |= {PUBLIC_FILE: proposal.text.encode(), AGREEMENT: encode(agreement)}
     make_folder(data / "keys")
     safes.write_files(data, files)
+    quorum.store_quorum(data, proposal.quorum)
 
 
 def write_operator_safe(data: Path, person: Person) -> Path:

@@ -31,6 +31,7 @@ from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchan
 from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_series
 from quorumbook.cluster.machines.program_settings import environment
 from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.cluster.releases.quorum import Quorum
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.tls.files import CLIENTS, PEERS
 
@@ -87,7 +88,7 @@ def propose(
     if old is None:
         return Agreement(proposal)
     before = old.agreement
-    restore = None if host else _find_point(operator, old, file, to_index)
+    restore, quorum = (None, old.quorum) if host else _find_point(operator, old, file, to_index)
     proposal = structs.replace(
         proposal,
         genesis=before.proposal.genesis,
@@ -95,6 +96,7 @@ def propose(
         restore_number=restore.point.restored_ns if restore else before.proposal.restore_number,
         restore=restore,
         replaced=host,
+        quorum=quorum,
     )
     return Agreement(proposal, {}, file.vault.address or before.vault, before.vault_block)
 
@@ -115,14 +117,18 @@ def _make_secrets(data: Path, file: ExchangeFile) -> None:
     backup_key.write_key(data / backup_key.FILE, whole)
 
 
-def _find_point(operator: Operator, old: Safe, file: ExchangeFile, to_index: int | None) -> Restore:
+def _find_point(
+    operator: Operator, old: Safe, file: ExchangeFile, to_index: int | None
+) -> tuple[Restore, Quorum]:
     person, replicas = operator.person, old.read(replica_keys.FILE)
     address = old_store(file.backups, old)
     key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin).for_reading()
     backup_key.write_key(operator.data / _OLD_BACKUP_KEY, key)
     store = restored_data.open_backups(address, key.line, person.environment)
     try:
-        point = restored_data.confirmed_point(store, replicas, operator.data, person, to_index)
+        point, voted = restored_data.confirmed_state(store, replicas, operator.data, person, None)
+        if to_index is not None:
+            point = restored_data.confirmed_point(store, replicas, operator.data, person, to_index)
     except (StoreError, FileNotFoundError) as error:
         if advice := missing_prefix(file.backups, old):
             raise StoreError(f"{error}; {advice}") from error
@@ -132,7 +138,8 @@ def _find_point(operator: Operator, old: Safe, file: ExchangeFile, to_index: int
             f"{error}. If {old.agreement.proposal.title} that wrote {old.origin} was never done, "
             "the operators need their files from before it"
         ) from error
-    return Restore(address, replicas, point, to_index)
+    quorum = Quorum(max(voted.size, old.quorum.size), voted.revoked | old.quorum.revoked)
+    return Restore(address, replicas, point, to_index), quorum
 
 
 def _check_replaceable(data: Path, host: str) -> None:

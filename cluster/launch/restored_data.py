@@ -13,12 +13,14 @@ from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
 from quorumbook.cluster.backups.restore_point import RestorePoint, write_point
 from quorumbook.cluster.backups.store import Store, open_files
 from quorumbook.cluster.deploy.restored_history import align_history
-from quorumbook.cluster.launch.messages import Restore
+from quorumbook.cluster.launch.messages import Proposal
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.settings import scratch_in
 from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.releases.quorum import LEAST, Quorum
+from quorumbook.node.audit.past_state import PastState
 from quorumbook.node.confirmation import restores
 from quorumbook.node.confirmation.replica_keys import decode_replica_keys
 
@@ -45,16 +47,46 @@ def confirmed_point(
     store: Store, replicas: bytes, folder: Path, person: Person, index: int | None = None
 ) -> RestorePoint:
     """Return the last confirmed point, or the earlier one at `index`. Raises StoreError."""
+    return confirmed_state(store, replicas, folder, person, index)[0]
+
+
+def confirmed_state(
+    store: Store, replicas: bytes, folder: Path, person: Person, index: int | None
+) -> tuple[RestorePoint, Quorum]:
+    """Return that point, and the quorum that operators had voted for by then."""
     with scratch_in(folder) as scratch:
         reached = _replay(store, replicas, scratch, person, index)
-        return restoring.point_of(store, reached, halted=True, is_verified=True)
+        point = restoring.point_of(store, reached, halted=True, is_verified=True)
+        return point, _quorum_in(reached.state)
 
 
-def restore_node(store: Store, restore: Restore, node: Path, folder: Path, person: Person) -> None:
+def _quorum_in(state: PastState) -> Quorum:
+    revoked = frozenset(key.hex() for key in state.revoked_operators)
+    return Quorum(max(LEAST, state.operator_quorum), revoked)
+
+
+def _require_quorum(proposal: Proposal, state: PastState) -> None:
+    if not proposal.quorum.covers(voted := _quorum_in(state)):
+        raise FixedTextError(
+            f"the backups show that {voted.size} operators with valid keys must agree, and this "
+            "restore demands less. Tell all operators"
+        )
+
+
+def restore_node(
+    store: Store, proposal: Proposal, node: Path, folder: Path, person: Person
+) -> None:
     """Give a new node's folder the approved state. Raises DeploymentError."""
+    restore = proposal.restore
+    assert restore is not None
     point = restore.point
     with scratch_in(folder, "backups") as scratch:
-        state = _replay(store, restore.replicas, scratch, person, restore.to_index).state
+        state = _replay(store, restore.replicas, scratch, person, None).state
+        # From the end of the log, so that going back to an earlier index cannot undo a vote.
+        _require_quorum(proposal, state)
+        if restore.to_index is not None:
+            del state  # Two states may not fit into memory.
+            state = _replay(store, restore.replicas, scratch, person, restore.to_index).state
         found = (state.digests().index, state.stamp_ns, state.chain_digest.hex())
         if found != (point.log_index, point.stamp_ns, point.chain_digest):
             raise RefusedError(

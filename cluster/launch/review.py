@@ -16,6 +16,7 @@ from quorumbook.cluster.launch.voting import active_keys
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
 from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.releases.quorum import Quorum
 from quorumbook.config.fast_deposits import RISK
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.domain.terms import Role
@@ -41,6 +42,7 @@ def check_proposal(proposed: Agreement, old: Safe | None) -> None:
     if old is None:
         raise RefusedError("a restore needs the file from your safe: add --safe FILE")
     old.require_exchange(proposed)
+    old.require_quorum(proposed)
     if file.operators != old.file.operators:
         raise RefusedError(
             f"[operators] differs from {PUBLIC_FILE} in {old.origin}. If an operator's key was "
@@ -86,7 +88,11 @@ def _check_launch(proposal: Proposal, old: Safe | None) -> None:
         raise RefusedError("a new exchange gets a new vault: delete `address` under [vault]")
     cluster_id = proposal.genesis[GENESIS_CLUSTER_ID:][:CLUSTER_ID_SIZE].ljust(CLUSTER_ID_SIZE)
     genesis = genesis_of(proposal.file, cluster_id, proposal.first_operator)
-    if proposal.genesis != genesis.encode() or proposal.restore_number:
+    if (
+        proposal.genesis != genesis.encode()
+        or proposal.restore_number
+        or proposal.quorum != Quorum()
+    ):
         raise RefusedError("the exchange would begin with another key or limit than the file has")
 
 
@@ -110,6 +116,8 @@ def _check_restore(proposal: Proposal, restore: Restore, old: Safe) -> None:
 
 def _check_replacement(proposal: Proposal, old: Safe) -> None:
     before = old.agreement.proposal
+    if proposal.quorum != old.quorum:
+        raise RefusedError("the proposal has another quorum of operators than the exchange")
     if structs.replace(proposal.file, release=old.file.release) != old.file:
         raise RefusedError(
             f"only `release` may differ from {old.origin / PUBLIC_FILE}: the new machine takes "
@@ -179,6 +187,10 @@ def main_terms(proposal: Proposal) -> list[str]:
         lines.append(
             f"Check all {len(file['operators'])} operators, the guardian and the fee owner."
         )
+    else:
+        quorum, operators = proposal.quorum, proposal.file.operators
+        valid = [name for name, key in operators.items() if key not in quorum.revoked]
+        lines.append(f"{quorum.size} of these operators must agree: {', '.join(valid)}.")
     if proposal.file.vault.deposits == "fast":
         lines.append(f"Deposits are fast: {RISK}.")
     if proposal.restore and proposal.restore.to_index is not None:

@@ -15,6 +15,7 @@ from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError
 from quorumbook.cluster.local.passphrases import lock, unlock
 from quorumbook.cluster.local.secret_files import create, make_folder, replace
 from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.releases import quorum as quorums
 
 PUBLIC_FILE: Final = "exchange.toml"
 AGREEMENT: Final = "agreement.json"
@@ -45,6 +46,20 @@ class Safe:
     def file(self) -> ExchangeFile:
         """Its owner's copy of the public file."""
         return parse_exchange(self.read(PUBLIC_FILE).decode(), f"{self.origin}: {PUBLIC_FILE}")
+
+    @property
+    def quorum(self) -> quorums.Quorum:
+        """The quorum that its owner had stored."""
+        return quorums.parse_quorum(self.files.get(quorums.FILE, b"{}"), self.origin)
+
+    def require_quorum(self, proposed: Agreement) -> None:
+        """Refuse a proposal that needs fewer signatures than the operators have voted for."""
+        if not proposed.proposal.quorum.covers(self.quorum):
+            raise FixedTextError(
+                f"{self.origin} says that {self.quorum.size} operators must agree, and has "
+                f"{len(self.quorum.revoked)} revoked keys. The proposal demands less. Whoever has "
+                f"the outdated {quorums.FILE} must correct it: see `quorumbook safe --help`"
+            )
 
     def require_exchange(self, proposed: Agreement) -> None:
         """Refuse the safe of another exchange."""

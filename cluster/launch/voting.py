@@ -9,13 +9,14 @@ from typing import Final
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.record_types.key_records import KeyRecord
 from quorumbook.cluster.launch.key_lists import OLD_KEYS
-from quorumbook.cluster.launch.messages import QUORUM, Agreement
+from quorumbook.cluster.launch.messages import Agreement
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.settings import limits_of
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.machines.roles import read_grants
+from quorumbook.cluster.releases.quorum import LEAST
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
@@ -98,7 +99,7 @@ class Voting:
                 f"the key of {self._proposal.first_operator} could do that"
             )
         if not protection.operators:
-            await self._send({"protect": partial(client.admin.protect, QUORUM)})
+            await self._send({"protect": partial(client.admin.protect, LEAST)})
         elif protection.complete and not signing.required:
             await self._send({"sign": client.admin.require_signatures})
         return "" if signing.required else "a second operator's votes to protect the exchange"
@@ -137,7 +138,7 @@ class Voting:
         resolvers = [one for one in extra if one.role == Role.RESOLVER]
         if resolvers and any(self._roles[bytes.fromhex(key)] is Role.RESOLVER for key in commands):
             await self._send(_revocations(client, [one for one in resolvers if one in ended]))
-            return f"two votes for `quorumbook keys revoke {resolvers[0].public_key.hex()}`"
+            return f"the votes for `quorumbook keys revoke {resolvers[0].public_key.hex()}`"
         # The others end last, so that there are always enough replicas.
         ended = [one for one in ended if one.role != Role.OPERATOR]
         if commands := commands or _revocations(client, ended):

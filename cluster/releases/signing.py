@@ -1,7 +1,7 @@
 """A release's file: the tar archive, and after its end one line with the operators' signatures."""
 
 import tarfile
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Annotated, Final, NamedTuple
@@ -15,7 +15,6 @@ from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.releases.installing import commit_of, hash_of
 
-QUORUM: Final = 2
 VALID_DAYS: Final = 14
 _VALID_NS: Final = VALID_DAYS * 86_400 * 10**9
 _CLOCK_ERROR_NS: Final = 300 * 10**9
@@ -51,7 +50,7 @@ class Statement(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
             raise DeploymentError("this release was signed in the future: check the clocks")
         if self.signed_ns < now_ns - _VALID_NS:
             raise DeploymentError(
-                f"this release was signed over {VALID_DAYS} days ago: two operators must sign a "
+                f"this release was signed over {VALID_DAYS} days ago: the operators must sign a "
                 "new file"
             )
 
@@ -66,20 +65,26 @@ class SignedRelease(NamedTuple):
 
     def signers(self, file: ExchangeFile, revoked: Collection[str] = ()) -> list[str]:
         """Return the names of the operators whose signatures are right."""
-        names = []
-        for name, key in file.operators.items():
-            if key in self.signatures and key not in revoked:
-                with suppress(CryptoError):
-                    verifier = VerifyKey(bytes.fromhex(key))
-                    verifier.verify(self.statement.message, self.signatures[key])
-                    names.append(name)
-        return names
+        return signers_of(self.statement.message, self.signatures, file, revoked)
 
     def write(self, path: Path) -> None:
         """Write or replace its file."""
         replace(path, self.archive + msgspec.json.encode((self.statement, self.signatures)) + b"\n")
         with suppress(OSError):  # A USB stick has no modes.
             path.chmod(0o644)
+
+
+def signers_of(
+    message: bytes, signatures: Mapping[str, bytes], file: ExchangeFile, revoked: Collection[str]
+) -> list[str]:
+    """Return the names of the operators in `file` who have signed a message with a valid key."""
+    names = []
+    for name, key in file.operators.items():
+        if key in signatures and key not in revoked:
+            with suppress(CryptoError):
+                VerifyKey(bytes.fromhex(key)).verify(message, signatures[key])
+                names.append(name)
+    return names
 
 
 def read_release(path: Path) -> SignedRelease:

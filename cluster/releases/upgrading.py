@@ -1,8 +1,7 @@
-"""`quorumbook upgrade RELEASE`: takes one machine to a release that two operators have signed."""
+"""`quorumbook upgrade RELEASE`: takes one machine to a release that the operators have signed."""
 
 import re
 import shutil
-from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
 from typing import Final, Literal
@@ -16,11 +15,11 @@ from quorumbook.cluster.machines.exchange_file import FILE, ExchangeFile, read_e
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.releases.installed import own_folder
 from quorumbook.cluster.releases.installing import RECEIPT, Releases, commit_of, receipt_in
+from quorumbook.cluster.releases.quorum import Quorum, refresh_quorum, servers_key, stored_quorum
 from quorumbook.cluster.releases.services import Services, numbers_of, program_of
-from quorumbook.cluster.releases.signing import QUORUM, SignedRelease, Statement
+from quorumbook.cluster.releases.signing import SignedRelease, Statement
 from quorumbook.cluster.releases.switching import Switching
 from quorumbook.cluster.venue import clients
-from quorumbook.cluster.venue.keys_by_node import keys_at_each_node
 from quorumbook.config.durable_files import write_whole
 from quorumbook.config.text_files import read_text
 
@@ -121,11 +120,12 @@ class MachineUpgrade:
     def _verify(self, release: SignedRelease, last: Record | None) -> None:
         statement, file = release.statement, self.steps.file
         statement.require_exchange(file, self.steps.deployment.cluster_id)
-        signers = release.signers(file, self._revoked(file))
-        if len(signers) < QUORUM:
+        quorum = self._quorum(file)
+        signers = release.signers(file, quorum.revoked)
+        if len(signers) < quorum.size:
             raise DeploymentError(
-                f"two operators of {self._path} must sign a release. This one is signed by "
-                f"{' and '.join(signers) or 'none of them'}"
+                f"{quorum.size} operators of {self._path} must sign a release. This one is signed "
+                f"by {' and '.join(signers) or 'none of them'}"
             )
         statement.require_recent(int(self.steps.now() * 1e9))
         current, installed_ns = receipt_in(self._releases.link)
@@ -134,34 +134,29 @@ class MachineUpgrade:
         if statement.signed_ns <= newest_ns and not is_known:
             raise DeploymentError(
                 "this release was signed before the one that this machine got last. If it is "
-                "wanted, two operators must sign a new file"
+                "wanted, the operators must sign a new file"
             )
         self._tell(f"commit {commit_of(release.archive)} is signed by {' and '.join(signers)}")
 
-    def _revoked(self, file: ExchangeFile) -> set[str]:
-        """Return operators' keys that the log has revoked, if this machine has a key to ask."""
-        names = (one for one in ("stopper", "history") if (self._data / f"keys/{one}.key").exists())
-        answers, reason = [], "this machine has no key to ask the nodes"
-        if name := next(names, "" if self._is_server else clients.OPERATOR):
+    def _quorum(self, file: ExchangeFile) -> Quorum:
+        """Return the quorum from the log, or the stored one if the nodes cannot be asked."""
+        folder = self._path.parent
+        quorum, reason = stored_quorum(folder), "this machine has no key to ask the nodes"
+        if key := servers_key(self._data) or ("" if self._is_server else clients.OPERATOR):
             try:
-                answers = keys_at_each_node(self._data, name)
+                quorum, reason = refresh_quorum(folder, self._data, key), ""
             except DeploymentError as error:
                 reason = str(error)
-        if not answers:
-            text = f"revoked keys of operators were not checked: {reason}"
+        if reason:
+            text = f"the stored quorum of {quorum.size} and revoked keys were not checked: {reason}"
             units = self.steps.services.planned() if self._is_server else []
             has_key = any(program_of(one)[0] in {NODE, RECORDER} for one in units)
             if has_key and self.steps.waits_for_others:
                 raise DeploymentError(f"{text}. In an outage, ask the operators, and add --now")
             self._tell(f"warning: {text}")
-        # Two nodes must say it, so that one can neither hide a revocation nor block a repair.
-        counts = Counter(
-            key for keys in answers for key in {k.public_key for k in keys if k.revoked}
-        )
-        revoked = {key.hex() for key, count in counts.items() if count > 1}
-        for operator in (one for one, key in file.operators.items() if key in revoked):
+        for operator in (one for one, key in file.operators.items() if key in quorum.revoked):
             self._tell(f"warning: the key of {operator} is revoked: replace it in {self._path}")
-        return revoked
+        return quorum
 
     def _prepare(self, release: SignedRelease, last: Record | None) -> Record:
         self._tell("installing it beside the running release; this takes minutes")

@@ -15,6 +15,7 @@ from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.groups import GROUP_COUNT, GROUP_STAMP
+from quorumbook.node.domain.terms import Role
 from quorumbook.node.engine.records.timer import FAILOVER_PAUSE_END, FINALITY
 from quorumbook.node.engine.records.vault import Vault
 from quorumbook.node.engine.risk.trading_pauses import (
@@ -97,6 +98,17 @@ class PastState:
     def stamp_ns(self) -> int:
         """Return the log's time in the last entry with commands."""
         return self._venue.stamp_ns
+
+    @property
+    def operator_quorum(self) -> int:
+        """Return how many operators must agree; 0 if the exchange is not protected."""
+        return self._venue.state.protection.quorum
+
+    @property
+    def revoked_operators(self) -> list[bytes]:
+        """Return the public keys of former operators."""
+        keys = self._venue.state.keys_of(0)
+        return [one.public_key for one in keys if one.revoked and one.role == Role.OPERATOR]
 
     @property
     def chain_digest(self) -> bytes:
