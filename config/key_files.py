@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Final, Literal
 
 from quorumbook.config.locked_files import PassphraseError, locked_public_key, unlock_key
+from quorumbook.config.sealed_files import MARK, read_unsealed
 from quorumbook.config.text_files import TextFileError, printable, read_text
 
 KEY_SIZE: Final = 32
@@ -68,7 +69,7 @@ def read_secret(file: Path, if_exposed: IfExposed) -> str:
         if if_exposed == "refuse":
             raise KeyReadError(message)
         _warn_once(message)
-    return text
+    return read_unsealed(file).decode() if text.startswith(MARK) else text
 
 
 @cache

@@ -6,6 +6,8 @@ import os
 from pathlib import Path
 from typing import Final
 
+from quorumbook.config.sealed_files import read_unsealed
+
 FOLDER: Final = "history"
 ADDRESS_FILE: Final = "address"
 DATABASE_FILE: Final = "history.db"
@@ -23,6 +25,6 @@ def history_address(data: Path) -> str:
         return given
     folder = data / FOLDER
     try:
-        return (folder / ADDRESS_FILE).read_text(encoding="utf-8").strip()
+        return read_unsealed(folder / ADDRESS_FILE).decode().strip()
     except FileNotFoundError:
         return str(folder / DATABASE_FILE)

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import math
+import time
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast
 
@@ -10,7 +12,7 @@ from quorumbook.client.errors import ArgumentError, KeyFileError, LoginRefusedEr
 from quorumbook.client.formats import messages as formats
 from quorumbook.client.transport.host_names import addresses_behind
 from quorumbook.client.transport.silence_watch import SilenceWatch
-from quorumbook.client.transport.tls import Tls, context_of, why_not_connected
+from quorumbook.client.transport.tls import Tls, certificate_end, context_of, why_not_connected
 from quorumbook.node.domain.commands import FRAME_TYPE
 from quorumbook.node.domain.replies import REPLY, REPLY_SIZE
 from quorumbook.node.protocol import encoding, messages, refusals
@@ -156,6 +158,7 @@ class Connection(asyncio.Protocol):
         self.fell_silent = False
         """Whether the connection was given up because the node did not answer."""
         self._beat_heard = b""
+        self._certificate_end = math.inf
         self._is_between_frames = True
         self.take_lone_reply: Callable[[bytes], bool] | None = None
         """Is offered the next data once, if that is just a reply; returns whether it took it."""
@@ -322,6 +325,7 @@ class Connection(asyncio.Protocol):
         """Keep the transport."""
         # A cast and no check: the transports of uvloop are no subclasses of asyncio's.
         self.transport = cast("asyncio.Transport", transport)
+        self._certificate_end = certificate_end(transport)
 
     def data_received(self, data: bytes) -> None:
         """Sort the frames and hand them on.
@@ -398,6 +402,11 @@ class Connection(asyncio.Protocol):
         self._beat = self._loop.call_later(self._timing.heartbeat, self._send_beat)
 
     def _send_beat(self) -> None:
+        if time.time() > self._certificate_end:
+            # A new connection gets the renewed certificate. If there is none, this program must
+            # not go on trading and look ready while no operator can connect.
+            self.abort()
+            return
         self.write(encoding.encode_heartbeat())
         self._schedule_beat()
 

@@ -1,5 +1,7 @@
 """TLS towards a cluster whose client port speaks it."""
 
+import asyncio
+import math
 import ssl
 from pathlib import Path
 
@@ -37,3 +39,9 @@ def why_not_connected(error: Exception) -> str:
     if isinstance(error, ssl.SSLError) and error.reason == "WRONG_VERSION_NUMBER":
         return "this port speaks no TLS: connect without `tls`"
     return repr(error)
+
+
+def certificate_end(transport: asyncio.BaseTransport) -> float:
+    """Return when the node's certificate expires, in seconds since 1970; infinity without one."""
+    certificate = transport.get_extra_info("peercert")
+    return ssl.cert_time_to_seconds(certificate["notAfter"]) if certificate else math.inf

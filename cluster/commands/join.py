@@ -1,6 +1,7 @@
 """`quorumbook join`: a server becomes part of an exchange."""
 
 import os
+from ipaddress import IPv4Address
 from pathlib import Path
 
 import click
@@ -25,6 +26,12 @@ from quorumbook.cluster.commands.reporting.result import Result, prints_result
     help="PEM file with the proxy's key and certificates. Default: the proxy obtains its own.",
 )
 @click.option("--no-history", is_flag=True, help="Restore only the web tables of the database.")
+@click.option(
+    "--public-address",
+    type=IPv4Address,
+    metavar="IP",
+    help="This machine's address in the public file, if a cloud translates it to a private one.",
+)
 @prints_result
 def command(
     invitation: str | None,
@@ -33,8 +40,9 @@ def command(
     new_keys: bool,
     certificate: Path | None,
     no_history: bool,
+    public_address: IPv4Address | None = None,
 ) -> Result:
-    """Make this server's keys, and start its programs once two operators have approved them.
+    """Make this server's keys, and start its programs once the operators have approved them.
 
     Run it as root. It shows a fingerprint, which you tell each operator, and writes one file for
     your safe. A server that uses the chain needs QUORUMBOOK_RPC. You may stop the command at any
@@ -53,7 +61,9 @@ def command(
     invitation = invitation or ask_invitation()
     with failures_explained():
         host = parse_invitation(invitation).name
-        options = Options(read_certificate(certificate), new_keys, not no_history)
+        options = Options(
+            read_certificate(certificate), new_keys, not no_history, str(public_address or "")
+        )
     if os.geteuid() != 0:
         raise click.ClickException("run it as root: it creates users and starts units")
     agreement = follow(join(invitation, Machine(), person_here(safe), options))

@@ -6,6 +6,7 @@ from pathlib import Path
 import click
 
 from quorumbook.cluster.commands.options.backup_options import backup_failures_explained
+from quorumbook.cluster.commands.options.launch_options import mistakes_listed
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.local.signals import end_on_sigterm
@@ -28,7 +29,10 @@ from quorumbook.cluster.releases.installed import own_release
 @click.option("--keep", is_flag=True, help="Keep the restored exchange running until Ctrl-C.")
 @prints_result
 def command(file: Path, *, folder: Path, by_hand: bool, keep: bool) -> Result:
-    """Launch the exchange of FILE on this machine, pause its vault, lose it and restore it.
+    """Launch the exchange of FILE on this machine, and practise what operators must do.
+
+    The exercises are the launch, an order, an `apply`, a replaced machine, the guardian's pause
+    and a restore.
 
     It has a development chain and keys of its own, and never uses the file's hosts, bucket or
     chain. It needs no root.
@@ -47,11 +51,15 @@ def command(file: Path, *, folder: Path, by_hand: bool, keep: bool) -> Result:
     with (
         failures_explained(*FAILURES),
         backup_failures_explained(),
+        mistakes_listed(),
         rehearsal_of(
             file, folder, lambda line: print_lines(line, err=True), by_hand=by_hand
         ) as one,
     ):
         one.launch()
+        one.order()
+        one.apply()
+        one.replace()
         one.pause()
         one.restore()
         if keep:
@@ -59,5 +67,5 @@ def command(file: Path, *, folder: Path, by_hand: bool, keep: bool) -> Result:
                 one.keep_running()
     return Result(
         {"folder": str(folder), "vault": one.vault, "deposited": one.deposited},
-        f"the launch, the pause and the restore have worked; you may delete {folder}",
+        f"all six exercises have worked; you may delete {folder}",
     )

@@ -57,6 +57,8 @@ def write(*, data: Path) -> Result:
 def open_file(file: Path, folder: Path) -> Result:
     """Decrypt FILE into FOLDER. An operator who has lost a machine gets the folder back this way.
 
+    Its secrets are not encrypted until `quorumbook safe write` has run with it.
+
     Example: quorumbook safe open /media/safe/ana-20300130-140000.safe ~/exchange
     """
     from quorumbook.cluster.launch.safes import open_safe, write_files

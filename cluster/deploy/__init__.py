@@ -1,1 +1,4 @@
-"""The table of all programs, and what starts, upgrades and deploys them."""
+"""The table of all programs, and how `up` and systemd start each.
+
+Which server runs which program is decided in `machines`.
+"""

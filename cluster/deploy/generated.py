@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.cluster.deploy.programs import BACKUP_TRIAL, EXPORTER, NODE, PROGRAMS, ProgramKind
-from quorumbook.cluster.deploy.units import unit_name, unit_text
+from quorumbook.cluster.deploy.units import OF_A_MACHINE, unit_name, unit_text
 from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST, PORTS_PER_NODE
 
 _JOBS: Final = ("config/monitoring/prometheus.yml", "scrape_configs:\n")
@@ -24,7 +24,7 @@ def generated_files(project: Path) -> dict[Path, str]:
     """Return what each file should contain."""
     files = {
         project / "config" / "deployment" / f"{unit_name(kind)}.service": unit_text(kind)
-        for kind in (*PROGRAMS, BACKUP_TRIAL)
+        for kind in (*PROGRAMS, BACKUP_TRIAL, *OF_A_MACHINE)
         if kind.unit is not None
     }
     name, mark = _JOBS
@@ -46,7 +46,7 @@ def job_entry(job: str, targets: list[str]) -> str:
 def _jobs() -> str:
     """Return the jobs for a cluster of three. All but that of the nodes are comments."""
     jobs = defaultdict(list)
-    for kind in PROGRAMS:
+    for kind in (*PROGRAMS, *OF_A_MACHINE):
         for number in range(1, 4 if kind.port_step == PORTS_PER_NODE else 2) if kind.job else ():
             by_hand = "" if kind.folder else kind.unit_port
             port = by_hand or kind.port_of(DEFAULT_BASE_PORT, number)

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import BACKUP_TRIAL, MAKER, PAYER, ProgramKind
+from quorumbook.cluster.deploy.programs import MAKER, PAYER, SIGNER, ProgramKind
 from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST
 
 MARKETS_FOLDER: Final = "/etc/quorumbook"
@@ -62,6 +62,51 @@ SystemCallFilter=~@privileged @resources
 _REPLACING: Final = {"DynamicUser=yes": ("User",), "Type=oneshot": ("Restart", "RestartSec")}
 """The defaults that a line rules out, beside the one of its own name."""
 
+_READS_THE_INTERNET: Final = ("web", "claimer", "scheduler", "resolver", "maker")
+_NO_SIGNER: Final = """\
+# It handles data from the internet. If a node shares its machine, it must not sign in its name.
+InaccessiblePaths=-/run/quorumbook-signer"""
+_NODE_KEYS: Final = ("node-{}/cluster.key", "node-{}/tls/peers.pem", "settler-{}/settler.key")
+_AS_ROOT: Final = """
+Type=oneshot
+# It runs as root, and changes to the users whose files it handles. It has no port.
+User=
+PrivateUsers=no
+ProtectProc=default
+CapabilityBoundingSet=CAP_CHOWN CAP_DAC_OVERRIDE CAP_FOWNER CAP_KILL CAP_SETGID CAP_SETUID
+SystemCallFilter=@chown @setuid
+ReadWritePaths=/var/lib/quorumbook-machine
+InaccessiblePaths=-/var/lib/quorumbook-signer"""
+
+REPORTER: Final = ProgramKind(
+    name="reporter",
+    title="reporter of this machine's disks and settings",
+    page="on-call/machines.md",
+    command="machine report --metrics {metrics} --folder /var/lib/quorumbook-machine --json",
+    port=17,
+    job="quorumbook-machine",
+    unit="DynamicUser=yes",
+)
+SYNC: Final = ProgramKind(
+    name="sync",
+    title="sync of settings, quorum and certificates",
+    page="on-call/machines.md",
+    command="machine sync --json",
+    unit=f"""{_AS_ROOT}
+ReadWritePaths=/etc/quorumbook -/etc/prometheus /var/lib/quorumbook /var/lib/quorumbook-join
+TimeoutStartSec=10min
+Nice=5""",
+)
+DUMP: Final = ProgramKind(
+    name="dump",
+    title="weekly dump of the database",
+    page="on-call/machines.md",
+    command="machine dump --if-due --json",
+    unit=f"{_AS_ROOT}\nTimeoutStartSec=2d\nNice=19",
+)
+OF_A_MACHINE: Final = (REPORTER, SYNC, DUMP)
+"""They look after a server that has run `join`, so `up` and `create` do not know them."""
+
 
 def unit_name(kind: ProgramKind, number: object = "") -> str:
     """Return the name of the unit for one process; without a number, that of its template."""
@@ -82,7 +127,18 @@ def unit_text(kind: ProgramKind) -> str:
     if _ALL_HIDDEN not in own:
         others = (f"-/var/lib/quorumbook/{one.folder}" for one in (MAKER, PAYER) if one is not kind)
         own.append(_HIDDEN.format(" ".join(others)))
-    is_timed, after = kind is BACKUP_TRIAL, ["network-online.target", *kind.after.split()]
+    is_timed, after = "Type=oneshot" in own, ["network-online.target", *kind.after.split()]
+    if kind.name in _READS_THE_INTERNET:
+        after.append("quorumbook-signer.service")  # Only a folder that exists can be hidden.
+        own.append(_NO_SIGNER)
+        for number in range(1, 6) if _ALL_HIDDEN not in own else ():
+            paths = (f"-/var/lib/quorumbook/{name.format(number)}" for name in _NODE_KEYS)
+            own.append(f"InaccessiblePaths={' '.join(paths)}")
+    if kind is SIGNER:
+        own += [
+            "# A new folder would not be hidden from other units.",
+            "RuntimeDirectoryPreserve=yes",
+        ]
     if not is_timed:
         own.append(_WATCHDOG.format(kind.hung_seconds))
     return _UNIT.format(

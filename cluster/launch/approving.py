@@ -12,6 +12,7 @@ from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.quoting import short_errors, shortened
 from quorumbook.cluster.launch.safes import Safe
 from quorumbook.cluster.launch.settings import markets_of, needs_of
+from quorumbook.cluster.launch.upkeep.delivery import with_newest
 from quorumbook.cluster.launch.vault import VaultWork
 from quorumbook.cluster.launch.voting import Voting
 from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, reworded, until_done
@@ -76,7 +77,7 @@ def _take_part(guest: Guest, proposed: Agreement, operator: Operator) -> Waits[A
         letter = yield from guest.letter("all machines to install", lambda one: one.are_installed)
         if "checked" in letter.signatures and not agreement.proposal.is_new:
             return agreement  # The others have voted, and the keys may have changed again since.
-        yield from until_done("the exchange", Voting(operator, agreement, is_first=False).step)
+        yield from until_done("the exchange", Voting(operator, agreement, name).step)
         progress.signed.append("checked")
         yield from answer()
     return agreement
@@ -92,6 +93,8 @@ def _check(
         old = operator_folder.current_files(data)
     else:
         operator_folder.require_no_exchange(data)
+    if old is not None and not proposal.is_new:
+        old = with_newest(old, proposal.file.backups, person)
     review.check_proposal(proposed, old)
     needs, vault = needs_of(proposal, data), VaultWork(proposal.file, person)
     person.passphrase()

@@ -6,13 +6,15 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorumbook.cluster.backups.backup_key import parse_key
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.machine_keys import HOST, key_text, require_no_other_signer
+from quorumbook.cluster.launch.machine import HOST, Machine
+from quorumbook.cluster.launch.machine_keys import key_text, require_no_other_signer
 from quorumbook.cluster.launch.messages import SIGNER, Agreement, Secrets, encode
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, write_files
 from quorumbook.cluster.launch.settings import Local, bucket_variables, scratch_in, write_folders
+from quorumbook.cluster.launch.upkeep import configuring, dumps
 from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local import spare_certificates
 from quorumbook.cluster.local.deployment import CLUSTER_KEY
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, make_own_keys, read_own_keys
@@ -61,12 +63,20 @@ class Installation:
         write_files(machine.settings, {**public, HOST: self.host.encode()})
         (machine.settings / PUBLIC_FILE).chmod(0o644)
         store_quorum(machine.settings, proposal.quorum)
+        if spares := self.secrets.spare_certificates:
+            replace(spare_certificates.spares_file(machine.data), encode(spares))
+        configuring.set_up(machine, proposal.file)
+        configuring.write_web_settings(machine, proposal.file, proposal.settings.files, None)
+        configuring.write_alert_settings(machine, proposal.file)
+        configuring.record_applied(machine, proposal.applied)
 
     def _complete_node(self, node: Path) -> None:
         proposal, secrets = self.agreement.proposal, self.secrets
         replace(node / CLUSTER_KEY, secrets.cluster_key)
         replace(node / FOLDER / PEERS, secrets.peer_certificate)
         replace(node / FOLDER / CLIENTS, secrets.client_certificate)
+        if secrets.spare_certificates:  # Those in a safe may have expired.
+            spare_certificates.renew(node, secrets.spare_certificates)
         if proposal.replaced:
             # The lost node may have voted. This one votes only when it has caught up.
             (node / "fresh").rename(node / "recovering")
@@ -77,7 +87,7 @@ class Installation:
             folder = self.machine.progress
             restore_node(self._backups(), proposal, node, folder, self.person)
 
-    def fill_database(self, *, has_history: bool) -> None:
+    def fill_database(self, *, has_history: bool, dump_key: bytes = b"") -> None:
         """Let the web processes in, and restore the tables of an exchange that has run."""
         machine, proposal = self.machine, self.agreement.proposal
         machine.admit_web(self.agreement.keys[DATABASE_LOGIN])
@@ -87,6 +97,8 @@ class Installation:
                 restore_database,
             )
 
+            if has_history and dump_key:
+                dumps.Dumps(*self._old_backups(), dump_key).load_newest(machine, self.person)
             if proposal.replaced and proposal.restore_number and has_history:
                 # Before any table is made, so that a dump can still be loaded.
                 require_history_after(proposal.restore_number, machine.database())
@@ -97,6 +109,10 @@ class Installation:
     def _backups(self) -> "Store":
         from quorumbook.cluster.launch.restored_data import open_backups
 
+        return open_backups(*self._old_backups())
+
+    def _old_backups(self) -> tuple[str, str, dict[str, str]]:
+        """Return the backups' address, the key that reads them, and the bucket's variables."""
         proposal = self.agreement.proposal
         # Replicas confirm only the log. The database's tables have only this key's signature.
         approved = proposal.restore.point.backup_key if proposal.restore else proposal.backup_key
@@ -108,4 +124,4 @@ class Installation:
             file = self.machine.progress / "bucket-authorities.pem"
             replace(file, self.secrets.bucket_authorities)
             variables["AWS_CA_BUNDLE"] = str(file)
-        return open_backups(address, self.secrets.old_backup_key, variables)
+        return address, self.secrets.old_backup_key, variables

@@ -1,21 +1,22 @@
-"""`quorumbook join`: a server makes its keys, and installs itself when two operators agree."""
+"""`quorumbook join`: a server makes its keys, and installs itself when the operators agree."""
 
 from typing import Final, NamedTuple
 
 from msgspec import Struct, structs
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.launch import machine_keys, messages
+from quorumbook.cluster.launch import kept_secrets, local_settings, machine_keys, messages
 from quorumbook.cluster.launch.guest import ALL_KEYS, Guest
 from quorumbook.cluster.launch.installing import Installation
 from quorumbook.cluster.launch.key_lists import ANEW, check_keys, kinds_of
-from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
 from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Secrets, Stage
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.providers import checked_providers
 from quorumbook.cluster.launch.safes import Safe, open_safe
 from quorumbook.cluster.launch.screen import Screen, own_errors
 from quorumbook.cluster.launch.settings import Local, markets_of, needs_of, scratch_in
+from quorumbook.cluster.launch.upkeep import configuring
 from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError, Waits, reworded
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.secret_files import replace
@@ -32,6 +33,7 @@ class Options(NamedTuple):
     certificate: bytes = b""
     allows_new_keys: bool = False
     has_history: bool = True
+    public_address: str = ""
 
 
 class _Progress(Struct):
@@ -98,6 +100,7 @@ class _Joining:
             safe = open_safe(person.safe, person) if person.safe else None
         self._progress = self._saved() or self._begin(letter.agreement, safe)
         self._require_same(safe)
+        self._safe, self._kept, self._shared = safe, kept_secrets.kept_in(safe), Secrets()
         self._key = SigningKey(self._progress.identity)
         self._require_unused(letter)
         self._local = self._check() if self._progress.answer.stage is Stage.JOINED else Local()
@@ -159,14 +162,30 @@ class _Joining:
         file, needs, person = self._proposal.file, self._needs, self._person
         with self._screen.failing_as("this program is not the release that the public file names"):
             person.check_release(file.release)
-        self._machine.check(self._host, needs.parts)
+        if address := self._options.public_address:
+            if address != self._host:
+                raise FixedTextError("this invitation is for another host than --public-address")
+            with own_errors():
+                self._machine.take_public_address(address, file.base_port)
+        sends_alerts = bool(file.alerts) and needs.runs("prometheus")
+        self._machine.check(self._host, needs.parts + [ALERTMANAGER] * sends_alerts)
+        if self._proposal.secrets_from_safe:
+            self._shared = kept_secrets.shared_in(self._safe, self._proposal, needs)
         if self._options.certificate and not needs.runs("caddy"):
             raise FixedTextError("--certificate is only for the proxy's machine")
+        had_own = self._safe is not None and local_settings.CERTIFICATE in self._safe.files
+        if had_own and needs.runs("caddy") and not self._options.certificate:
+            person.warn(
+                "the lost proxy had a certificate of its own, and this one will ask Let's Encrypt. "
+                "To prevent that, stop this command, and repeat it with --certificate"
+            )
         if any(map(needs.runs, ("resolver", "scheduler", "maker"))):
             with self._screen.failing_as("the markets' sources lack a variable or a package here"):
                 self._check_sources()
         with own_errors():
             providers = checked_providers(file, person) if needs.has_chain else ()
+            if sends_alerts:  # The names of its variables are too short to spell a fingerprint.
+                self._kept = kept_secrets.with_alert_secrets(self._kept, file.alerts, person)
             person.passphrase()  # Now, because nobody may be here when the operators have approved.
         return Local(providers, self._options.certificate)
 
@@ -194,13 +213,17 @@ class _Joining:
         if progress.answer.stage is Stage.JOINED:
             yield from self._install(progress.agreement)
         if progress.answer.stage is Stage.INSTALLED:
-            units = (self._machine.settings / "units").read_text().split()
+            units = self._machine.units + configuring.upkeep_units(
+                self._machine, self._proposal.file
+            )
             if nodes := [one for one in units if one.startswith("quorumbook-node@")]:
                 self._machine.start(nodes)
             yield from self._guest.signed_letter("checked", progress.agreement, progress.operators)
             if others := [one for one in units if one not in nodes]:
                 self._machine.start(others)
             yield from self._answer(stage=Stage.STARTED)
+        if not self._proposal.is_new:
+            local_settings.warn_of_lost_settings(self._safe, self._person)
         return progress.agreement
 
     def _answer(self, **changes: object) -> Waits[None]:
@@ -228,6 +251,8 @@ class _Joining:
         self._screen.shows_reasons = bool(progress.safe_hash)
         progress.agreement = agreement = letter.agreement
         secrets = messages.unseal(letter.secrets, Secrets, self._key)
+        if self._proposal.secrets_from_safe:
+            secrets = kept_secrets.combined(self._shared, secrets)
         if missing := set(self._needs.passwords) - secrets.passwords.keys():
             raise FixedTextError(f"the letter lacks the passwords of {', '.join(sorted(missing))}")
         if self._needs.runs("backup") and not secrets.backup_key:
@@ -238,12 +263,15 @@ class _Joining:
         self._require_empty()
         progress.is_installing = True
         self._save()
+        kept_secrets.write_kept(machine, structs.replace(self._kept, passwords=secrets.passwords))
         self._person.tell("This machine installs itself now.")
         with self._screen.hiding_output(self._person) as person:
             installation = Installation(self._host, machine, person, agreement, secrets)
             installation.install(keys, self._local)
             if self._needs.runs("postgresql"):
-                installation.fill_database(has_history=self._options.has_history)
+                installation.fill_database(
+                    has_history=self._options.has_history, dump_key=self._kept.dump_key
+                )
         machine_keys.write_machine_safe(machine, self._person)
         progress.keys = {}
         yield from self._answer(stage=Stage.INSTALLED)

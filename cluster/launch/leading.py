@@ -9,20 +9,29 @@ from eth_account.signers.local import LocalAccount
 from msgspec import structs
 
 from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.launch import messages, operator_folder, proposing, restored_data, review
+from quorumbook.cluster.launch import (
+    checking,
+    messages,
+    operator_folder,
+    proposing,
+    restored_data,
+    review,
+)
 from quorumbook.cluster.launch.installing import replicas_of
 from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
 from quorumbook.cluster.launch.letters import Letters, Progress, saved_progress
 from quorumbook.cluster.launch.messages import Agreement, MachineKeys, Purpose, Stage
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.settings import needs_of
+from quorumbook.cluster.launch.upkeep.delivery import with_newest
 from quorumbook.cluster.launch.vault import GAS_WEI, VaultWork
 from quorumbook.cluster.launch.voting import Voting
 from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, until_done
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.machines.exchange_file import parse_exchange
+from quorumbook.cluster.machines.exchange_file import merged_text, parse_exchange
+from quorumbook.cluster.machines.named_files import read_named_files
 from quorumbook.cluster.settlement.signers.key_signers import make_key, read_key
 from quorumbook.config.text_files import read_text
 from quorumbook.contracts.deploy import local_account
@@ -64,6 +73,7 @@ class _Leading:
             if host not in (hosts := self._old.agreement.machines):
                 raise RefusedError(f"the exchange has no machine {host}, only {', '.join(hosts)}")
         proposing.bucket_access(file.backups, operator)
+        text, self._files = self._checked_settings(path, text, host)
         self._vault = VaultWork(file, self._person)
         markets = proposing.markets_beside(path, file, self._old)
         saved = None if anew else self._saved(text, markets, host)
@@ -76,13 +86,35 @@ class _Leading:
         self._progress = saved or Progress(agreement, invited, dict(self._others))
         self._letters = Letters(self._progress, operator, self._key)
 
+    def _checked_settings(self, path: Path, text: str, host: str) -> tuple[str, dict[str, bytes]]:
+        """Return the text and the named files to propose. What was applied counts over `path`."""
+        if self._old is None:
+            files = read_named_files(path.parent, self._file, {})
+            warnings = checking.check_new_file(path, text)
+        else:
+            self._old = old = with_newest(self._old, self._file.backups, self._person)
+            files = read_named_files(path.parent, self._file, old.settings.files_by_path)
+            if host or old.applied:
+                current = merged_text(text, old.settings.text), old.settings.files
+                if current != (text, files):
+                    self._person.warn(
+                        f"{path} differs from the settings that the operators have last signed. "
+                        "Those are kept, and only `quorumbook apply` changes them"
+                    )
+                text, files = current
+            warnings = checking.check_running_file(path, text, files)
+        for warning in warnings:
+            self._person.warn(warning)
+        return text, files
+
     def _saved(self, text: str, markets: dict[str, bytes], host: str) -> Progress | None:
         saved = saved_progress(self._data)
         if saved is None:
             return None
         was = saved.agreement.proposal
         to_index = was.restore.to_index if was.restore else None
-        if (was.text, was.markets, was.replaced, was.is_new, to_index) == (
+        if (was.settings.files, was.text, was.markets, was.replaced, was.is_new, to_index) == (
+            self._files,
             text,
             markets,
             host,
@@ -109,6 +141,9 @@ class _Leading:
         agreement = proposing.propose(
             text, markets, self._name, self._operator, self._old, host, self._to_index
         )
+        if not agreement.proposal.applied:
+            proposal = structs.replace(agreement.proposal, files=self._files)
+            agreement = structs.replace(agreement, proposal=proposal)
         review.check_proposal(agreement, self._old)
         # Only decoding checks the patterns, and the others would refuse it without a reason.
         return messages.decode(messages.encode(agreement), Agreement, "the proposal")
@@ -160,7 +195,7 @@ class _Leading:
             if self._proposal.is_new:
                 wallets = [progress.agreement.keys[name] for name in self._gas_wallets()]
                 yield from retried("the chain", lambda: self._vault.pay_gas(wallets, self._payer()))
-            voting = Voting(self._operator, progress.agreement, is_first=True)
+            voting = Voting(self._operator, progress.agreement, self._name)
             yield from until_done("the exchange", voting.step)
             progress.is_checked = True
         if "checked" not in progress.signatures:
@@ -205,7 +240,10 @@ class _Leading:
     def _payer(self) -> LocalAccount:
         """Return a wallet that holds only gas, so that nobody exports the key of their own."""
         file = self._data / GAS_KEY
-        return local_account(read_key(file) if file.exists() else make_key(file))
+        if not file.exists():
+            make_key(file)
+            operator_folder.seal_secrets(self._data)
+        return local_account(read_key(file))
 
     def _gas_wallets(self) -> list[str]:
         keys = (key for needs in self._needs.values() for key in needs.keys)

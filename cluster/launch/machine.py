@@ -1,12 +1,12 @@
-"""A server, and all that `join` does there as root."""
+"""A server, and all that `join` and its timers do there as root."""
 
 import os
 import shutil
 import socket
 import subprocess
 import tarfile
-from collections.abc import Sequence
-from contextlib import closing
+from collections.abc import Iterator, Sequence
+from contextlib import closing, contextmanager
 from importlib.resources import files
 from pathlib import Path
 from tempfile import TemporaryFile
@@ -15,13 +15,24 @@ from typing import IO, Final
 from quorumbook.client.history.database import open_database
 from quorumbook.cluster.deploy.database_roles import OWNER, set_web_password
 from quorumbook.cluster.launch.waiting import FixedTextError
+from quorumbook.cluster.machines.server_settings import translation_unit
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.config.durable_files import write_whole
 
-_SERVERS: Final = ("caddy", "postgresql", "prometheus")
+HOST: Final = "host"
+ALERTMANAGER: Final = "prometheus-alertmanager"
+_SERVERS: Final = {
+    **{name: f"etc/{name}" for name in ("caddy", "postgresql", "prometheus")},
+    ALERTMANAGER: f"etc/default/{ALERTMANAGER}",
+}
+"""Debian's packages, each with a path that it installs."""
 
 
 class Machine:
     """Debian with systemd. A rehearsal has another root, and replaces the methods."""
+
+    own_settings: tuple[str, ...] = ()
+    """The starts of the names of settings that this class changes itself."""
 
     def __init__(self, root: Path = Path("/")) -> None:
         self.root: Final = root
@@ -30,6 +41,52 @@ class Machine:
         self.signer_key: Final = root / "var/lib/quorumbook-signer/signer.key"
         self.progress: Final = root / "var/lib/quorumbook-join"
         """Only root can open it."""
+        self.reported: Final = root / "var/lib/quorumbook-machine"
+        """What the reporter serves. Root writes it, and everybody can read it."""
+
+    @property
+    def host(self) -> str:
+        """Its name in the public file, once it has joined."""
+        return (self.settings / HOST).read_text()
+
+    @property
+    def units(self) -> list[str]:
+        """The units of its programs."""
+        return (self.settings / "units").read_text().split()
+
+    def variables(self, name: str) -> dict[str, str]:
+        """Return the variables in one of the units' files; none if it is missing."""
+        file = self.settings / name
+        lines = file.read_text().splitlines() if file.exists() else []
+        pairs = (line.split("=", 1) for line in lines if "=" in line and line[0] not in "#;")
+        return {key.strip(): value.strip().strip("\"'") for key, value in pairs}
+
+    @contextmanager
+    def as_programs_user(self) -> Iterator[None]:
+        """Give up root's rights for a block. Programs can plant links in the data folder."""
+        owner, user, group = self.data.stat(), os.geteuid(), os.getegid()
+        if owner.st_uid == user:
+            yield
+            return
+        groups = os.getgroups()
+        try:
+            os.setgroups([])
+            os.setegid(owner.st_gid)
+            os.seteuid(owner.st_uid)
+            yield
+        finally:
+            os.seteuid(user)
+            os.setegid(group)
+            os.setgroups(groups)
+
+    def take_public_address(self, address: str, base_port: int) -> None:
+        """Let programs listen on an address that the cloud translates to this machine's."""
+        if not all(shutil.which(one, path=_path()) for one in ("ip", "nft")):
+            raise FixedTextError("this machine needs: apt install iproute2 nftables")
+        unit = self.root / "etc/systemd/system/quorumbook-address.service"
+        write_whole(unit, translation_unit(address, base_port).encode(), 0o644)
+        _run(["systemctl", "enable", unit.name])
+        self.restart([unit.name])
 
     def check(self, host: str, parts: Sequence[str]) -> None:
         """Raise RefusedError unless this is that host, and it has the servers among its parts."""
@@ -39,10 +96,11 @@ class Machine:
                 probe.bind(address)
         except OSError:
             raise FixedTextError(
-                "this invitation is for a host that is no address of this machine"
+                "this invitation is for a host that is no address of this machine. If your cloud "
+                "translates a public address to it, add --public-address"
             ) from None
         wanted = (one for one in _SERVERS if one in parts)
-        if missing := [one for one in wanted if not (self.root / "etc" / one).is_dir()]:
+        if missing := [one for one in wanted if not (self.root / _SERVERS[one]).exists()]:
             raise FixedTextError(f"this machine needs: apt install {' '.join(missing)}")
 
     def install(self, folder: Path) -> None:
@@ -70,6 +128,10 @@ class Machine:
         """Start units, now and after each boot. Some may run already."""
         _run(["systemctl", "enable", "--now", *units])
 
+    def restart(self, units: Sequence[str], *, if_running: bool = False) -> None:
+        """Restart units. `if_running` leaves out those that somebody has stopped."""
+        _run(["systemctl", "try-restart" if if_running else "restart", *units])
+
     def data_entries(self) -> list[Path]:
         """Return what the data folder has."""
         return [one for one in self.data.glob("*") if one.name != "lost+found"]
@@ -85,9 +147,13 @@ class Machine:
                 entry.unlink()
 
 
+def _path() -> str:
+    return os.environ.get("PATH", os.defpath) + ":/usr/sbin:/sbin"
+
+
 def _run(words: list[str], given: IO[bytes] | None = None) -> None:
     # Without the person's variables: they have the passphrase, and may point psql elsewhere.
-    variables = {"PATH": os.environ.get("PATH", os.defpath) + ":/usr/sbin:/sbin"}
+    variables = {"PATH": _path()}
     code = subprocess.call(words, stdin=given, stdout=subprocess.DEVNULL, env=variables, umask=0o22)
     if code:
-        raise DeploymentError(f"`{' '.join(words)}` has failed. Remove the cause, and join again")
+        raise DeploymentError(f"`{' '.join(words)}` has failed. Remove the cause, and try again")

@@ -7,8 +7,9 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
+from quorumbook.cluster.launch import kept_secrets, local_settings
 from quorumbook.cluster.launch.key_lists import kinds_of
-from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.launch.machine import HOST, Machine
 from quorumbook.cluster.launch.messages import SIGNER, Agreement, decode
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, files_in, write_safe
@@ -17,9 +18,9 @@ from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.local.deployment import read_key
 from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, SERVER_KEY, new_secret, public_part
 from quorumbook.cluster.machines.placement import is_address
-from quorumbook.cluster.releases import quorum
+from quorumbook.cluster.releases import quorum, signed_settings
+from quorumbook.cluster.releases.signed_settings import version_of
 
-HOST: Final = "host"
 WEB_KEYS: Final = frozenset({"web", SERVER_KEY, DATABASE_LOGIN})
 """All web machines have the same."""
 _RENEWED: Final = re.compile(r"(settler|stopper)-\d+")
@@ -39,6 +40,11 @@ def choose_keys(
             raise FixedTextError("this invitation is for a new exchange: leave --safe out")
         safe.require_exchange(proposed)
         safe.require_quorum(proposed)
+        if version_of(proposal.applied) < version_of(safe.applied):
+            raise FixedTextError(
+                f"{safe.origin} has newer settings than the proposal. Tell the operators. Its "
+                f"{signed_settings.FILE} belongs into their folders: see `quorumbook safe --help`"
+            )
         names = set(kept)
         if (owner := safe.read(HOST).decode()) != host and proposal.replaced:
             names &= WEB_KEYS  # Its owner still runs, and uses its other keys.
@@ -79,6 +85,7 @@ def write_machine_safe(machine: Machine, person: Person) -> Path:
     # Programs can change the data folder, so only root's files say which keys there are.
     files[HOST] = (machine.settings / HOST).read_bytes()
     files |= files_in(machine.settings, quorum.FILE)
+    files |= files_in(machine.reported, signed_settings.FILE)
     host = files[HOST].decode()
     needs = needs_of(agreement.proposal, machine.progress)[host]
     places = {one.name: machine.data / one.file for one in needs.keys}
@@ -89,6 +96,8 @@ def write_machine_safe(machine: Machine, person: Person) -> Path:
             files[_file_of(name)] = key_text(secret)
             if public_part(kind, secret) != approved[name]:
                 person.warn(f"the key {name} has changed since `join`. Keep the older file too")
+    files |= kept_secrets.files_for_safe(machine, needs, person)
+    files |= local_settings.files_for_safe(machine, agreement, person)
     # The file's name is shown, and the first operator could spell a fingerprint in a host's name.
     return write_safe(host if is_address(host) else socket.gethostname(), files, person)
 

@@ -14,8 +14,10 @@ from nacl.signing import SigningKey, VerifyKey
 
 from quorumbook.cluster.backups.restore_point import RestorePoint
 from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
 from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
 from quorumbook.cluster.releases.quorum import Quorum
+from quorumbook.cluster.releases.signed_settings import Settings, SignedSettings
 
 _T = TypeVar("_T")
 SIGNER: Final = "signer"
@@ -74,11 +76,29 @@ class Proposal(Struct, frozen=True):
     """The one host that joins, if the exchange runs."""
     quorum: Quorum = Quorum()
     """Machines store it. They demand more signatures if their safe or the backups say so."""
+    files: dict[str, bytes] = {}
+    """The terms, block list and pictures, by setting. Empty if `applied` has them."""
+    applied: SignedSettings | None = None
+    """The last change that operators have applied. `text` has the same settings."""
+    secrets_from_safe: bool = False
+    """The leading operator lacks the shared secrets, so the new machine's safe must have them."""
+
+    @property
+    def settings(self) -> Settings:
+        """What machines begin with."""
+        return (
+            self.applied.settings if self.applied else Settings(self.text, self.files, self.quorum)
+        )
 
     @property
     def file(self) -> ExchangeFile:
         """The public file, checked."""
         return parse_exchange(self.text, "the proposed exchange.toml")
+
+    @property
+    def cluster_id(self) -> str:
+        """The id in the genesis."""
+        return self.genesis[GENESIS_CLUSTER_ID:][:CLUSTER_ID_SIZE].hex()
 
     @property
     def is_new(self) -> bool:
@@ -155,6 +175,7 @@ class Secrets(Struct, frozen=True):
     cluster_key: bytes = b""
     peer_certificate: bytes = b""
     client_certificate: bytes = b""
+    spare_certificates: dict[str, list[str]] = {}
 
 
 class Stage(IntEnum):

@@ -18,22 +18,45 @@ from quorumbook.cluster.launch.settings import Local, scratch_in, write_folders
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import holds_cluster, read_key
 from quorumbook.cluster.local.own_key import chosen_file
-from quorumbook.cluster.local.secret_files import make_folder
+from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.signing_record import record_signing
-from quorumbook.cluster.releases import quorum
+from quorumbook.cluster.releases import quorum, signed_settings
 from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.config.locked_files import locked_public_key
+from quorumbook.config.sealed_files import read_unsealed, seal
+from quorumbook.config.text_files import read_text
 from quorumbook.node.confirmation import replica_keys
 
 KEY: Final = "operator.key"
 _WRITTEN: Final = ("node-*/**/*", "history/address", "roles.toml", replica_keys.FILE)
 _KEPT: Final = (*_WRITTEN, "*.key", "*.toml", "keys/*", "authority/*", "restored.json", AGREEMENT)
+_SECRETS: Final = (
+    *("authority/authority.pem", "authority/next.pem", "authority/*.key", "authority/*.json"),
+    *("*backup*.key", "gas.key", "history/address"),
+)
 
 
 def own_files(data: Path) -> Safe:
     """Return what a new file for the safe would have."""
-    return Safe(safes.files_in(data, *_KEPT, OLD_KEYS, quorum.FILE), data)
+    names = (*_KEPT, OLD_KEYS, quorum.FILE, signed_settings.FILE)
+    return Safe(safes.unsealed_files_in(data, *names), data)
+
+
+def seal_secrets(data: Path) -> None:
+    """Encrypt the folder's other secrets for the operator's key."""
+    if not _has_key_inside(data):
+        return
+    public = read_key(_key_file(data)).verify_key
+    for file in [file for pattern in _SECRETS for file in data.glob(pattern)]:
+        replace(file, seal(read_unsealed(file), public))
+
+
+def _has_key_inside(data: Path) -> bool:
+    """Return whether commands can find the key that opens sealed files."""
+    places = (one.resolve() for one in (data / KEY, *data.glob("keys/*.key")))
+    return _key_file(data).resolve() in places
 
 
 def current_files(data: Path) -> Safe:
@@ -91,15 +114,23 @@ def write_folder(data: Path, agreement: Agreement, secrets: Secrets) -> None:
     if proposal.restore:  # With it, each vote to end the halt checks the vault.
         write_point(data, proposal.restore.point)
     files |= {PUBLIC_FILE: proposal.text.encode(), AGREEMENT: encode(agreement)}
+    if proposal.applied:
+        files[signed_settings.FILE] = proposal.applied.content
     make_folder(data / "keys")
     safes.write_files(data, files)
     quorum.store_quorum(data, proposal.quorum)
 
 
 def write_operator_safe(data: Path, person: Person) -> Path:
-    """Write a file for the safe with the folder as it is now."""
+    """Write a file for the safe with the folder as it is now, and encrypt new secrets."""
     own = own_files(data)
     name, _ = own_key(data, own.file)
+    seal_secrets(data)
+    if not _has_key_inside(data) or not locked_public_key(read_text(_key_file(data))):
+        person.warn(
+            f"no passphrase protects the secrets in {data}. Keep your key there, and run "
+            "`quorumbook keys passphrase` for it"
+        )
     if advice := missing_prefix(own.file.backups, own):
         person.warn(advice)
     # A restore on a new machine finds the current key without `--as`.

@@ -20,6 +20,8 @@ class Person:
     """The file of the lost machine."""
     check_release: Callable[[str], None] = lambda _: None
     """Raises DeploymentError unless this program is the release with that hash."""
+    ask_for: Callable[[str, str], None] = lambda _name, _meaning: None
+    """Lets a person at a terminal type a variable that `environment` lacks."""
 
     def warn(self, text: str) -> None:
         """Show a warning."""

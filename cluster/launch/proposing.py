@@ -9,10 +9,11 @@ from msgspec import structs
 
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.files import StoreError, is_address
-from quorumbook.cluster.backups.s3_settings import S3Settings
+from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE, S3Settings
 from quorumbook.cluster.deploy import database_roles
 from quorumbook.cluster.launch import restored_data
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Secrets, decode, encode
+from quorumbook.cluster.launch.operator_folder import seal_secrets
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.review import missing_prefix, old_store, store_of
 from quorumbook.cluster.launch.safes import Safe, write_files
@@ -32,6 +33,7 @@ from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_se
 from quorumbook.cluster.machines.program_settings import environment
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.releases.quorum import Quorum
+from quorumbook.config.sealed_files import read_unsealed
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.tls.files import CLIENTS, PEERS
 
@@ -39,6 +41,12 @@ _PASSWORDS: Final = "authority/passwords.json"
 _CLUSTER_KEY: Final = "authority/cluster.key"
 _AUTHORITIES: Final = "authority/authorities.pem"
 _OLD_BACKUP_KEY: Final = "old-backup.key"
+_BUCKET_QUESTIONS: Final = {
+    "AWS_ACCESS_KEY_ID": "the id of the bucket's key",
+    "AWS_SECRET_ACCESS_KEY": "the secret of that key",
+    "AWS_REGION": "the bucket's region",
+    "AWS_ENDPOINT_URL": "the address of the storage service, or nothing for Amazon S3",
+}
 _MARKETS_BYTES_MAX: Final = 8 << 20
 
 
@@ -71,6 +79,7 @@ def propose(
         _check_replaceable(data, host)
     else:
         _make_secrets(data, file)
+    seal_secrets(data)
     own_id = f"{time.strftime('%Y%m%d', time.gmtime())}-{secrets.token_hex(4)}"
     key = backup_key.read_key(data / backup_key.FILE)
     proposal = Proposal(
@@ -97,6 +106,8 @@ def propose(
         restore=restore,
         replaced=host,
         quorum=quorum,
+        applied=old.applied,
+        secrets_from_safe=not (data / _PASSWORDS).exists(),
     )
     return Agreement(proposal, {}, file.vault.address or before.vault, before.vault_block)
 
@@ -124,6 +135,7 @@ def _find_point(
     address = old_store(file.backups, old)
     key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin).for_reading()
     backup_key.write_key(operator.data / _OLD_BACKUP_KEY, key)
+    seal_secrets(operator.data)
     store = restored_data.open_backups(address, key.line, person.environment)
     try:
         point, voted = restored_data.confirmed_state(store, replicas, operator.data, person, None)
@@ -143,8 +155,6 @@ def _find_point(
 
 
 def _check_replaceable(data: Path, host: str) -> None:
-    if not (data / _PASSWORDS).exists():
-        raise RefusedError("only the operator who ran the last `launch` can replace a machine")
     cluster = deployment.open_deployment(data)
     running = [one for one in poll_status(cluster).values() if one]
     if cluster.members_version or any(one.members.version for one in running):
@@ -159,6 +169,9 @@ def bucket_access(address: str, operator: Operator) -> Secrets:
     """Return what lets this shell reach the bucket. Raises DeploymentError."""
     if not is_address(address):
         return Secrets()
+    if not any(map(operator.person.environment.get, (*KEYS, MACHINE_ROLE))):
+        for name, meaning in _BUCKET_QUESTIONS.items():
+            operator.person.ask_for(name, meaning)
     if operator.person.environment.get("AWS_SESSION_TOKEN"):
         raise RefusedError("backups need a key of the bucket that does not expire, not a session's")
     settings = S3Settings(address, operator.person.environment)
@@ -170,7 +183,7 @@ def operators_secrets(data: Path, *, is_first: bool) -> Secrets:
     """Return an operator's. With them, each can restore the exchange."""
     key, role = backup_key.read_key(data / backup_key.FILE), database_roles.OPERATOR
     line = (key if is_first else key.for_reading()).line
-    return Secrets(passwords={role: _passwords(data)[role]}, backup_key=line)
+    return Secrets(passwords=_passwords(data, [role]), backup_key=line)
 
 
 def machines_secrets(operator: Operator, proposal: Proposal, host: str, needs: Needs) -> Secrets:
@@ -186,18 +199,24 @@ def machines_secrets(operator: Operator, proposal: Proposal, host: str, needs: N
             backup_key=(key if needs.runs("backup") else key.for_reading()).line,
             old_backup_key=old.for_reading().line if reads else "",
         )
+    if proposal.secrets_from_safe:
+        return found
     members = deployment.open_deployment(data).members
     for member in (one for one in members if one.host == host):
         issued = Certificates(data, members).files_for(member)
         found = structs.replace(
             found,
-            cluster_key=(data / _CLUSTER_KEY).read_bytes(),
+            cluster_key=read_unsealed(data / _CLUSTER_KEY),
             peer_certificate=issued[PEERS],
             client_certificate=issued[CLIENTS],
+            spare_certificates=Certificates(data, members).spares_for(member),
         )
-    passwords = _passwords(data)
-    return structs.replace(found, passwords={role: passwords[role] for role in needs.passwords})
+    return structs.replace(found, passwords=_passwords(data, needs.passwords))
 
 
-def _passwords(data: Path) -> dict[str, str]:
-    return decode((data / _PASSWORDS).read_bytes(), dict[str, str], data / _PASSWORDS)
+def _passwords(data: Path, roles: list[str]) -> dict[str, str]:
+    """Return none if another operator has led the launch."""
+    if not (file := data / _PASSWORDS).exists():
+        return {}
+    passwords = decode(read_unsealed(file), dict[str, str], file)
+    return {role: passwords[role] for role in roles}

@@ -7,7 +7,14 @@ from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.machines.program_settings import environment
-from quorumbook.config.chain_providers import are_providers, company, provider_name, provider_urls
+from quorumbook.config import fast_deposits
+from quorumbook.config.chain_providers import (
+    are_providers,
+    company,
+    opinions,
+    provider_name,
+    provider_urls,
+)
 from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request
 
@@ -18,6 +25,8 @@ _SECONDS: Final = 30.0
 
 def checked_providers(file: ExchangeFile, person: Person) -> tuple[str, ...]:
     """Return a person's providers. One of three may be down. Raises DeploymentError."""
+    meaning = f"the addresses of {file.vault.providers} chain providers, with spaces between them"
+    person.ask_for(VARIABLE, meaning)
     text, vault = person.environment.get(VARIABLE, ""), file.vault
     urls = provider_urls(text)
     if not are_providers(text) or len(set(map(company, urls))) < vault.providers:
@@ -25,6 +34,8 @@ def checked_providers(file: ExchangeFile, person: Person) -> tuple[str, ...]:
             f"set {VARIABLE} to the https:// addresses of {vault.providers} different providers of "
             f"chain {vault.chain_id}, with spaces between them. Choose them yourself"
         )
+    if vault.deposits and (obstacle := fast_deposits.obstacle(vault.chain_id, opinions(urls))):
+        raise RefusedError(f"{VARIABLE}: {obstacle}")
     environment({VARIABLE: " ".join(urls)})  # Units must be able to read it.
     chains = {url: _chain_of(url) for url in urls}
     for url, chain in chains.items():

@@ -1,6 +1,7 @@
 """What each operator checks and reads before signing a proposal."""
 
 import time
+from collections.abc import Mapping
 from difflib import ndiff, unified_diff
 from pathlib import Path
 from typing import Final
@@ -8,6 +9,7 @@ from typing import Final
 from msgspec import structs, to_builtins
 
 from quorumbook.cluster.backups import backup_key
+from quorumbook.cluster.deploy.settings_text import dotted
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore
 from quorumbook.cluster.launch.quoting import quoted
 from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
@@ -15,16 +17,30 @@ from quorumbook.cluster.launch.settings import MARKETS, genesis_of, hash_of_key
 from quorumbook.cluster.launch.voting import active_keys
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
+from quorumbook.cluster.machines.exchange_file import ExchangeFile, located, with_settings
+from quorumbook.cluster.machines.file_checks import errors_of, permanent_terms
+from quorumbook.cluster.machines.named_files import mistakes_in_files
+from quorumbook.cluster.machines.web_tables import TEXT_FILES
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.releases.installing import hash_of
 from quorumbook.cluster.releases.quorum import Quorum
+from quorumbook.cluster.releases.signed_settings import version_of
 from quorumbook.config.fast_deposits import RISK
+from quorumbook.config.text_files import decode
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.domain.terms import Role
 
 _CLOCKS_DIFFER_NS: Final = 300 * 10**9
 _MARKET_LINES_MAX: Final = 200
-_TERMS: Final = ("limits", "operators", "vault")
-"""These tables have only numbers, keys, addresses and operators' names."""
+_TERMS: Final = ("late_limit", "limits", "operators", "vault")
+"""These have only numbers, keys, addresses and operators' names."""
+_UNITS: Final = {
+    "late_limit": " USDC a day",
+    "vault.least_amount": " USDC",
+    "vault.least_cap": " USDC a day",
+    "vault.withdrawal_delay": " seconds",
+}
 _WINDOWS_STAND_NS: Final = 86_400 * 10**9
 
 
@@ -36,6 +52,9 @@ def check_proposal(proposed: Agreement, old: Safe | None) -> None:
         raise RefusedError('only kind = "real" is launched this way: see `quorumbook create`')
     if not proposal.replaced and proposal.store != store_of(file.backups, proposal.id):
         raise RefusedError("the backups would go to another place than the file names")
+    mistakes = list(mistakes_in_files(file, proposal.settings.files))
+    if mistakes := mistakes + list(errors_of(file) if proposal.is_new else ()):
+        raise RefusedError(". ".join(located(proposal.text, "the proposed file", mistakes)))
     if proposal.is_new:
         _check_launch(proposal, old)
         return
@@ -43,6 +62,7 @@ def check_proposal(proposed: Agreement, old: Safe | None) -> None:
         raise RefusedError("a restore needs the file from your safe: add --safe FILE")
     old.require_exchange(proposed)
     old.require_quorum(proposed)
+    _check_applied(proposal, old)
     if file.operators != old.file.operators:
         raise RefusedError(
             f"[operators] differs from {PUBLIC_FILE} in {old.origin}. If an operator's key was "
@@ -54,9 +74,26 @@ def check_proposal(proposed: Agreement, old: Safe | None) -> None:
     if proposed.vault_block != old.agreement.vault_block:
         raise RefusedError(f"the exchange began in block {old.agreement.vault_block}")
     if proposal.replaced:
-        _check_replacement(proposal, old)
+        _check_replacement(proposal, old.with_applied(proposal.applied))
     elif proposal.restore:
         _check_restore(proposal, proposal.restore, old)
+
+
+def _check_applied(proposal: Proposal, old: Safe) -> None:
+    """Refuse a proposal that would undo a change of the public file."""
+    applied = proposal.applied
+    theirs, ours = (one and (one.statement, one.settings) for one in (applied, old.applied))
+    if theirs != ours and version_of(applied) <= version_of(old.applied):
+        raise RefusedError(
+            "the proposal lacks the last change that was applied. Lead this step yourself"
+        )
+    if applied and theirs != ours:
+        try:
+            applied.verify(old.file, old.cluster_id, old.quorum, 0)
+        except DeploymentError as error:
+            raise RefusedError(f"{error}. If it is in use, first run `quorumbook apply`") from None
+    if applied and with_settings(proposal.file, applied.settings.file) != proposal.file:
+        raise RefusedError("the proposed file has other settings than were applied")
 
 
 def store_of(backups: str, proposal_id: str) -> str:
@@ -84,6 +121,8 @@ def missing_prefix(backups: str, old: Safe) -> str:
 def _check_launch(proposal: Proposal, old: Safe | None) -> None:
     if old is not None:
         raise RefusedError("this invitation is for a new exchange: leave --safe out")
+    if proposal.applied:
+        raise RefusedError("a new exchange has no applied changes")
     if proposal.file.vault.address:
         raise RefusedError("a new exchange gets a new vault: delete `address` under [vault]")
     cluster_id = proposal.genesis[GENESIS_CLUSTER_ID:][:CLUSTER_ID_SIZE].ljust(CLUSTER_ID_SIZE)
@@ -116,6 +155,8 @@ def _check_restore(proposal: Proposal, restore: Restore, old: Safe) -> None:
 
 def _check_replacement(proposal: Proposal, old: Safe) -> None:
     before = old.agreement.proposal
+    if proposal.settings.files != old.settings.files:
+        raise RefusedError("the proposal has other terms, blocked wallets or pictures")
     if proposal.quorum != old.quorum:
         raise RefusedError("the proposal has another quorum of operators than the exchange")
     if structs.replace(proposal.file, release=old.file.release) != old.file:
@@ -159,16 +200,40 @@ def describe(proposal: Proposal, old: Safe | None) -> list[str]:
     """
     lines = ["Lines that begin with | have text of the first operator."]
     file = to_builtins(proposal.file)
+    files = changed_files(old.settings.files if old else {}, proposal.settings.files)
+    lines += files
     if old is None:
         values = _values({name: one for name, one in file.items() if name not in _TERMS})
     else:
-        changes = ndiff(_values(to_builtins(old.file)), _values(file))
-        values = [one for one in changes if one[0] in "+-"]
+        values = changed_values(old.file, proposal.file)
         markets = _changed_markets(old.agreement.proposal, proposal)
-        lines += markets if markets or values else ["The file and its markets are unchanged."]
+        is_changed = markets or values or files
+        lines += markets if is_changed else ["The file and its markets are unchanged."]
     title = f"{proposal.first_operator} proposes {proposal.title} of {proposal.file.url}."
     values += [f"The bucket is at {proposal.bucket_url}."] * bool(proposal.bucket_url)
     return lines + quoted([title, *values])
+
+
+def changed_values(before: ExchangeFile, after: ExchangeFile) -> list[str]:
+    """Return a line with - for each old value, and one with + for each new value."""
+    old, new = (sorted(_values(to_builtins(one))) for one in (before, after))
+    return [one for one in ndiff(old, new) if one[0] in "+-"]
+
+
+def changed_files(before: Mapping[str, bytes], after: Mapping[str, bytes]) -> list[str]:
+    """Return quoted lines with all changes of the terms, the block list and the pictures."""
+
+    def lines(files: Mapping[str, bytes], name: str) -> list[str]:
+        if name not in files:
+            return []
+        text = decode(files[name], name).splitlines() if name in TEXT_FILES else []
+        return [*text, f"(SHA-256 {hash_of(files[name])})"]
+
+    return quoted(
+        line
+        for name in sorted({*before, *after})
+        for line in unified_diff(lines(before, name), lines(after, name), name, name, n=0)
+    )
 
 
 def _changed_markets(before: Proposal, proposal: Proposal) -> list[str]:
@@ -184,6 +249,7 @@ def main_terms(proposal: Proposal) -> list[str]:
     if proposal.is_new:  # Otherwise `check_proposal` compares operators and vault with the safe.
         file = to_builtins(proposal.file)
         lines += _values({name: file[name] for name in _TERMS})
+        lines += permanent_terms(proposal.file)
         lines.append(
             f"Check all {len(file['operators'])} operators, the guardian and the fee owner."
         )
@@ -191,6 +257,8 @@ def main_terms(proposal: Proposal) -> list[str]:
         quorum, operators = proposal.quorum, proposal.file.operators
         valid = [name for name, key in operators.items() if key not in quorum.revoked]
         lines.append(f"{quorum.size} of these operators must agree: {', '.join(valid)}.")
+        if revoked := [name for name in operators if name not in valid]:
+            lines.append(f"REVOKED PERMANENTLY: {', '.join(revoked)}. Sign only if you know that.")
     if proposal.file.vault.deposits == "fast":
         lines.append(f"Deposits are fast: {RISK}.")
     if proposal.restore and proposal.restore.to_index is not None:
@@ -214,13 +282,11 @@ def _markets(proposal: Proposal) -> list[str]:
     return [f"{name}: {line}" for name, text in texts for line in text.splitlines()]
 
 
-def _values(table: dict[str, object], prefix: str = "") -> list[str]:
+def _values(table: dict[str, object]) -> list[str]:
     lines = []
-    for name, value in table.items():
-        if isinstance(value, dict):
-            lines += _values(value, f"{name}.")
-        elif isinstance(value, list | tuple):
-            lines += [f"{prefix}{name}: {', '.join(value)}"] * bool(value)
+    for name, value in dotted(table).items():
+        if isinstance(value, list | tuple):
+            lines += [f"{name}: {', '.join(value)}"] * bool(value)
         elif value != "":
-            lines.append(f"{prefix}{name}: {value}")
+            lines.append(f"{name}: {value}{_UNITS.get(name, '')}")
     return lines

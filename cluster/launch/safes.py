@@ -14,8 +14,11 @@ from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError
 from quorumbook.cluster.local.passphrases import lock, unlock
 from quorumbook.cluster.local.secret_files import create, make_folder, replace
-from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.machines.exchange_file import ExchangeFile, merged_text, parse_exchange
 from quorumbook.cluster.releases import quorum as quorums
+from quorumbook.cluster.releases import signed_settings
+from quorumbook.cluster.releases.signed_settings import Settings, SignedSettings
+from quorumbook.config.sealed_files import read_unsealed
 
 PUBLIC_FILE: Final = "exchange.toml"
 AGREEMENT: Final = "agreement.json"
@@ -52,6 +55,30 @@ class Safe:
         """The quorum that its owner had stored."""
         return quorums.parse_quorum(self.files.get(quorums.FILE, b"{}"), self.origin)
 
+    @property
+    def applied(self) -> SignedSettings | None:
+        """The last change of the public file that its owner knows of."""
+        content = self.files.get(signed_settings.FILE)
+        return signed_settings.parse_signed(content) if content else None
+
+    @property
+    def settings(self) -> Settings:
+        """What operators have last signed, whatever was edited in the public file since."""
+        return (self.applied or self.agreement.proposal).settings
+
+    @property
+    def cluster_id(self) -> str:
+        """The exchange's id. A restore keeps it."""
+        return self.agreement.proposal.cluster_id
+
+    def with_applied(self, signed: SignedSettings | None) -> "Safe":
+        """Return a copy that has a later change."""
+        if signed is None:
+            return self
+        text = merged_text(self.read(PUBLIC_FILE).decode(), signed.settings.text)
+        newer = {PUBLIC_FILE: text.encode(), signed_settings.FILE: signed.content}
+        return Safe({**self.files, **newer}, self.origin)
+
     def require_quorum(self, proposed: Agreement) -> None:
         """Refuse a proposal that needs fewer signatures than the operators have voted for."""
         if not proposed.proposal.quorum.covers(self.quorum):
@@ -70,7 +97,7 @@ class Safe:
 def open_safe(path: Path, person: Person) -> Safe:
     """Return a safe's file, or the folder that `safe open` has made of one."""
     if path.is_dir():
-        return Safe(files_in(path, "**/*"), path)
+        return Safe(unsealed_files_in(path, "**/*"), path)
     content = unlock(path.read_bytes(), person.passphrase(), str(path))
     return Safe(decode(content, dict[str, bytes], path), path)
 
@@ -91,6 +118,11 @@ def files_in(folder: Path, *patterns: str) -> dict[str, bytes]:
     """Return the files that match, by their paths from the folder."""
     found = (file for pattern in patterns for file in folder.glob(pattern) if file.is_file())
     return {str(file.relative_to(folder)): file.read_bytes() for file in found}
+
+
+def unsealed_files_in(folder: Path, *patterns: str) -> dict[str, bytes]:
+    """Return the same, with the plain content of sealed files."""
+    return {name: read_unsealed(folder / name) for name in files_in(folder, *patterns)}
 
 
 def write_files(folder: Path, files: Mapping[str, bytes]) -> None:

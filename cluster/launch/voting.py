@@ -39,11 +39,16 @@ def active_keys(data: Path) -> dict[str, Role]:
 class Voting:
     """One operator's votes. Each follows from the agreement, and none from another's vote."""
 
-    def __init__(self, operator: Operator, agreement: Agreement, *, is_first: bool) -> None:
-        self._data, self._person, self._is_first = operator.data, operator.person, is_first
+    def __init__(self, operator: Operator, agreement: Agreement, name: str) -> None:
+        self._data, self._person = operator.data, operator.person
+        self._is_first = name == agreement.proposal.first_operator
         self._agreement, self._proposal = agreement, agreement.proposal
         self._file = self._proposal.file
         self._sent_at: dict[str, float] = {}
+        # No query shows this limit, which the first operator could set before protection began.
+        # So two others set it again. A third vote would only wait in the list of votes.
+        others = [one for one in self._file.operators if one != self._proposal.first_operator]
+        self._sets_late_limit = name in others[:LEAST]
         grants = read_grants(self._data).values()
         self._roles = {bytes.fromhex(one.public_key): Role[one.role.upper()] for one in grants}
         if self._proposal.is_new:
@@ -102,6 +107,9 @@ class Voting:
             await self._send({"protect": partial(client.admin.protect, LEAST)})
         elif protection.complete and not signing.required:
             await self._send({"sign": client.admin.require_signatures})
+        if signing.required and self._sets_late_limit:
+            amount = self._file.late_limit * 10**6
+            await self._send({"late limit": partial(client.admin.set_late_limit, amount)})
         return "" if signing.required else "a second operator's votes to protect the exchange"
 
     async def _differences(self, client: Client, known: Mapping[bytes, KeyRecord]) -> list[str]:
@@ -141,6 +149,13 @@ class Voting:
             return f"the votes for `quorumbook keys revoke {resolvers[0].public_key.hex()}`"
         # The others end last, so that there are always enough replicas.
         ended = [one for one in ended if one.role != Role.OPERATOR]
+        size = self._proposal.quorum.size
+        operators = sum(one.role == Role.OPERATOR and not one.revoked for one in known.values())
+        if (
+            self._proposal.restore
+            and (await client.queries.protection()).operators < size < operators
+        ):
+            commands["protect"] = partial(client.admin.protect, size)  # The restore has undone it.
         if commands := commands or _revocations(client, ended):
             await self._send(commands)
             return "another operator's votes on keys, which `quorumbook votes list` shows"

@@ -1,1 +1,4 @@
-"""A cluster on this machine: its folder, its keys and certificates, and its processes."""
+"""One data folder: its files, keys, certificates and processes.
+
+Which programs run there is decided in `deploy`.
+"""

@@ -29,6 +29,7 @@ from quorumbook.cluster.local.placement import nodes_elsewhere
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import Member
+from quorumbook.config.sealed_files import read_unsealed
 from quorumbook.node.tls.files import AUTHORITIES, CLIENTS, FOLDER, PEERS, peer_name
 
 AUTHORITY_FOLDER: Final = "authority"
@@ -87,6 +88,14 @@ class Certificates:
     def files_for(self, member: Member) -> dict[str, bytes]:
         """Return new content for a node's folder `tls`, by file name, and write nothing."""
         return self._issued(member, self._signer(_OWN))
+
+    def spares_for(self, member: Member) -> dict[str, list[str]]:
+        """Return a node's keys and certificates for each later year, by file name."""
+        signer, lives = self._signer(_OWN), range(2 * NODE_DAYS, AUTHORITY_DAYS + 1, NODE_DAYS)
+        return {
+            PEERS: [make_peer(signer, member.number, days).decode() for days in lives],
+            CLIENTS: [make_client_port(signer, member.host, days).decode() for days in lives],
+        }
 
     def make(self) -> list[Path]:
         """Create all missing certificates, and return the new files.
@@ -162,7 +171,7 @@ class Certificates:
     def _signer(self, name: str) -> Signer:
         file = self._folder / name
         try:
-            content = file.read_bytes()
+            content = read_unsealed(file)
             key = load_pem_private_key(content, password=None)
             certificate = x509.load_pem_x509_certificate(content)
         except FileNotFoundError:
@@ -301,7 +310,7 @@ def _public(certificates: Iterable[x509.Certificate]) -> bytes:
 
 
 def _show(root: Path, file: Path) -> Shown:
-    certificate = x509.load_pem_x509_certificate(file.read_bytes())
+    certificate = x509.load_pem_x509_certificate(read_unsealed(file))
     name = str(file.relative_to(root).with_suffix(""))
     digest = certificate.fingerprint(hashes.SHA256()).hex()
     return Shown(name, digest, certificate.not_valid_after_utc, file)

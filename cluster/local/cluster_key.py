@@ -18,6 +18,7 @@ from quorumbook.cluster.local.placement import nodes_elsewhere
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import Member
+from quorumbook.config.sealed_files import read_unsealed
 
 Step = Literal["announce", "switch", "drop"]
 
@@ -65,11 +66,11 @@ class ClusterKey:
     def newest(self) -> bytes:
         """Return the key that the last step was about; empty if `authority/` has none."""
         file = self._next if self._next.exists() else self._kept
-        return file.read_bytes()[:CLUSTER_KEY_SIZE] if file.exists() else b""
+        return read_unsealed(file)[:CLUSTER_KEY_SIZE] if file.exists() else b""
 
     def _announced(self) -> bytes:
         try:
-            return self._next.read_bytes()
+            return read_unsealed(self._next)
         except FileNotFoundError:
             raise DeploymentError("there is no next cluster key; `announce` makes one") from None
 
@@ -77,14 +78,14 @@ class ClusterKey:
 def take_step(folder: Path, step: Step, following: bytes) -> None:
     """Take one step towards the key `following` in a folder, also after missed steps."""
     if step == "drop":
-        if not (file := folder / CLUSTER_KEY).exists() or file.read_bytes() != following:
+        if not (file := folder / CLUSTER_KEY).exists() or read_unsealed(file) != following:
             _give(folder, following)
     elif (own := _own(folder)) != following:
         _give(folder, own + following if step == "announce" else following + own)
 
 
 def _own(folder: Path) -> bytes:
-    return (folder / CLUSTER_KEY).read_bytes()[:CLUSTER_KEY_SIZE]
+    return read_unsealed(folder / CLUSTER_KEY)[:CLUSTER_KEY_SIZE]
 
 
 def _give(folder: Path, keys: bytes) -> None:

@@ -10,6 +10,7 @@ import msgspec
 from cryptography import x509
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
+from quorumbook.cluster.local import spare_certificates
 from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER, Certificates
 from quorumbook.cluster.local.cluster_key import ClusterKey, Step, take_step
 from quorumbook.cluster.local.deployment import CLUSTER_KEY_SIZE, Deployment
@@ -40,6 +41,9 @@ def export_keys(deployment: Deployment, number: int) -> NodeKeys:
     step = certificates.last_step()
     key = ClusterKey(deployment.root, deployment.members).newest()
     tls = {name: content.decode() for name, content in files.items()}
+    if (deployment.root / "agreement.json").exists():  # Only machines that have joined use them.
+        spares = certificates.spares_for(deployment.member(number))
+        tls[spare_certificates.FILE] = msgspec.json.encode(spares).decode()
     return NodeKeys(1, deployment.cluster_id, number, tls, step, key.hex())
 
 
@@ -65,6 +69,9 @@ def install_keys(deployment: Deployment, content: bytes) -> int:
     make_folder(folder / FOLDER)
     for name in (AUTHORITIES, PEERS, CLIENTS):
         replace(folder / FOLDER / name, keys.tls[name].encode())
+    spares = spare_certificates.spares_file(deployment.root)
+    if spares.name in keys.tls and spares.parent.is_dir():
+        replace(spares, keys.tls[spares.name].encode())
     for_clients = deployment.root / AUTHORITY_FOLDER / AUTHORITIES
     if for_clients.exists():
         replace(for_clients, keys.tls[AUTHORITIES].encode())

@@ -1,1 +1,4 @@
-"""The files of an exchange on several machines, as `quorumbook create --url` writes them."""
+"""The public file, its checks, and the files that follow from it for each server.
+
+It starts nothing. `launch` installs these files, and `create` hands them to administrators.
+"""

@@ -3,7 +3,6 @@
 Reading it needs no other file and no variable, so all machines understand the same.
 """
 
-import json
 import re
 import tomllib
 from collections.abc import Callable, Iterator, Mapping
@@ -15,8 +14,10 @@ import msgspec
 
 from quorumbook.cluster.deploy.description import Description
 from quorumbook.cluster.deploy.kinds import Kind
+from quorumbook.cluster.deploy.settings_text import toml_document
 from quorumbook.cluster.deploy.settlement import SettlementOptions
 from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, Plan
+from quorumbook.cluster.machines import alert_settings, web_tables
 from quorumbook.cluster.machines import exchange_fields as fields
 from quorumbook.cluster.machines.placement import is_address
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
@@ -93,11 +94,20 @@ class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
     """A path from this file's folder."""
     base_port: int = DEFAULT_BASE_PORT
     profile: str = "production"
+    late_limit: int = 0
+    """The limit on late fills, in USDC a day."""
+    keep_unfilled_orders_days: int = 0
+    """After this time, the history deletes an order that ended without a fill. 0 means never."""
     operators: dict[str, str]
     """Public keys by name."""
     hosts: Hosts
     vault: VaultTerms
     limits: dict[str, int] = {}
+    alerts: dict[str, str] = {}
+    access: dict[str, Any] = {}
+    site: dict[str, Any] = {}
+    rates: dict[str, Any] = {}
+    chain: dict[str, Any] = {}
 
     def description(self, providers: str, vault: str) -> Description:
         """Return what it describes, with a machine's own providers and the deployed vault."""
@@ -125,7 +135,10 @@ _READERS: Final[Mapping[str, _Readers]] = {
         "markets": fields.text,
         "base_port": fields.number(1_024, 65_000),
         "profile": fields.choice(profile_names()),
+        "late_limit": fields.number(0, 10**6),
+        "keep_unfilled_orders_days": fields.number(0, 36_500),
     },
+    "alerts": dict.fromkeys(alert_settings.RECEIVERS, alert_settings.receiver),
     "hosts": dict.fromkeys(Hosts.__struct_fields__, fields.optional(fields.host))
     | dict.fromkeys(("nodes", "web", "resolvers"), fields.hosts),
     "vault": {
@@ -147,15 +160,27 @@ _READERS: Final[Mapping[str, _Readers]] = {
         )
         for limit in Limit
     },
+    **web_tables.READERS,
 }
-_TABLES: Final = ("operators", "hosts", "vault", "limits")
+_SETTINGS_TABLES: Final = ("alerts", *web_tables.READERS)
+_TABLES: Final = ("operators", "hosts", "vault", "limits", *_SETTINGS_TABLES)
+CHANGEABLE: Final = ("late_limit", "keep_unfilled_orders_days", "limits", *_SETTINGS_TABLES)
+"""All that `apply` can change. Code, keys, members and the vault never belong here."""
 _REQUIRED: Final = {
     "": ("url", "release", "backups"),
     "hosts": ("nodes", "web"),
     "vault": ("guardian", "fee_owner"),
 }
-_Mistake = tuple[str, str]
+Mistake = tuple[str, str]
 """A key's dotted name, and what is wrong with it."""
+
+
+class MistakesError(DeploymentError):
+    """The file has mistakes."""
+
+    def __init__(self, lines: list[str]) -> None:
+        super().__init__(". ".join(lines))
+        self.lines: Final = lines
 
 
 def read_exchange(file: Path) -> ExchangeFile:
@@ -173,42 +198,65 @@ def parse_exchange(text: str, origin: str) -> ExchangeFile:
         document = tomllib.loads(text)
     except tomllib.TOMLDecodeError as error:
         raise DeploymentError(f"{origin} is not valid TOML: {toml_fault(text, error)}") from None
-    mistakes: list[_Mistake] = []
+    mistakes: list[Mistake] = []
     tables = {name: _read(name, document.pop(name, {}), mistakes) for name in _TABLES}
     top = _read("", document, mistakes)
     if not mistakes:
         exchange = _completed(top, tables)
         mistakes = [*_of_operators(exchange), *_of_hosts(exchange), *_of_vault(exchange)]
+        mistakes += _of_settings(exchange)
         if not mistakes:
             return exchange
     raise mistakes_error(text, origin, mistakes)
 
 
-def mistakes_error(text: str, origin: str, mistakes: list[_Mistake]) -> DeploymentError:
-    """Return the error that names each mistake's line. A missing key has that of its table."""
+def mistakes_error(text: str, origin: str, mistakes: list[Mistake]) -> DeploymentError:
+    """Return the error that names each mistake's line."""
+    return MistakesError(located(text, origin, mistakes))
+
+
+def located(text: str, origin: str, mistakes: list[Mistake]) -> list[str]:
+    """Return each mistake with its line. A missing key has the line of its table."""
     lines = key_lines(text)
     found = sorted(
         (lines.get(name) or lines.get(name.partition(".")[0], 1), name, reason)
         for name, reason in mistakes
     )
-    told = (f"{origin}, line {line}, {name}: {reason}" for line, name, reason in found)
-    return DeploymentError(printable(". ".join(told)))
+    return [printable(f"{origin}, line {line}, {name}: {reason}") for line, name, reason in found]
 
 
 def exchange_text(exchange: ExchangeFile) -> str:
     """Return the file of an exchange."""
-    top = msgspec.to_builtins(exchange)
-    tables = {name: top.pop(name) for name in _TABLES}
-    lines = ["# The public description of an exchange. It must never contain a secret."]
-    for table, values in {"": top, **tables}.items():
-        lines += ["", f"[{table}]"] if table else []
-        for name, value in values.items():
-            if value not in ("", (), []) or name in _REQUIRED.get(table, ()):
-                lines.append(f"{name} = {json.dumps(value, ensure_ascii=False)}")
-    return "\n".join(lines) + "\n"
+    document = msgspec.to_builtins(exchange)
+    for table, values in (("", document), *((name, document[name]) for name in ("hosts", "vault"))):
+        for name, value in list(values.items()):
+            # Older releases can read a file that leaves out the settings that it does not use.
+            is_unused = value in ("", (), []) or (name in CHANGEABLE and not value)
+            if is_unused and name not in _REQUIRED[table]:
+                del values[name]
+    head = "# The public description of an exchange. It must never contain a secret."
+    return f"{head}\n{toml_document(document)}"
 
 
-def _read(table: str, values: object, mistakes: list[_Mistake]) -> dict[str, Any]:
+def with_settings(own: ExchangeFile, other: ExchangeFile) -> ExchangeFile:
+    """Return `own` with those settings of `other` that `apply` can change."""
+    return msgspec.structs.replace(own, **{name: getattr(other, name) for name in CHANGEABLE})
+
+
+def merged_text(own: str, other: str) -> str:
+    """Return the same for two texts. Comments stay if one of them says exactly that."""
+    first, second = (parse_exchange(text, FILE) for text in (own, other))
+    merged = with_settings(first, second)
+    if merged == first:
+        return own
+    text = other if merged == second else exchange_text(merged)
+    # An upgrade notes the commit beside the release, and a restore needs it.
+    pattern = re.compile(rf'(?m)^release = "{first.release}".*')
+    line = pattern.search(own)
+    return pattern.sub(lambda found: (line or found)[0], text, count=1)
+
+
+def _read(table: str, values: object, mistakes: list[Mistake]) -> dict[str, Any]:
     if not isinstance(values, dict):
         mistakes.append((table, f"write it as a table: [{table}]"))
         return {}
@@ -248,8 +296,10 @@ def _completed(top: dict[str, Any], tables: dict[str, dict[str, Any]]) -> Exchan
     vault.setdefault("threshold", len(hosts["nodes"]) // 2 + 1)
     if vault.get("deposits") == "final":
         del vault["deposits"]
+    settings: dict[str, Any] = {name: tables[name] for name in _SETTINGS_TABLES}
     return ExchangeFile(
         **top,
+        **settings,
         operators=tables["operators"],
         hosts=Hosts(**hosts),
         vault=VaultTerms(**vault),
@@ -257,7 +307,7 @@ def _completed(top: dict[str, Any], tables: dict[str, dict[str, Any]]) -> Exchan
     )
 
 
-def _of_operators(exchange: ExchangeFile) -> Iterator[_Mistake]:
+def _of_operators(exchange: ExchangeFile) -> Iterator[Mistake]:
     if len(exchange.operators) < LEAST_OPERATORS:
         yield "operators", "name at least three: two must agree, also when one has lost a key"
     names: dict[str, str] = {}
@@ -270,7 +320,15 @@ def _of_operators(exchange: ExchangeFile) -> Iterator[_Mistake]:
             yield f"operators.{name}", f"{names[key]} has the same key"
 
 
-def _of_hosts(exchange: ExchangeFile) -> Iterator[_Mistake]:
+def _of_settings(exchange: ExchangeFile) -> Iterator[Mistake]:
+    yield from web_tables.incomplete(exchange.access, exchange.site)
+    if exchange.alerts and "pager" not in exchange.alerts:
+        yield "alerts.pager", "it is missing, and critical alerts must reach somebody"
+    if ":" in exchange.alerts.get("heartbeat", ""):
+        yield "alerts.heartbeat", "it must be a plain webhook, which is called every minute"
+
+
+def _of_hosts(exchange: ExchangeFile) -> Iterator[Mistake]:
     hosts = exchange.hosts
     if len(hosts.nodes) not in {3, 5}:
         yield "hosts.nodes", f"a cluster has 3 or 5 nodes, not {len(hosts.nodes)}"
@@ -285,7 +343,7 @@ def _of_hosts(exchange: ExchangeFile) -> Iterator[_Mistake]:
             yield f"hosts.{name}", "it needs `markets`, the path of a markets file"
 
 
-def _of_vault(exchange: ExchangeFile) -> Iterator[_Mistake]:
+def _of_vault(exchange: ExchangeFile) -> Iterator[Mistake]:
     vault, nodes = exchange.vault, len(exchange.hosts.nodes)
     if nodes and not nodes // 2 < vault.threshold <= nodes:
         yield "vault.threshold", f"it must be a majority of the {nodes} nodes"

@@ -14,6 +14,8 @@ from quorumbook.config import Endpoint
 
 DATABASE_PORT: Final = 5432
 PROMETHEUS_PORT: Final = 9090
+PORTS: Final = 200
+"""The programs of a public file listen on so many ports, from the base port on."""
 _NAME: Final = re.compile(r"(?=.{1,253}$)[A-Za-z0-9_](?:[A-Za-z0-9_.-]*[A-Za-z0-9_])?")
 
 

@@ -8,8 +8,9 @@ from quorumbook.cluster.deploy.claimer import LEAST
 from quorumbook.cluster.deploy.programs import CLAIMER, ProgramKind
 from quorumbook.cluster.deploy.settings_text import settings_text, settler_values
 from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.machines.placement import PROMETHEUS_PORT, Placement, Vault
+from quorumbook.cluster.machines.placement import PROMETHEUS_PORT, Placement, Vault, is_address
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.web.settings import WebSettings
 from quorumbook.config import Endpoint
 
 
@@ -29,6 +30,11 @@ def web_settings(
         "proxies": [str(ipaddress.ip_network(placement.proxy_address))],
         "prometheus": f"http://{Endpoint(placement.prometheus, PROMETHEUS_PORT)}",
     }
+    if is_address(placement.prometheus):
+        private = WebSettings((), "", "", "").metrics_networks
+        scraper = ipaddress.ip_address(placement.prometheus)
+        if not any(scraper in ipaddress.ip_network(one) for one in private):
+            values["metrics_networks"] = [*private, str(ipaddress.ip_network(scraper))]
     vault = placement.vault
     chain: dict[str, object] = {"url": " ".join(vault.urls), "agree": True} if vault else {}
     if vault and vault.has_fast_deposits:

@@ -5,7 +5,7 @@ from typing import Final
 
 from quorumbook.cluster.deploy.database_roles import roles_script
 from quorumbook.cluster.deploy.generated import job_entry
-from quorumbook.cluster.machines.placement import DATABASE_PORT, Placement
+from quorumbook.cluster.machines.placement import DATABASE_PORT, PORTS, Placement
 from quorumbook.config import Endpoint
 
 _CADDYFILE: Final = """\
@@ -63,6 +63,26 @@ alerting:
 
 scrape_configs:
 """
+_TRANSLATION: Final = """\
+# Written by `quorumbook join --public-address`.
+[Unit]
+Description=Quorumbook's public address {address}
+After=network.target nftables.service
+Before=network-online.target
+# That service deletes all rules when it starts or reloads.
+PartOf=nftables.service
+ReloadPropagatedFrom=nftables.service
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=ip address replace {address}/32 dev lo
+ExecStart=nft "{rules}"
+ExecReload=nft "{rules}"
+
+[Install]
+WantedBy=multi-user.target
+"""
 _DATABASE: Final = """\
 -- Written by `quorumbook create`, for psql. It may be run again, and keeps a database that exists.
 SELECT 'CREATE ROLE quorumbook' WHERE to_regrole('quorumbook') IS NULL \\gexec
@@ -107,3 +127,18 @@ def database_address(placement: Placement, password: str) -> str:
     """Return the address with which the operator logs in."""
     end = Endpoint(placement.database, DATABASE_PORT)
     return f"postgresql://quorumbook:{password}@{end}/quorumbook"
+
+
+def translation_unit(address: str, base_port: int) -> str:
+    """Return the unit that lets a machine behind one-to-one NAT listen on its public address.
+
+    The cloud rewrites that address to a private one, and the unit's rule rewrites it back.
+    """
+    ports = f"tcp dport {{ {DATABASE_PORT}, {base_port}-{base_port + PORTS - 1} }}"
+    rules = (
+        "add table ip quorumbook",
+        "flush table ip quorumbook",
+        "add chain ip quorumbook incoming { type nat hook prerouting priority -100; }",
+        f"add rule ip quorumbook incoming fib daddr type local {ports} dnat to {address}",
+    )
+    return _TRANSLATION.format(address=address, rules="; ".join(rules))

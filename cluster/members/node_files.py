@@ -20,6 +20,7 @@ from quorumbook.cluster.local.deployment import (
 from quorumbook.cluster.local.secret_files import create, make_folder, replace, sync_folder
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import ConfigError, Member, load_node
+from quorumbook.config.sealed_files import read_unsealed
 from quorumbook.config.text_files import read_text
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.confirmation.restores import read_restore
@@ -55,7 +56,7 @@ def cluster_keys(deployment: Deployment) -> bytes:
     folders = [deployment.folder(member.number) for member in deployment.members]
     for folder in (deployment.root / AUTHORITY_FOLDER, *folders):
         file = folder / CLUSTER_KEY
-        if file.is_file() and len(content := file.read_bytes()) >= CLUSTER_KEY_SIZE:
+        if file.is_file() and len(content := read_unsealed(file)) >= CLUSTER_KEY_SIZE:
             return content
     raise DeploymentError(
         "a change of members needs the key that all nodes share: run this command on the machine "

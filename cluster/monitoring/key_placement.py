@@ -7,6 +7,7 @@ from typing import Final
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.key_transfer import transfer_command, waiting_nodes
 from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.config.sealed_files import is_sealed
 from quorumbook.node.tls.files import CLIENTS, FOLDER, PEERS
 
 _CHECK: Final = "keys here"
@@ -33,8 +34,16 @@ def _problems(deployment: Deployment) -> Iterator[Finding]:
     for number in waiting_nodes(deployment):
         found = f"node {number} has not got its keys since the last rotation"
         yield Finding(_CHECK, "warning", found, f"`{transfer_command(deployment, number)}`")
+    secrets = (root / name for name in ("authority/authority.pem", "backup.key"))
+    is_plain = (one.exists() and not is_sealed(one) for one in secrets)
+    if (root / "agreement.json").exists() and any(is_plain):
+        found = "this operator's folder has secrets that are not encrypted"
+        yield Finding(_CHECK, "warning", found, "`quorumbook safe write`")
     if not deployment.numbers_here():
         return
+    if any(root.glob("web-*/web.toml")) and any(root.glob("settler-*/settler.toml")):
+        found = "a web process, which faces the internet, runs beside a node and its signer"
+        yield Finding(_CHECK, "warning", found, "move it to a machine without a node")
     if misplaced := [name for name in _OF_THE_OPERATOR if (root / name).exists()]:
         found = f"a node runs beside {' and '.join(misplaced)}"
         yield Finding(_CHECK, "warning", found, "move that to a machine without a node")

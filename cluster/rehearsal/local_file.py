@@ -1,43 +1,29 @@
 """Makes a rehearsal's public file from a founder's. No real host, key or address stays in it."""
 
+import re
+import secrets
 from collections.abc import Mapping
 from ipaddress import IPv4Address
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.launch.messages import Proposal
-from quorumbook.cluster.launch.proposing import markets_beside
-from quorumbook.cluster.launch.settings import markets_of, scratch_in
+from nacl.signing import SigningKey
+
+from quorumbook.cluster.launch.messages import public_of
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.machines.exchange_file import ExchangeFile, Hosts, VaultTerms
-from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.releases.installed import own_release
-from quorumbook.config.text_files import read_text
 from quorumbook.contracts.devchain.accounts import CHAIN_ID
 
 _FIRST_HOST: Final = IPv4Address("127.0.74.1")
 _BATCH_SECONDS: Final = 3
 
 
-def check_file(path: Path, file: ExchangeFile, folder: Path) -> None:
-    """Raise DeploymentError for what a launch would refuse in the parts that are left out."""
-    if file.kind != "real":
-        raise DeploymentError(f"`quorumbook up --kind {file.kind}` runs this kind on one machine")
-    if file.vault.address:  # Its markets run already, and some may have closed.
-        return
-    markets = markets_beside(path, file, None)
-    proposal = Proposal(
-        id="",
-        first_operator="",
-        text=read_text(path),
-        markets=markets,
-        genesis=b"",
-        authorities=b"",
-        store="",
-        backup_key="",
-    )
-    with scratch_in(folder) as scratch:
-        markets_of(proposal, scratch)
+def without_placeholders(text: str) -> str:
+    """Fill in the guide's placeholders. A rehearsal would throw the real values away anyway."""
+    text = re.sub(r'"KEY_OF_\w+"', lambda _: f'"{public_of(SigningKey.generate())}"', text)
+    text = re.sub(r'"(GUARDIAN|FEE_OWNER)"', lambda _: f'"0x{secrets.token_hex(20)}"', text)
+    return text.replace('"RELEASE"', f'"{secrets.token_hex(32)}"')
 
 
 def local_hosts(file: ExchangeFile) -> dict[str, str]:
@@ -50,7 +36,7 @@ def local_file(
 ) -> ExchangeFile:
     """Return the file. It copies fields by name, so that a new one is never copied by mistake.
 
-    Markets are left out, because their sources are real chains and services.
+    Markets, alerts and links to the chain are left out, because they lead to real services.
     """
     hosts, vault, local = file.hosts, file.vault, {"": "", **local_hosts(file)}
     return ExchangeFile(
@@ -60,6 +46,11 @@ def local_file(
         encrypt_backups=file.encrypt_backups,
         base_port=free_base_port(),
         profile=file.profile,
+        late_limit=file.late_limit,
+        keep_unfilled_orders_days=file.keep_unfilled_orders_days,
+        access=file.access,
+        site=file.site,
+        rates=file.rates,
         operators=dict(operators),
         hosts=Hosts(
             nodes=tuple(local[one] for one in hosts.nodes),

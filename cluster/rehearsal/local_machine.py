@@ -9,7 +9,7 @@ from pathlib import Path
 from string import Template
 from typing import Final
 
-from quorumbook.cluster.deploy.units import unit_text
+from quorumbook.cluster.deploy.units import REPORTER, unit_name, unit_text
 from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.rehearsal.processes import QUORUMBOOK, Process
 from quorumbook.cluster.releases.services import program_of
@@ -22,6 +22,8 @@ _TIMING: Final = "\n[timing]\nheartbeat_ms = 250\nelection_min_ms = 3000\nelecti
 
 class LocalMachine(Machine):
     """SQLite stands in for PostgreSQL. There is no proxy and no Prometheus."""
+
+    own_settings = ("timing.", "signer", "urls", "prometheus")
 
     def __init__(self, root: Path, database: Path, socket: Path) -> None:
         """Take a short path for the signer's socket: it may have only 107 bytes."""
@@ -59,10 +61,16 @@ class LocalMachine(Machine):
         if not self.processes:
             self._rewrite_settings()
         for unit in units:
-            kind, number = program_of(unit)
+            kind, number = (REPORTER, 1) if unit == unit_name(REPORTER) else program_of(unit)
             if kind and unit not in self.processes:
                 text = unit_text(kind).replace("%i", str(number))
                 self.processes[unit] = self._process(text, self.root / f"{unit}.log")
+
+    def restart(self, units: Sequence[str], *, if_running: bool = False) -> None:
+        """Restart those that run."""
+        del if_running
+        for unit in self.processes.keys() & set(units):
+            self.processes[unit].restart()
 
     def lose_power(self) -> None:
         """Kill all its programs."""

@@ -6,6 +6,8 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Final
 
+from nacl.signing import SigningKey
+
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.output.failure import VOTE_COUNTED, DeploymentError
@@ -38,6 +40,12 @@ class Participant:
         """The newest file for the safe; None before the launch."""
         return max(self.home.glob("*.safe"), default=None)
 
+    def make_key(self) -> SigningKey:
+        """Give an operator a key with a passphrase."""
+        key = SigningKey.generate()
+        replace(self.data / "operator.key", locked_files.lock_key(key, PASSPHRASE))
+        return key
+
     def person(self, tell: Callable[[str], None]) -> Person:
         """Return what `launch`, `approve` and `join` need."""
         return Person(self._variables, tell, lambda: PASSPHRASE, self.home, self.safe)
@@ -47,8 +55,8 @@ class Participant:
         return f"{shlex.quote(str(self.script))} {words}"
 
     def run(self, words: str) -> None:
-        """Run a command for this person. Raises DeploymentError."""
+        """Run a command for this person, who answers yes. Raises DeploymentError."""
         command = ["sh", str(self.script), *words.split()]
-        done = subprocess.run(command, input="", capture_output=True, text=True, check=False)
+        done = subprocess.run(command, input="y\n", capture_output=True, text=True, check=False)
         if done.returncode not in {0, VOTE_COUNTED}:
             raise DeploymentError(f"`{self.line(words)}` has failed: {done.stderr.strip()}")

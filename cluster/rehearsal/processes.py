@@ -31,6 +31,7 @@ def without_real_variables() -> Iterator[None]:
     try:
         yield
     finally:
+        os.environ.clear()
         os.environ.update(before)
 
 
@@ -62,6 +63,11 @@ class Process:
         if len(self._starts) >= _STARTS_MAX:
             last = self._log.read_text(errors="replace").strip().rpartition("\n")[2]
             raise DeploymentError(f"a program keeps ending. {self._log} says: {last}")
+        self._child = self._start()
+
+    def restart(self) -> None:
+        """End it, and start it again."""
+        self.kill()
         self._child = self._start()
 
     def kill(self) -> None:

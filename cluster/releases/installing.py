@@ -27,6 +27,14 @@ _PACKAGES: Final = ("client", "cluster", "config", "contracts", "node", "quorumb
 _PASSED_ON: Final = ("PATH", "HOME", "TMPDIR", "PIP_", "SSL_CERT_", "REQUESTS_", "QUORUMBOOK_PURE")
 _SAME_ARCHIVE: Final = "tar.umask=022 core.autocrlf=false core.eol=lf core.attributesFile="
 _LAST_LINES: Final = 8
+_PROFILE: Final = """\
+# The folder of Quorumbook's commands: a server's, or else an operator's own.
+if [ -e /etc/quorumbook/units ]; then
+  export QUORUMBOOK_DATA="${QUORUMBOOK_DATA:-/var/lib/quorumbook}"
+else
+  export QUORUMBOOK_DATA="${QUORUMBOOK_DATA:-$HOME/exchange}"
+fi
+"""
 
 
 class InstallError(OSError):
@@ -183,6 +191,8 @@ def install_first(checkout: Path, releases: Releases) -> str:
         print(f"installing commit {commit_of(archive)}; this takes minutes", file=sys.stderr)
         releases.switch(releases.install(archive))
         _link(releases.root / "usr/local/bin/quorumbook", releases.link / ".venv/bin/quorumbook")
+        (releases.root / "etc/profile.d").mkdir(parents=True, exist_ok=True)
+        (releases.root / "etc/profile.d/quorumbook.sh").write_text(_PROFILE)
     return hash_of(archive)
 
 

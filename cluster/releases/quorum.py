@@ -6,6 +6,7 @@ check signatures while the exchange is down.
 
 from collections import Counter
 from collections.abc import Sequence
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -13,8 +14,10 @@ import msgspec
 
 from quorumbook.client import Client
 from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.local.own_key import chosen_key
 from quorumbook.cluster.machines.exchange_file import FILE as PUBLIC_FILE
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.cluster.venue.keys_by_node import ask_each_node
 from quorumbook.config.durable_files import write_whole
 from quorumbook.node.domain.terms import Role
@@ -59,13 +62,15 @@ def store_quorum(folder: Path, quorum: Quorum) -> None:
 
 
 def servers_key(data: Path) -> str:
-    """Return the name of the key with which a server can ask the nodes; "" if it has none."""
-    return next((one for one in ("stopper", "history") if (data / f"keys/{one}.key").exists()), "")
+    """Return the file of a key with which a server can ask the nodes; "" if it has none."""
+    names = ("keys/stopper.key", "keys/history.key", "web-*/broker.key")
+    return next((str(file) for name in names for file in data.glob(name)), "")
 
 
 def refresh_quorum(folder: Path, data: Path, key: str) -> Quorum:
     """Ask the nodes, and store the result. Raises DeploymentError if too few answer."""
-    answers, nodes = ask_each_node(data, key, _ask), len(open_deployment(data).voters)
+    with nullcontext() if key == OPERATOR else chosen_key(key):
+        answers, nodes = ask_each_node(data, OPERATOR, _ask), len(open_deployment(data).voters)
     quorum = agreed_quorum(stored_quorum(folder), answers, nodes)
     store_quorum(folder, quorum)
     return quorum

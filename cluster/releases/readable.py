@@ -19,6 +19,7 @@ from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import ConfigError
+from quorumbook.config.sealed_files import is_sealed
 from quorumbook.config.settler import load_settler
 from quorumbook.node.domain.groups import NEWEST_RULES
 
@@ -46,7 +47,9 @@ def require_readable(data: Path) -> None:
     # The median, so that one lying node cannot block an upgrade.
     if rules and (current := rules[len(rules) // 2]) > NEWEST_RULES:
         raise DeploymentError(f"rules {current} apply, and it knows only rules {NEWEST_RULES}")
-    if (data / location.FOLDER).exists():
+    # An operator's login needs a passphrase, and no program runs on that machine.
+    history = data / location.FOLDER
+    if history.exists() and not is_sealed(history / location.ADDRESS_FILE):
         _require_known_tables(location.history_address(data))
 
 

@@ -4,7 +4,7 @@ import tarfile
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
-from typing import Annotated, Final, NamedTuple
+from typing import Annotated, ClassVar, Final, NamedTuple
 
 import msgspec
 from nacl.exceptions import CryptoError
@@ -18,13 +18,14 @@ from quorumbook.cluster.releases.installing import commit_of, hash_of
 VALID_DAYS: Final = 14
 _VALID_NS: Final = VALID_DAYS * 86_400 * 10**9
 _CLOCK_ERROR_NS: Final = 300 * 10**9
-_PURPOSE: Final = b"quorumbook release 1\n"
-"""No login, command or agreement begins like this."""
 _BYTES_MAX: Final = 512 << 20
 
 
 class Statement(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """What operators sign: from this time on, this exchange runs this release."""
+
+    NOUN: ClassVar[str] = "release"
+    """It is part of the signed bytes, so a signature counts for nothing else."""
 
     cluster_id: str
     url: str
@@ -34,24 +35,28 @@ class Statement(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     @property
     def message(self) -> bytes:
         """The signed bytes."""
-        return _PURPOSE + msgspec.json.encode(self)
+        return f"quorumbook {self.NOUN} 1\n".encode() + msgspec.json.encode(self)
 
     def require_exchange(self, file: ExchangeFile, cluster_id: str) -> None:
         """Raise DeploymentError if it is for another exchange."""
         if (self.cluster_id, self.url) != (cluster_id, file.url):
             raise DeploymentError(
-                f"this release is for another exchange: {self.url} ({self.cluster_id[:12]}), not "
-                f"{file.url} ({cluster_id[:12]})"
+                f"this {self.NOUN} is for another exchange: {self.url} ({self.cluster_id[:12]}), "
+                f"not {file.url} ({cluster_id[:12]})"
             )
 
-    def require_recent(self, now_ns: int) -> None:
-        """Raise DeploymentError if it has expired. One from the future would block later ones."""
+    def require_past(self, now_ns: int) -> None:
+        """Raise DeploymentError if it is from the future, because it would block later ones."""
         if self.signed_ns > now_ns + _CLOCK_ERROR_NS:
-            raise DeploymentError("this release was signed in the future: check the clocks")
+            raise DeploymentError(f"this {self.NOUN} was signed in the future: check the clocks")
+
+    def require_recent(self, now_ns: int) -> None:
+        """Raise DeploymentError if it is from the future, or has expired."""
+        self.require_past(now_ns)
         if self.signed_ns < now_ns - _VALID_NS:
             raise DeploymentError(
-                f"this release was signed over {VALID_DAYS} days ago: the operators must sign a "
-                "new file"
+                f"this {self.NOUN} was signed over {VALID_DAYS} days ago: the operators must sign "
+                "a new file"
             )
 
 

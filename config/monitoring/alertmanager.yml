@@ -1,5 +1,5 @@
 # Alertmanager for the rules in alerts.yml: critical alerts go to the pager, the others to the chat.
-# Put your own receivers in the place of the two webhooks.
+# Put your own receivers in the place of the three webhooks. `join` takes them from [alerts].
 
 route:
   receiver: chat
@@ -8,6 +8,11 @@ route:
   group_interval: 1m
   repeat_interval: 12h
   routes:
+    - matchers: ['alertname="Watchdog"']
+      receiver: heartbeat
+      group_wait: 0s
+      # Alertmanager repeats only at a group_interval, so this must be shorter to send each minute.
+      repeat_interval: 50s
     - matchers: ['severity="critical"']
       receiver: pager
       repeat_interval: 1h
@@ -28,3 +33,7 @@ receivers:
   - name: chat
     webhook_configs:
       - url: http://127.0.0.1:9094/chat
+  - name: heartbeat
+    webhook_configs:
+      - url: http://127.0.0.1:9094/heartbeat
+        send_resolved: false

@@ -635,3 +635,57 @@ groups:
         annotations:
           summary: "Web process {{ $labels.instance }} is near its limit of {{ $labels.resource }}"
           runbook_url: docs/on-call/runbook.md#a-web-process-fails
+
+  - name: quorumbook-machines
+    rules:
+      - alert: Watchdog
+        # It always fires. An outside service calls you when it stops arriving.
+        expr: vector(1)
+        labels: { severity: none }
+        annotations:
+          summary: "Prometheus and Alertmanager work"
+          runbook_url: docs/on-call/machines.md#the-heartbeat-has-stopped
+
+      - alert: QuorumbookMachineDown
+        expr: up{job="quorumbook-machine"} == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} does not report its disks"
+          runbook_url: docs/on-call/machines.md#a-machine-is-out-of-date
+
+      - alert: QuorumbookMachineOutOfDate
+        expr: |
+          quorumbook_machine_synced == 0
+          or quorumbook_machine_settings_timestamp_seconds < scalar(max(quorumbook_machine_settings_timestamp_seconds))
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} cannot update its settings, quorum or certificates"
+          runbook_url: docs/on-call/machines.md#a-machine-is-out-of-date
+
+      - alert: QuorumbookMachineDiskFillsUp
+        expr: |
+          quorumbook_machine_disk_free_bytes < 0.2 * quorumbook_machine_disk_size_bytes
+          or quorumbook_machine_disk_free_bytes < 14 * (quorumbook_machine_disk_free_bytes offset 1d - quorumbook_machine_disk_free_bytes)
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.path }} on {{ $labels.instance }} is 80% full, or will be full in two weeks"
+          runbook_url: docs/on-call/machines.md#a-disk-fills-up
+
+      - alert: QuorumbookMachineDiskFull
+        expr: |
+          quorumbook_machine_disk_free_bytes < 0.05 * quorumbook_machine_disk_size_bytes
+          or on (job, instance, path) max without (alertname, alertstate, severity) (ALERTS{alertname="QuorumbookMachineDiskFull", alertstate="firing"}) and on (job, instance) up == 0
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.path }} on {{ $labels.instance }} is 95% full"
+          runbook_url: docs/on-call/machines.md#a-disk-fills-up
+
+      - alert: QuorumbookDumpMissing
+        expr: quorumbook_machine_dump_age_seconds / 86400 > 8
+        labels: { severity: warning }
+        annotations:
+          summary: "The weekly dump of the database on {{ $labels.instance }} is overdue"
+          runbook_url: docs/on-call/machines.md#dumps-of-the-database

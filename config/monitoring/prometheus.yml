@@ -65,3 +65,7 @@ scrape_configs:
   # - job_name: quorumbook-agent
   #   static_configs:
   #     - targets: ["127.0.0.1:7600"]
+
+  # - job_name: quorumbook-machine
+  #   static_configs:
+  #     - targets: ["127.0.0.1:7417"]

@@ -11,6 +11,7 @@ from typing import Any, Final
 import orjson
 from prometheus_client import CollectorRegistry, make_wsgi_app
 
+from quorumbook.node.environment import real_environment
 from quorumbook.node.telemetry.http_server import Answer, HttpServer, Request
 from quorumbook.node.telemetry.metrics import NodeCollector, ProcessMetrics
 from quorumbook.node.telemetry.readings import Readings
@@ -51,6 +52,7 @@ class OperatorPage:
         registry.register(ProcessMetrics(read))
         self._metrics = make_wsgi_app(registry)
         self._read = read
+        self._wall_ns = real_environment().wall_ns  # TLS uses the real clock too.
         self._server = HttpServer(host, port, self._answer)
 
     @property
@@ -76,9 +78,15 @@ class OperatorPage:
             return _text(HTTPStatus.NOT_FOUND, _USAGE)
         if stalled_seconds() > _HUNG_SECONDS:
             return _text(HTTPStatus.SERVICE_UNAVAILABLE, b"the event loop is hung\n")
-        if request.path in _READY and self._read().standing.leader == 0:
-            return _text(HTTPStatus.SERVICE_UNAVAILABLE, b"no leader\n")
+        if request.path in _READY and (reason := self._why_unready()):
+            return _text(HTTPStatus.SERVICE_UNAVAILABLE, reason)
         return _text(HTTPStatus.OK, b"ok\n")
+
+    def _why_unready(self) -> bytes:
+        now = self._read()
+        if any(end * 10**9 <= self._wall_ns() for end in now.certificates.values()):
+            return b"a certificate has expired\n"
+        return b"" if now.standing.leader else b"no leader\n"
 
     def _answer_metrics(self, request: Request) -> Answer:
         """Have the client library choose the format, and whether to compress it."""

@@ -36,6 +36,8 @@ pytestmark = pytest.mark.integration
 UNITS: Final = sorted((ROOT / "config" / "deployment").glob("*.service"))
 EXPOSURE_MAX: Final = 1.2
 """As docs/exchange/deployment.md says; 10 is a service without any protection."""
+EXPOSURE_OF_ROOT_MAX: Final = 3.0
+"""For the two jobs that timers run as root."""
 HOSTS: Final = [word for last in (1, 2, 3) for word in ("--host", f"127.0.0.{last}")]
 NOBODY: Final = 65_534
 STARTED_SECONDS: Final = 120.0
@@ -75,7 +77,8 @@ def test_systemd_accepts_each_unit(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("unit", UNITS, ids=lambda unit: unit.stem)
 def test_each_unit_has_a_low_systemd_exposure_score(unit: Path) -> None:
-    threshold = f"--threshold={EXPOSURE_MAX * 10:.0f}"
+    most = EXPOSURE_OF_ROOT_MAX if "\nUser=\n" in unit.read_text() else EXPOSURE_MAX
+    threshold = f"--threshold={most * 10:.0f}"
     command = ["systemd-analyze", "security", "--offline=true", threshold, str(unit)]
     result = subprocess.run(command, capture_output=True, text=True, check=False)
 

@@ -18,6 +18,7 @@ from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.arbitrum.chain import Arbitrum, Safe, running_arbitrum
 from tests.support.arbitrum.provider import ArbitrumProvider
 from tests.support.history.postgresql_server import find_programs
+from tests.support.monitoring.alert_stack import Notice, receiving_alerts
 from tests.support.namespaces.guide import WAIT_SECONDS, await_targets, blocks_of
 from tests.support.namespaces.hosts import (
     DATABASE,
@@ -27,6 +28,7 @@ from tests.support.namespaces.hosts import (
     PROXY,
     S3,
     SECOND_WEB,
+    SERVER,
     URL,
     WEB,
     prepare_outside,
@@ -42,7 +44,13 @@ pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
 
 PAGE: Final = (ROOT / "docs/exchange/real-money-launch.md").read_text()
 FILE, MARKETS = re.findall(r"```(?:toml|csv)\n(.*?)```", PAGE, re.DOTALL)
-KEY, LAUNCH, JOIN, APPROVE = blocks_of("real-money-launch.md")
+KEY, CHECK, LAUNCH, JOIN, APPROVE, IMPORT = blocks_of("real-money-launch.md")
+PROPOSE, SIGN = blocks_of("changing-settings.md")
+(RENEW,) = blocks_of("certificates.md")
+LARGE_HOSTS, BLOCKING = (
+    re.findall(r"(?s)```toml\n(.*?)```", (ROOT / "docs/exchange" / page).read_text())[0]
+    for page in ("larger-exchange.md", "changing-settings.md")
+)
 RESTORE, JOIN_AGAIN, APPROVE_RESTORE, RESUME, REPLACE = blocks_of("../on-call/lost-machines.md")
 (ORDER,) = (one for one in blocks_of("deployment.md") if "/v1/orders" in one)
 ANA, BEN, CLEO = OPERATORS
@@ -63,6 +71,9 @@ class World:
     team: Team
     chain: Arbitrum
     bucket: dict[str, str]
+    servers: tuple[int, ...]
+    webhooks: dict[str, str]
+    notices: list[Notice]
     file: str = FILE
     vault: str = ""
 
@@ -91,7 +102,7 @@ class World:
 
 
 @contextmanager
-def running_world(folder: Path) -> Iterator[World]:
+def running_world(folder: Path, servers: tuple[int, ...] = SERVERS) -> Iterator[World]:
     """Run the network, the bucket, and the chain with three providers."""
     if lack := toolchain.missing() or ("" if find_programs() else "PostgreSQL is not installed"):
         pytest.skip(lack)
@@ -106,8 +117,13 @@ def running_world(folder: Path) -> Iterator[World]:
     ):
         urls = [ending.enter_context(ArbitrumProvider(chain.url).running(S3)).url for _ in range(3)]
         prepare_outside(folder / "outside")
-        network.names["trade.example"] = f"10.0.0.{PROXY}"
-        yield World(Team(network, folder / "outside", " ".join(urls)), chain, s3.environment)
+        network.names["trade.example"] = f"10.0.0.{SERVER if SERVER in servers else PROXY}"
+        notices: list[Notice] = []
+        port = ending.enter_context(receiving_alerts(notices, S3))
+        names = ("pager", "chat", "heartbeat")
+        webhooks = {f"ALERT_{name.upper()}": f"http://{S3}:{port}/{name}" for name in names}
+        team = Team(network, folder / "outside", " ".join(urls))
+        yield World(team, chain, s3.environment, servers, webhooks, notices)
 
 
 def wait(is_reached: Callable[[], object]) -> None:
@@ -122,12 +138,15 @@ def describe(world: World) -> None:
     """Do steps 1 and 2."""
     team, safe = world.team, Safe(world.chain, development_keys()[4:6]).address
     release = commit_release(team.outside / "source", "1")
-    world.file = re.sub("GUARDIAN|FEE_OWNER", safe, FILE).replace("RELEASE", release)
-    for number in (*OPERATORS, *SERVERS):
+    world.file = re.sub("GUARDIAN|FEE_OWNER", safe, world.file).replace("RELEASE", release)
+    for number in (*OPERATORS, *world.servers):
         team.add(number)
+    team.export(world.servers[-1], world.webhooks)
     for number, name in NAMES.items():
         key = re.findall("[0-9a-f]{64}", team.type(number, KEY))[0]
         world.file = world.file.replace(f"KEY_OF_{name.upper()}", key)
+    (team.home(ANA) / "exchange.toml").write_text(world.file)
+    assert "warning" not in team.type(ANA, CHECK)
 
 
 def launch(world: World) -> None:
@@ -136,9 +155,9 @@ def launch(world: World) -> None:
     world.lead(ANA, LAUNCH)
     amount, payer = team.read(ANA, r"needs (\S+) ETH at (\w+)").groups()
     world.chain.ask("anvil_setBalance", payer, hex(world.chain.web3.to_wei(amount, "ether")))
-    for number in (*SERVERS, BEN, CLEO):
+    for number in (*world.servers, BEN, CLEO):
         team.accept(ANA, number, APPROVE if number in OPERATORS else JOIN)
-    team.call(OPERATORS, SERVERS)
+    team.call(OPERATORS, world.servers)
     team.read(ANA, "to install")
     team.kill(ANA)
     world.lead(ANA, LAUNCH)
@@ -153,10 +172,7 @@ def admit_traders(world: World) -> None:
     for owner in OWNERS.values():
         world.chain.deposit(world.vault, owner, DEPOSIT)
     (team.home(ANA) / "markets.csv").write_text(MARKETS)
-    team.type(ANA, "quorumbook market import markets.csv")
-    with pytest.raises(AssertionError, match="exit code 3"):
-        team.type(ANA, "quorumbook config late-limit 100000")
-    team.type(BEN, "quorumbook config late-limit 100000")
+    team.type(ANA, IMPORT)
     wait(lambda: world.ask(f"account show {OWNERS['bob']}")["account"])
 
 
@@ -291,6 +307,7 @@ def withdraw(world: World) -> None:
 
 def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_path: Path) -> None:
     with running_world(tmp_path) as world:
+        world.file = FILE.partition("[hosts]")[0] + LARGE_HOSTS
         describe(world)
         launch(world)
         admit_traders(world)
@@ -313,4 +330,59 @@ def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_pa
         withdraw(world)
         world.team.type(DATABASE, "systemctl start quorumbook-backup-trial")
         jobs = {**JOBS, "quorumbook": 5, "quorumbook-settler": 5, "quorumbook-backup": 3}
-        await_targets(world.team.machines[DATABASE], jobs)
+        await_targets(world.team.machines[DATABASE], jobs | {"quorumbook-machine": 9})
+
+
+def standing(world: World, country: str) -> object:
+    """Return whether a visitor may trade, if the CDN names that country."""
+    ask = f"curl -fsS --cacert /media/authority.pem -H 'CF-IPCountry: {country}' {URL}/v1/access"
+    answer = json.loads(world.team.type(BEN, f"until {ask}; do sleep 1; done"))
+    return next(iter(answer.values()))
+
+
+def block_a_country(world: World) -> None:
+    """Let Ana and Cleo change the file. Ben does not hear of it."""
+    team = world.team
+    (team.home(ANA) / "exchange.toml").write_text(f"{world.file}\n{BLOCKING}")
+    with pytest.raises(AssertionError, match="exit code 3"):
+        team.type(ANA, f"echo y | {PROPOSE}")
+    team.export(CLEO, world.bucket)
+    assert "all machines use" in team.type(CLEO, f"echo y | {SIGN}")
+
+
+def renew_certificates(world: World) -> None:
+    """Renew them early. Otherwise each machine would do that by itself in ten months."""
+    for number in (11, 12, 13):
+        ask = f"curl -fsS http://10.0.0.{number}:74{number - 10}2/status"
+        world.team.type(number, RENEW)
+        ends = json.loads(world.team.type(number, ask))["certificates"]
+        assert min(ends.values()) > time.time() + 700 * 86_400
+
+
+def test_small_exchange_outlives_its_web_machine_and_its_first_operator(tmp_path: Path) -> None:
+    with running_world(tmp_path, (11, 12, 13, SERVER)) as world:
+        team, heartbeat = world.team, Notice("heartbeat", "Watchdog", "firing")
+        describe(world)
+        launch(world)
+        admit_traders(world)
+        make_api_keys(world)
+        trade(world)
+        block_a_country(world)
+        assert standing(world, "US") != standing(world, "CH") == "ok"
+        team.type(SERVER, "systemctl start quorumbook-dump")
+        wait(lambda: heartbeat in world.notices)
+        accounts = world.accounts()
+
+        team.machines.pop(ANA).lose_power()
+        replace(world, SERVER)
+        team.read(SERVER, "The history was loaded from the newest dump")
+        world.notices.clear()
+        renew_certificates(world)
+
+        assert standing(world, "US") != standing(world, "CH") == "ok"
+        assert world.accounts() == accounts
+        withdraw(world)
+        team.type(SERVER, "curl -fsS http://10.0.0.8:7404/readyz; quorumbook machine sync")
+        jobs = {**JOBS, "quorumbook-web": 1, "quorumbook-settler": 3, "quorumbook-machine": 4}
+        await_targets(team.machines[SERVER], jobs)
+        wait(lambda: heartbeat in world.notices)

@@ -12,7 +12,9 @@ from typing import Final, NamedTuple
 from tests.unattended.growth import Sample, growing
 
 KINDS: Final = ("deposit", "series payout", "match payout", "withdrawal")
-OF_HARDWARE: Final = frozenset({"SlowDisk", "CommandsSlow", "LongPauses", "DiskFillsUp"})
+OF_HARDWARE: Final = frozenset(
+    {"SlowDisk", "CommandsSlow", "LongPauses", "DiskFillsUp", "MachineDiskFillsUp"}
+)
 """These need not clear, because all machines share one computer."""
 OF_AN_OUTAGE: Final = frozenset(
     {"NoLeader", "NoSettler", "VaultNotAudited", "WebUnavailable", "WebWithoutDatabase"}

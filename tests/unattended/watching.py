@@ -60,7 +60,11 @@ def active_alerts() -> dict[Alert, bool] | None:
     answer = _ask("alerts")
     if answer is None:
         return None
-    return {_alert(**one["labels"]): one["state"] == "firing" for one in answer["alerts"]}
+    return {
+        _alert(**one["labels"]): one["state"] == "firing"
+        for one in answer["alerts"]
+        if one["labels"]["alertname"] != "Watchdog"
+    }
 
 
 def _alert(alertname: str, severity: str, **labels: str) -> Alert:
@@ -72,7 +76,7 @@ def samples_of(cgroup: Path) -> Iterator[tuple[str, Sample]]:
     """Yield what each of the exchange's units on a machine uses."""
     for folder, _, _ in os.walk(cgroup):
         unit = Path(folder)
-        if unit.match("quorumbook-*.service"):
+        if unit.match("quorumbook-*.service") and not unit.stem.endswith(("-sync", "-dump")):
             with suppress(OSError, IndexError):  # It has just ended.
                 pids = map(int, (unit / "cgroup.procs").read_text().split())
                 name, sample = unit.stem.removeprefix("quorumbook-"), sample_of(list(pids))

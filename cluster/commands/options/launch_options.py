@@ -1,8 +1,10 @@
 """What `launch`, `join` and `approve` share: their options, their questions and their waiting."""
 
 import os
+import sys
 import time
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -10,13 +12,15 @@ from typing import TYPE_CHECKING, Final
 import click
 
 from quorumbook.cluster.commands.options.backup_options import backup_failures_explained
-from quorumbook.cluster.commands.options.questions import ask_text
+from quorumbook.cluster.commands.options.questions import ask_hidden, ask_text
+from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result
 from quorumbook.cluster.launch.people import Operator, Person
 from quorumbook.cluster.launch.waiting import Waits
 from quorumbook.cluster.local.passphrases import ask_passphrase
 from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.failure import DeploymentError, wants_json
+from quorumbook.config.text_files import TextFileError
 
 if TYPE_CHECKING:
     from quorumbook.cluster.launch.messages import Agreement
@@ -49,7 +53,31 @@ def person_here(safe: Path | None) -> Person:
         Path.home(),
         safe,
         require_release,
+        _ask_for,
     )
+
+
+def _ask_for(name: str, meaning: str) -> None:
+    """Ask for a missing variable. Unlike `export`, that leaves no secret in the shell's history."""
+    if name in os.environ or not sys.stdin.isatty():
+        return
+    if value := ask_hidden(f"{name}, {meaning}", default="").strip():
+        os.environ[name] = value
+
+
+@contextmanager
+def mistakes_listed() -> Iterator[None]:
+    """Explain failures, and give each mistake of a public file a line of its own."""
+    from quorumbook.cluster.machines.exchange_file import MistakesError
+
+    with failures_explained(TextFileError):
+        try:
+            yield
+        except MistakesError as error:
+            if len(error.lines) == 1 or wants_json():
+                raise
+            print_lines(*(f"error: {line}" for line in error.lines), err=True)
+            raise DeploymentError(f"the file has {len(error.lines)} mistakes") from None
 
 
 def operator_here(data: Path, safe: Path | None, fingerprint: str | None) -> Operator:
@@ -63,18 +91,14 @@ def operator_here(data: Path, safe: Path | None, fingerprint: str | None) -> Ope
 
 def follow(procedure: "Waits[Agreement]") -> "Agreement":
     """Run a procedure to its end, and say what it waits for whenever that changes."""
-    from quorumbook.config.text_files import TextFileError
-
     shown = ""
-    with backup_failures_explained(), closing(procedure):
+    with backup_failures_explained(), mistakes_listed(), closing(procedure):
         while True:
             try:
                 awaited = next(procedure)
             except StopIteration as end:
                 agreement: Agreement = end.value
                 return agreement
-            except TextFileError as error:
-                raise DeploymentError(str(error)) from error
             if awaited != shown:
                 print_lines(f"waiting for {awaited}", err=True)
             shown = awaited
@@ -93,8 +117,8 @@ def operators_result(agreement: "Agreement") -> Result:
     lines += [f"{name}: {address}" for name, address in sorted(wallets.items())]
     if proposal.restore:
         lines.append(
-            "A restored exchange is halted. Repeat lost revocations, stops and disputes. Then two "
-            "operators run `quorumbook pause none`"
+            "A restored exchange is halted. Repeat lost revocations, stops and disputes. Then "
+            f"{proposal.quorum.size} operators run `quorumbook pause none`"
         )
     vault = {"vault": agreement.vault, "block": agreement.vault_block}
     return Result({**vault, "backups": proposal.store, "wallets": wallets}, *lines)

@@ -18,10 +18,10 @@ def require_yes(question: str) -> None:
         click.confirm(question, abort=True, err=True)
 
 
-def ask_hidden(question: str) -> str:
+def ask_hidden(question: str, default: str | None = None) -> str:
     """Return a secret that the person types or pastes. The terminal does not show it."""
     with whole_paste():
-        return str(click.prompt(question, hide_input=True, err=True))
+        return str(click.prompt(question, default, hide_input=True, show_default=False, err=True))
 
 
 def ask_text(question: str, other_way: str) -> str:

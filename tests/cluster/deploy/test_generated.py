@@ -5,7 +5,7 @@ import re
 from quorumbook.cluster.deploy import programs
 from quorumbook.cluster.deploy.generated import generated_files
 from quorumbook.cluster.deploy.programs import NODE, PROGRAMS
-from quorumbook.cluster.deploy.units import unit_text
+from quorumbook.cluster.deploy.units import REPORTER, unit_text
 from tests.support.paths import ROOT
 
 
@@ -31,13 +31,15 @@ def test_systemd_gives_up_only_on_a_node_with_damage_or_wrong_settings() -> None
 def test_alert_rules_name_only_jobs_of_the_table() -> None:
     rules = (ROOT / "config" / "monitoring" / "alerts.yml").read_text()
 
-    assert set(re.findall(r'job="([^"]+)"', rules)) == {one.job for one in PROGRAMS if one.job}
+    assert set(re.findall(r'job="([^"]+)"', rules)) == {
+        one.job for one in (*PROGRAMS, REPORTER) if one.job
+    }
 
 
 def test_no_two_programs_share_a_port() -> None:
     ports = [
         port
-        for kind in vars(programs).values()
+        for kind in (*vars(programs).values(), REPORTER)
         if isinstance(kind, programs.ProgramKind) and kind.port is not None
         for port in {kind.port_of(0, number) for number in range(1, 6)}
     ]

@@ -56,6 +56,7 @@ class FolderMachine(Machine):
     def __init__(self, root: Path) -> None:
         super().__init__(root)
         self.started: list[str] = []
+        self.restarted: list[str] = []
 
     def check(self, host: str, parts: Sequence[str]) -> None:
         """Check only the address."""
@@ -67,6 +68,8 @@ class FolderMachine(Machine):
         shutil.copytree(folder / "data", self.data, dirs_exist_ok=True)
         others = shutil.ignore_patterns("data")
         shutil.copytree(folder, self.settings, ignore=others, dirs_exist_ok=True)
+        for file in folder.glob("env/*"):
+            shutil.copy(file, self.settings)
 
     def own(self, path: Path, user: str) -> None:
         """Keep the owner."""
@@ -78,6 +81,11 @@ class FolderMachine(Machine):
         """Note the units."""
         self.started += units
 
+    def restart(self, units: Sequence[str], *, if_running: bool = False) -> None:
+        """Note the units."""
+        del if_running
+        self.restarted += units
+
 
 class Founders:
     """Ana leads. A test lets each person's command take one step at a time."""
@@ -88,7 +96,8 @@ class Founders:
         self.machines = {host: FolderMachine(folder / host) for host in HOSTS}
         self.screens: dict[str, str] = defaultdict(str)
         self.commands: dict[str, Waits[Agreement]] = {}
-        self.caller = NODES[0]
+        self.caller, self.leader = NODES[0], "ana"
+        self.nodes: dict[str, subprocess.Popen[bytes]] = {}
         for name, key in self.keys.items():
             (folder / name).mkdir()
             write_key(folder / name / "operator.key", key)
@@ -125,8 +134,8 @@ class Founders:
         return Operator(self.folder / name, self.person(name), heard)
 
     def invitation(self, name: str) -> str:
-        """Return what Ana sends a person."""
-        return invitations_in(self.folder / "ana")[name]
+        """Return what the leader sends a person."""
+        return invitations_in(self.folder / self.leader)[name]
 
     def step(self, *names: str) -> str:
         """Run each command until it waits; return what the last waits for, or "" at its end."""
@@ -151,9 +160,9 @@ class Founders:
             self.commands.pop(name).close()
 
     def run_until(self, text: str, others: Sequence[str] = (*HOSTS, *OTHERS)) -> None:
-        """Let people work until Ana waits for something."""
+        """Let people work until the leader waits for something."""
         end = time.monotonic() + 300
-        while text not in (awaited := self.step("ana")):
+        while text not in (awaited := self.step(self.leader)):
             assert time.monotonic() < end, awaited
             self.step(*others)
             time.sleep(0.1)
@@ -169,12 +178,13 @@ class Founders:
         content = invitation.wrap(change(self.letter(name)), self.keys[writer])
         Path(invitation.letter_link).write_bytes(content)
 
-    def start_nodes(self) -> None:
+    def start_nodes(self, hosts: Sequence[str] = NODES) -> None:
         """Run the installed nodes until the test ends."""
-        for number, host in enumerate(NODES, 1):
-            file = self.machines[host].data / f"node-{number}/node.toml"
+        for host in hosts:
+            file = self.machines[host].data / f"node-{NODES.index(host) + 1}/node.toml"
             timing = "[timing]\nelection_min_ms = 2000\nelection_max_ms = 4000\n"
-            file.write_text(file.read_text() + timing)
+            file.write_text(file.read_text().removesuffix(timing) + timing)
             words = [sys.executable, "-m", "quorumbook.node", "--config", str(file)]
             process = self._ending.enter_context(subprocess.Popen(words))
             self._ending.callback(process.kill)
+            self.nodes[host] = process

@@ -17,19 +17,30 @@ from quorumbook.cluster.launch import operator_folder, review
 from quorumbook.cluster.launch.joining import join
 from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.machine_keys import choose_keys, warn_of_other_signers
-from quorumbook.cluster.launch.messages import SIGNER, Agreement, Restore, Secrets, public_of
+from quorumbook.cluster.launch.messages import (
+    SIGNER,
+    Agreement,
+    Restore,
+    Secrets,
+    encode,
+    public_of,
+)
 from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.safes import Safe, files_in, open_safe
+from quorumbook.cluster.launch.safes import Safe, files_in, open_safe, unsealed_files_in
 from quorumbook.cluster.launch.settings import Local, hash_of_key, needs_of, write_folders
 from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import write_key
+from quorumbook.cluster.local.deployment import open_deployment, write_key
+from quorumbook.cluster.local.key_transfer import export_keys, install_keys
 from quorumbook.cluster.local.own_key import chosen_key
+from quorumbook.cluster.local.spare_certificates import read_spares, renew
 from quorumbook.cluster.machines.own_keys import public_part
+from quorumbook.cluster.releases.quorum import Quorum
 from quorumbook.cluster.venue.roles import grant_role
+from quorumbook.config.sealed_files import is_sealed, read_unsealed
 from quorumbook.node.domain.terms import Role
 from tests.cluster.launch.founders import HOSTS, NODES, OTHERS, WEBS, Founders
 from tests.support.settlement.development_chain import Development
-from tests.support.terminal import settle
+from tests.support.terminal import Terminal, settle
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 NODE = NODES[0]
@@ -75,7 +86,9 @@ def restore_of(safe: Safe) -> Agreement:
 
 def test_each_secret_is_only_where_it_is_used(installed: Founders) -> None:
     places = ("ana", *OTHERS, *HOSTS, "bucket")
-    content = {one: b"".join(files_in(installed.folder / one, "**/*").values()) for one in places}
+    content = {
+        one: b"".join(unsealed_files_in(installed.folder / one, "**/*").values()) for one in places
+    }
 
     def holders(secret: bytes) -> set[str]:
         return {place for place in places if secret.strip() in content[place]}
@@ -86,8 +99,45 @@ def test_each_secret_is_only_where_it_is_used(installed: Founders) -> None:
     assert holders((web.data / "web-1/broker.key").read_bytes()) == {*WEBS}
     assert holders((node.data / "node-1/cluster.key").read_bytes()) == {"ana", *NODES}
     assert holders((node.data / "backup.key").read_bytes()) == {"ana", *NODES[:2]}
-    assert holders((installed.folder / "ben/backup.key").read_bytes()) == {*OTHERS, WEBS[0]}
+    assert holders(read_unsealed(installed.folder / "ben/backup.key")) == {*OTHERS, WEBS[0]}
     assert holders(b"no-password-of") == holders(b"provider.invalid") == set()
+
+
+def test_first_operators_secrets_are_encrypted_and_still_usable(
+    installed: Founders, tmp_path: Path
+) -> None:
+    data, node = tmp_path / "ana", Machine(tmp_path / "node")
+    shutil.copytree(installed.folder / "ana", data)
+    shutil.copytree(installed.machines[NODE].root, node.root)
+    secrets = files_in(data, "*.key", "authority/*", "history/*")
+    plain = {name for name in secrets if not is_sealed(data / name)}
+    assert plain == {"operator.key", "authority/authorities.pem"}
+
+    for step in ("announce", "switch", "drop"):
+        Terminal(data)("keys", "rotate", "--authority", step)
+        operator_folder.seal_secrets(data)
+        install_keys(open_deployment(node.data), encode(export_keys(open_deployment(data), 1)))
+        for number in "123":
+            Terminal(data)("keys", "export", number)
+    cluster_key = (node.data / "node-1/cluster.key").read_bytes()
+    assert cluster_key == read_unsealed(data / "authority/cluster.key")
+    assert renew(node.data / "node-1", read_spares(node.data), now=True)
+    (data / "operator.key").unlink()
+    with pytest.raises(OSError, match="is encrypted for the operator's key"):
+        read_unsealed(data / "backup.key")
+
+
+def test_restore_needs_the_quorum_that_the_safes_have_stored(installed: Founders) -> None:
+    ben, node = (
+        Safe({**safe_of(installed, name).files, "quorum.json": encode(Quorum(3))}, Path(name))
+        for name in ("ben", NODE)
+    )
+    proposed = restore_of(ben)
+    needs = needs_of(proposed.proposal, installed.folder)[NODE]
+    with pytest.raises(RefusedError, match="3 operators must agree"):
+        review.check_proposal(proposed, ben)
+    with pytest.raises(RefusedError, match="3 operators must agree"):
+        choose_keys(NODE, needs, proposed, node, allows_new=False)
 
 
 def test_vault_and_gas_are_paid_once(installed: Founders) -> None:

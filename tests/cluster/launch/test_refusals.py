@@ -20,6 +20,7 @@ from quorumbook.cluster.launch.providers import checked_providers
 from quorumbook.cluster.launch.settings import bucket_variables
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.machines.exchange_file import read_exchange
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.contracts import deploy
 from tests.cluster.launch.founders import HOSTS, NODES, FolderMachine, Founders
 from tests.support.series_file import SERIES
@@ -186,7 +187,9 @@ def test_quorum_of_resolvers_on_one_machine_is_refused(founders: Founders) -> No
     text = f'markets = "series.toml"\n{founders.file.read_text()}'
     for line in ("", f"resolvers = {[NODE, NODE, NODES[1]]}"):
         founders.file.write_text(text + line)
-        refused(founders, "ana", "would have a quorum of resolvers")
+        with pytest.raises(DeploymentError, match="would have a quorum of resolvers"):
+            founders.step("ana")
+        founders.kill("ana")
         assert not (founders.folder / "bucket").exists()
     founders.file.write_text(f"{text}resolvers = {list(NODES)}")
     founders.step("ana", NODE)

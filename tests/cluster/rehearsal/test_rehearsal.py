@@ -1,5 +1,6 @@
 """A rehearsal does its exercises, and reaches nothing that is real."""
 
+import re
 import select
 import socket
 from pathlib import Path
@@ -13,6 +14,7 @@ from quorumbook.cluster.machines.exchange_file import exchange_text, parse_excha
 from quorumbook.cluster.rehearsal.local_file import local_file
 from quorumbook.cluster.rehearsal.rehearsing import rehearsal_of
 from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC
+from tests.support.paths import ROOT
 from tests.support.terminal import Terminal
 
 
@@ -38,8 +40,9 @@ def test_folder_with_files_is_left_alone(tmp_path: Path) -> None:
 
 @pytest.mark.soak
 @pytest.mark.timeout(2_400)
-def test_launch_pause_and_restore(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    text = EXAMPLE.replace("192.0.2.", "127.0.99.") + "least_cap = 77\n[limits]\naccounts = 500"
+def test_guides_file_passes_all_exercises(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    page = (ROOT / "docs/exchange/real-money-launch.md").read_text()
+    text = re.findall(r"(?s)```toml\n(.*?)```", page)[0]
     (file := tmp_path / "exchange.toml").write_text(text)
     with socket.create_server(("127.0.0.1", 0)) as real:
         place = f"127.0.0.1:{real.getsockname()[1]}"
@@ -48,6 +51,9 @@ def test_launch_pause_and_restore(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
         monkeypatch.setenv("QUORUMBOOK_HISTORY", f"postgresql://{place}/real")
         with rehearsal_of(file, tmp_path / "my rehearsal", print) as rehearsal:
             rehearsal.launch()
+            rehearsal.order()
+            rehearsal.apply()
+            rehearsal.replace()
             rehearsal.pause()
             rehearsal.restore()
             assert rehearsal.chain.settled_money(rehearsal.vault) == 200_000_000
@@ -55,4 +61,5 @@ def test_launch_pause_and_restore(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
             Terminal(rehearsal.first.data)("describe", str(written), "--rpc", rehearsal.chain.url)
         assert not select.select([real], [], [], 0)[0]
     terms = structs.replace(rehearsal.file.vault, address=rehearsal.vault)
-    assert read_exchange(written) == structs.replace(rehearsal.file, vault=terms)
+    site = {"name": "Renamed in the rehearsal"}
+    assert read_exchange(written) == structs.replace(rehearsal.file, vault=terms, site=site)

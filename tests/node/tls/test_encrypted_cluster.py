@@ -4,17 +4,23 @@ import json
 import os
 import signal
 from pathlib import Path
+from typing import cast
 
 import pytest
 from click.testing import CliRunner
 
 from quorumbook.client import Client, SyncClient
 from quorumbook.cluster.app import app
+from quorumbook.cluster.deploy.programs import RECORDER, WEB
 from quorumbook.cluster.load.demonstration import await_agreement, free_base_port
+from quorumbook.cluster.local.certificates import Certificates, make_client_port
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.processes import await_leader, await_stopped, stop_all
 from quorumbook.cluster.local.status import fetch
+from quorumbook.cluster.releases.services import why_unready
+from quorumbook.config import Endpoint
 from tests.support.chaos.processes import await_true
+from tests.support.terminal import Terminal, settle
 
 pytestmark = pytest.mark.integration
 
@@ -53,3 +59,24 @@ def test_tls_client_keeps_working_through_authority_rotation_and_failover(tmp_pa
             assert await_true((folder / "identity.seal").exists)
     finally:
         stop_all(open_deployment(data))
+
+
+@pytest.mark.slow
+def test_nothing_is_ready_while_the_certificates_are_expired(tmp_path: Path) -> None:
+    terminal, base = Terminal(tmp_path / "cluster"), free_base_port()
+    try:
+        terminal("up", "--client-tls", "--chain", "none", "--base-port", str(base), "--detach")
+        deployment = terminal.deployment
+        signer = Certificates(deployment.root, deployment.members)._signer("authority.pem")
+        for member in deployment.members:
+            expiring = make_client_port(signer, member.host, cast("int", 60 / 86_400))
+            (deployment.folder(member.number) / "tls/clients.pem").write_bytes(expiring)
+        terminal("up", "--web", "--detach")
+        checks = [Endpoint("127.0.0.1", kind.port_of(base)) for kind in (WEB, RECORDER)]
+        checks += [member.http for member in deployment.members]
+        settle(lambda: all("is not ready" in why_unready(one) for one in checks), 240)
+        assert "expired" in why_unready(checks[-1])
+        terminal("keys", "rotate")
+        settle(lambda: not any(map(why_unready, checks)), 120)
+    finally:
+        stop_all(open_deployment(terminal.data))

@@ -25,6 +25,7 @@ _GRANTER: Final = 'instance="granter",job="quorumbook-granter"'
 _PAYER: Final = 'instance="payer",job="quorumbook-payer"'
 _BACKUP: Final = 'instance="backup-1",job="quorumbook-backup"'
 _WEB: Final = 'instance="web-1",job="quorumbook-web"'
+_MACHINE: Final = 'instance="machine-1",job="quorumbook-machine"'
 _DAY: Final = 86_400
 
 
@@ -239,6 +240,23 @@ CASES: Final[dict[str, Case]] = {
     },
     "QuorumbookBackupUntried": {
         f"quorumbook_backup_untried_seconds{{{_BACKUP}}}": gauge(_DAY, 3 * _DAY)
+    },
+    "Watchdog": {},
+    "QuorumbookMachineDown": {f"up{{{_MACHINE}}}": gauge(1, 0)},
+    "QuorumbookMachineOutOfDate": {
+        f"quorumbook_machine_settings_timestamp_seconds{{{_MACHINE}}}": gauge(2, 1),
+        'quorumbook_machine_settings_timestamp_seconds{instance="machine-2"}': gauge(2, 2),
+    },
+    "QuorumbookMachineDiskFillsUp": {
+        f"quorumbook_machine_disk_free_bytes{{{_MACHINE}}}": gauge(21, 19),
+        f"quorumbook_machine_disk_size_bytes{{{_MACHINE}}}": gauge(100, 100),
+    },
+    "QuorumbookMachineDiskFull": {
+        f"quorumbook_machine_disk_free_bytes{{{_MACHINE}}}": gauge(6, 4),
+        f"quorumbook_machine_disk_size_bytes{{{_MACHINE}}}": gauge(100, 100),
+    },
+    "QuorumbookDumpMissing": {
+        f"quorumbook_machine_dump_age_seconds{{{_MACHINE}}}": gauge(7 * _DAY, 9 * _DAY)
     },
     "QuorumbookMakerDown": {f"up{{{_MAKER}}}": gauge(1, 0)},
     "QuorumbookMakerRejected": {f"quorumbook_maker_hindered_markets{{{_MAKER}}}": gauge(0, 3)},

@@ -79,7 +79,7 @@ def alert_stack(
     notices: list[Notice] = []
     prometheus, alertmanager = free_ports(2)
     with ExitStack() as ending:
-        receiver = ending.enter_context(_receiver(notices))
+        receiver = ending.enter_context(receiving_alerts(notices))
         nodes = [str(member.http) for member in deployment.members]
         _copy_configuration(folder, {_NODES: nodes, **(others or {})}, alertmanager, receiver)
         for name, port, options in (
@@ -132,7 +132,7 @@ def _running(command: list[str], log: Path) -> Iterator[None]:
 
 
 @contextmanager
-def _receiver(notices: list[Notice]) -> Iterator[int]:
+def receiving_alerts(notices: list[Notice], host: str = "127.0.0.1") -> Iterator[int]:
     """Answer Alertmanager's webhooks, and return the port."""
 
     class Webhook(BaseHTTPRequestHandler):
@@ -148,7 +148,7 @@ def _receiver(notices: list[Notice]) -> Iterator[int]:
         def log_message(self, *_: object) -> None:
             pass
 
-    server = ThreadingHTTPServer(("127.0.0.1", 0), Webhook)
+    server = ThreadingHTTPServer((host, 0), Webhook)
     thread = Thread(target=server.serve_forever)
     thread.start()
     try:

@@ -17,6 +17,7 @@ from quorumbook.cluster.granter import GranterStatus
 from quorumbook.cluster.history.exporter import Exporter
 from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.history.progress import Progress, PublisherProgress
+from quorumbook.cluster.launch.upkeep.reporter import DUMPED, Reporter
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.maker.maker import MakerStatus
 from quorumbook.cluster.markets.maker.metrics import MakerMetrics
@@ -68,6 +69,7 @@ def collectors(folder: Path) -> dict[str, list[Any]]:
     budget = Budget(folder / "budget.json", 1)
     relayer = Relayer(b"\x07" * 32, budget, RelayCounts(folder / "counts.json", Limits(1, 1, 1)))
     chain = Web3Chain(Settings(urls=("http://127.0.0.1:1",), chain_id=1, vault=bytes(20)))
+    (folder / DUMPED).touch()
     return {
         "Settlers": [SettlerMetrics(SettlementWorld().settlers[0], "c1")],
         "The audit of the vault": [Follower(Audit(chain))],
@@ -83,6 +85,7 @@ def collectors(folder: Path) -> dict[str, list[Any]]:
         "The claimer": [ClaimerMetrics(ClaimerStatus(), budget, relayer)],
         "The granter": [GranterStatus()],
         "The payer": [PayerStatus()],
+        "Each server's reporter": [Reporter(folder)],
         "Backups": [BackupMetrics(schedule)],
         "The server for agents": [Readings(AgentServer(Exchange(unused, None)), is_ready=False)],
     }

@@ -24,7 +24,8 @@ _SYSTEMD: Final = Path("/lib/systemd").resolve()
 _TARGETS: Final = "basic multi-user network-online shutdown sockets sysinit time-sync timers"
 _FROM_DEBIAN: Final = {
     "system": "systemd-journald.service systemd-journald.socket systemd-journald-dev-log.socket "
-    "caddy.service postgresql.service postgresql@.service prometheus.service",
+    "caddy.service postgresql.service postgresql@.service prometheus.service "
+    "prometheus-alertmanager.service",
     "system-generators": "postgresql-generator",
 }
 """No other unit exists on a machine, so none sets up devices, modules, the clock or the kernel."""
@@ -45,6 +46,7 @@ def install(root: Path) -> list[tuple[str, str, bool]]:
     for name in ("etc/default", "etc/systemd/system/quorumbook-.service.d", "var/cache", "var/tmp"):
         (root / name).mkdir()
     (root / "etc/default/prometheus").touch()
+    (root / "etc/default/prometheus-alertmanager").write_text('ARGS=""\n')
     (root / "etc/machine-id").write_text(f"{secrets.token_hex(16)}\n")
     # The only change to the units: here, Python and the project may be in a home or in /tmp.
     shown = " ".join({str(ROOT), sys.prefix, sys.base_prefix})

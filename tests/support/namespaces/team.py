@@ -10,7 +10,7 @@ from typing import Final
 
 from quorumbook.cluster.launch.invitations import invitations_in
 from tests.support.namespaces.guide import WAIT_SECONDS
-from tests.support.namespaces.hosts import OPERATORS, PROXY, start_machine
+from tests.support.namespaces.hosts import OPERATORS, PROXY, SERVER, start_machine
 from tests.support.namespaces.network import Machine, Network
 
 NAMES: Final = dict(zip(OPERATORS, ("ana", "ben", "cleo"), strict=True))
@@ -49,7 +49,7 @@ class Team:
         data = "/var/lib/operator/exchange" if number in OPERATORS else "/var/lib/quorumbook"
         self.export(number, {"QUORUMBOOK_DATA": data, "QUORUMBOOK_RPC": self._providers})
         self.export(number, {"QUORUMBOOK_PASSPHRASE": f"the long passphrase of {number}"})
-        if number == PROXY:
+        if number in {PROXY, SERVER}:
             shutil.copy(self.outside / "trade.pem", self.home(number))
         return machine
 
@@ -87,7 +87,7 @@ class Team:
         invitations = invitations_in(self.home(leader) / "exchange")
         command = self.with_safe(number, command).strip()
         # Without it, the proxy would ask Let's Encrypt.
-        self.begin(number, command + " --certificate trade.pem" * (number == PROXY))
+        self.begin(number, command + " --certificate trade.pem" * (number in {PROXY, SERVER}))
         self.type(number, f"echo {invitations[NAMES.get(number, f'10.0.0.{number}')]} >keyboard")
 
     def with_safe(self, number: int, command: str) -> str:

@@ -1,0 +1,118 @@
+"""`quorumbook machine`: what looks after a server once it has joined an exchange."""
+
+import asyncio
+import os
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import click
+
+from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.commands.options.addresses import metrics_option
+from quorumbook.cluster.commands.options.launch_options import person_here
+from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.commands.reporting.result import Result, prints_result
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.launch.machine import Machine
+
+
+@click.group("machine", short_help="keep this server's settings and certificates current")
+def command() -> None:
+    """Look after a server that has run `join`. Its units run these commands by themselves.
+
+    Example: quorumbook machine sync
+    """
+
+
+def _this_machine(*, is_set_up: bool = True) -> "Machine":
+    from quorumbook.cluster.launch.machine import HOST, Machine
+
+    machine = Machine()
+    if os.geteuid() != 0 or not (machine.settings / HOST).exists():
+        raise click.ClickException("run it as root, on a server that has run `quorumbook join`")
+    if is_set_up and not machine.reported.exists():
+        raise click.ClickException("run `quorumbook machine setup` first")
+    return machine
+
+
+@command.command("setup", short_help="start these units on a server that 0.5.0 has set up")
+@prints_result
+def setup() -> Result:
+    """Start the reporter and the timers, after an upgrade from 0.5.0. `join` does this itself.
+
+    Example: quorumbook machine setup
+    """
+    from quorumbook.cluster.launch.upkeep.configuring import set_up, upkeep_units
+    from quorumbook.cluster.machines.exchange_file import FILE, read_exchange
+
+    machine = _this_machine(is_set_up=False)
+    with failures_explained():
+        file = read_exchange(machine.settings / FILE)
+        set_up(machine, file)
+        machine.start(units := upkeep_units(machine, file))
+    return Result({"units": units}, f"started {', '.join(units)}; now run `quorumbook safe write`")
+
+
+@command.command("sync", short_help="fetch the settings that operators have applied")
+@click.option("--renew-certificates", is_flag=True, help="Renew the node's certificates now.")
+@prints_result
+def sync_now(*, renew_certificates: bool) -> Result:
+    """Take new settings, store the operators' quorum, and renew certificates that expire soon.
+
+    A timer does this every minute. On the machine with Prometheus, it also stores the ALERT_
+    variables that are set.
+
+    Example: quorumbook machine sync
+    """
+    from quorumbook.cluster.launch.upkeep.syncing import sync
+
+    with failures_explained():
+        status = sync(_this_machine(), person_here(None), renews=renew_certificates)
+    if status.failed:
+        raise click.ClickException(f"these steps have failed: {', '.join(status.failed)}")
+    return Result({"version": str(status.version)}, "this machine is up to date")
+
+
+@command.command("dump", short_help="copy the database into the bucket")
+@click.option("--if-due", is_flag=True, help="Do nothing unless the last dump is a week old.")
+@prints_result
+def dump(*, if_due: bool) -> Result:
+    """Write an encrypted dump of PostgreSQL into the bucket, and keep the newest three.
+
+    Example: quorumbook machine dump
+    """
+    from quorumbook.cluster.launch.upkeep.dumps import dump_database, is_due
+
+    machine = _this_machine()
+    with failures_explained():
+        address = dump_database(machine) if not if_due or is_due(machine) else ""
+    return Result({"dump": address}, address or "no dump is due")
+
+
+@command.command("report", short_help="serve this machine's metrics until stopped")
+@metrics_option
+@click.option(
+    "--folder",
+    type=click.Path(exists=True, file_okay=False, path_type=Path),
+    default="/var/lib/quorumbook-machine",
+    show_default=True,
+    help="Where `machine sync` leaves its results.",
+)
+@json_option
+def report(*, metrics: Address | None, folder: Path, as_json: bool) -> None:
+    """Serve the free disk space, the result of the last sync, and the signed settings.
+
+    Example: quorumbook machine report --metrics 127.0.0.1:7417
+    """
+    from quorumbook.cluster.launch.upkeep.reporter import Reporter
+    from quorumbook.cluster.service.logs import log_to_output
+    from quorumbook.cluster.service.running import until_stopped
+
+    if metrics is None:
+        raise click.UsageError("give --metrics")
+    log_to_output(as_json=as_json)
+    reporter = Reporter(folder)
+    with failures_explained():
+        asyncio.run(until_stopped(asyncio.Future, reporter, metrics, reporter.pages))

@@ -1,0 +1,50 @@
+"""Checks a public file and the files that it names, without a network, a key or a variable."""
+
+from collections.abc import Mapping
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from quorumbook.cluster.launch.messages import Proposal
+from quorumbook.cluster.launch.proposing import markets_beside
+from quorumbook.cluster.launch.settings import markets_of
+from quorumbook.cluster.machines.exchange_file import (
+    ExchangeFile,
+    Mistake,
+    located,
+    mistakes_error,
+    parse_exchange,
+)
+from quorumbook.cluster.machines.file_checks import errors_of, warnings_of
+from quorumbook.cluster.machines.named_files import mistakes_in_files, read_named_files
+from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.config.text_files import TextFileError
+
+
+def check_new_file(path: Path, text: str) -> list[str]:
+    """Return the warnings about a new exchange. Raises DeploymentError with all its mistakes."""
+    file = parse_exchange(text, str(path))
+    files = read_named_files(path.parent, file, {})
+    mistakes = [*errors_of(file), *mistakes_in_files(file, files), *_of_markets(path, text, file)]
+    if mistakes:
+        raise mistakes_error(text, str(path), mistakes)
+    return located(text, str(path), list(warnings_of(file)))
+
+
+def check_running_file(path: Path, text: str, files: Mapping[str, bytes]) -> list[str]:
+    """Do the same for a restore or a replacement, which no earlier unsafe choice may prevent."""
+    file = parse_exchange(text, str(path))
+    if mistakes := list(mistakes_in_files(file, files)):
+        raise mistakes_error(text, str(path), mistakes)
+    return located(text, str(path), [*errors_of(file), *warnings_of(file)])
+
+
+def _of_markets(path: Path, text: str, file: ExchangeFile) -> list[Mistake]:
+    if file.vault.address:  # Its markets run already, and some may have closed.
+        return []
+    try:
+        proposal = Proposal("", "", text, markets_beside(path, file, None), b"", b"", "", "")
+        with TemporaryDirectory() as scratch:
+            markets_of(proposal, Path(scratch))
+    except (DeploymentError, OSError, TextFileError) as error:
+        return [("markets", reason_of(error))]
+    return []

@@ -1,0 +1,136 @@
+"""The secrets that a machine was given. Its safe has them too, so any quorum can replace it.
+
+Otherwise a new machine would need the first operator, who alone has the certificate authority and
+the database's passwords.
+"""
+
+import re
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Final
+
+from cryptography.x509 import load_pem_x509_certificate, load_pem_x509_certificates
+from msgspec import Struct, structs
+
+from quorumbook.cluster.backups import backup_key
+from quorumbook.cluster.launch.machine import HOST, Machine
+from quorumbook.cluster.launch.messages import Proposal, Secrets, decode, encode
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.safes import Safe
+from quorumbook.cluster.launch.waiting import FixedTextError
+from quorumbook.cluster.local.deployment import CLUSTER_KEY
+from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.local.spare_certificates import read_spares
+from quorumbook.cluster.machines.alert_settings import alertmanager_settings, variables_of
+from quorumbook.node.tls.files import CLIENTS, FOLDER, PEERS
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.launch.settings import Needs
+
+_KEPT: Final = "secrets.json"
+_SHARED: Final = "shared-secrets.json"
+_LOGIN: Final = re.compile(r"://quorumbook_(\w+):([0-9a-f]{32,128})@")
+
+
+class Kept(Struct, frozen=True):
+    """The secrets that cannot be read back from the programs' files. Only root has them."""
+
+    passwords: dict[str, str] = {}
+    """Of the database, by role."""
+    alerts: dict[str, str] = {}
+    """By the names of their variables."""
+    dump_key: bytes = b""
+    """Shows that this machine, or the one that it replaces, has written a dump."""
+
+
+def read_kept(machine: Machine) -> Kept:
+    """Return those on a machine."""
+    file = machine.progress / _KEPT
+    return decode(file.read_bytes(), Kept, file) if file.exists() else Kept()
+
+
+def write_kept(machine: Machine, kept: Kept) -> None:
+    """Replace those on a machine."""
+    replace(machine.progress / _KEPT, encode(kept))
+
+
+def kept_in(safe: Safe | None) -> Kept:
+    """Return those in a safe."""
+    return decode(safe.files.get(_KEPT, b"{}"), Kept, safe.origin) if safe else Kept()
+
+
+def with_alert_secrets(kept: Kept, alerts: Mapping[str, str], person: Person) -> Kept:
+    """Add the secrets that [alerts] names. Raises DeploymentError if one is missing or wrong."""
+    found = {}
+    for name in variables_of(alerts):
+        if name not in kept.alerts:
+            person.ask_for(name, "the secret address or key to which these alerts go")
+        found[name] = person.environment.get(name, "").strip() or kept.alerts.get(name, "")
+    alertmanager_settings(alerts, found)
+    return structs.replace(kept, alerts=found)
+
+
+def files_for_safe(machine: Machine, needs: "Needs", person: Person) -> dict[str, bytes]:
+    """Return the secrets as they are now, also if somebody has replaced them by hand."""
+    kept = read_kept(machine)
+    variables = "".join(file.read_text() for file in machine.settings.glob("*.env"))
+    shared = Secrets(
+        passwords=kept.passwords | dict(_LOGIN.findall(variables)),
+        spare_certificates=read_spares(machine.data),
+    )
+    with machine.as_programs_user():
+        if needs.runs("backup") and (key := backup_key.key_in(machine.data)):
+            shared = structs.replace(shared, backup_key=key.line)
+        for file in machine.data.glob(f"node-*/{CLUSTER_KEY}"):
+            shared = structs.replace(
+                shared,
+                cluster_key=file.read_bytes(),
+                peer_certificate=(file.parent / FOLDER / PEERS).read_bytes(),
+                client_certificate=(file.parent / FOLDER / CLIENTS).read_bytes(),
+            )
+    if missing := sorted(set(needs.passwords) - shared.passwords.keys()):
+        person.warn(
+            f"{machine.progress / _KEPT} lacks the database's passwords of {', '.join(missing)}. "
+            "Without them, only the first operator can replace this machine"
+        )
+    return {_KEPT: encode(kept), _SHARED: encode(shared)}
+
+
+def shared_in(safe: Safe | None, proposal: Proposal, needs: "Needs") -> Secrets:
+    """Return what a replacement takes from the lost machine's safe. Raises FixedTextError."""
+    found = Secrets()
+    if safe is not None and safe.read(HOST).decode() == proposal.replaced:
+        found = decode(safe.files.get(_SHARED, b"{}"), Secrets, safe.origin)
+    lacks = {
+        "the database's passwords": bool(set(needs.passwords) - found.passwords.keys()),
+        "the backup key": needs.runs("backup") and not _has_backup_key(found, proposal),
+        "the node's certificates": needs.runs("node") and not _is_certified(found, proposal),
+    }
+    if missing := [what for what, is_missing in lacks.items() if is_missing]:
+        raise FixedTextError(
+            f"this machine needs {' and '.join(missing)}, as they are today. Give --safe its "
+            "newest file. Without one, the operator who led the last launch or restore must lead, "
+            "or the others restore the exchange"
+        )
+    return found
+
+
+def _has_backup_key(secrets: Secrets, proposal: Proposal) -> bool:
+    line = secrets.backup_key
+    return bool(line) and backup_key.parse_key(line, "the safe").public.hex() == proposal.backup_key
+
+
+def _is_certified(secrets: Secrets, proposal: Proposal) -> bool:
+    names = [one.subject for one in load_pem_x509_certificates(proposal.authorities)]
+    own = secrets.peer_certificate
+    return bool(own) and load_pem_x509_certificate(own).issuer in names
+
+
+def combined(of_safe: Secrets, of_letter: Secrets) -> Secrets:
+    """Add what every operator can send: the bucket's key, and the backup key that reads."""
+    return structs.replace(
+        of_safe,
+        bucket=of_letter.bucket,
+        bucket_authorities=of_letter.bucket_authorities,
+        backup_key=of_safe.backup_key or of_letter.backup_key,
+        old_backup_key=of_letter.old_backup_key,
+    )

@@ -1,0 +1,148 @@
+"""Writes what the public file says into the settings of one machine's programs.
+
+`join` and each later sync use the same functions, so a new machine is like the one it replaces.
+"""
+
+import os
+import secrets
+import time
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any, Final
+
+from msgspec import structs, to_builtins
+
+from quorumbook.cluster.deploy.generated import job_entry
+from quorumbook.cluster.deploy.programs import WEB
+from quorumbook.cluster.deploy.settings_text import toml_document
+from quorumbook.cluster.deploy.units import DUMP, REPORTER, SYNC, unit_name
+from quorumbook.cluster.launch.kept_secrets import read_kept, write_kept
+from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
+from quorumbook.cluster.launch.upkeep.dumps import PERIOD_SECONDS
+from quorumbook.cluster.launch.upkeep.reporter import DUMPED, SETTINGS, STATUS
+from quorumbook.cluster.machines import web_tables
+from quorumbook.cluster.machines.alert_settings import alertmanager_settings
+from quorumbook.cluster.machines.exchange_file import ExchangeFile
+from quorumbook.cluster.machines.named_files import names_of_copies
+from quorumbook.cluster.releases.services import numbers_of
+from quorumbook.cluster.releases.signed_settings import SignedSettings, parse_signed
+from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.web.site.settings import load_site
+from quorumbook.config import Endpoint
+from quorumbook.config.durable_files import write_whole
+from quorumbook.config.loading import read
+
+ALERTMANAGER_FILE: Final = "etc/prometheus/alertmanager.yml"
+REPORTER_FILE: Final = f"{REPORTER.name}.env"
+_ALONE: Final = b'ARGS="--cluster.listen-address= --web.listen-address=127.0.0.1:9093"'
+"""By default, Alertmanager needs a private address to start, and lets anybody silence alerts."""
+_FILES: Final = "files"
+_WEB_HEAD: Final = "# Change [access], [site] and [rates] with `quorumbook apply`, not here.\n"
+
+
+def upkeep_units(machine: Machine, file: ExchangeFile) -> list[str]:
+    """Return the units that look after a machine."""
+    timed = [SYNC, DUMP] if machine.host == file.hosts.database else [SYNC]
+    return [unit_name(REPORTER), *(f"{unit_name(kind)}.timer" for kind in timed)]
+
+
+def set_up(machine: Machine, file: ExchangeFile) -> None:
+    """Write what these units need, and let Prometheus read every machine's reporter."""
+    port = REPORTER.port_of(file.base_port)
+    _make_public_folder(machine.reported)
+    (machine.reported / STATUS).unlink(missing_ok=True)
+    address = Endpoint(machine.host, port)
+    write_whole(machine.settings / REPORTER_FILE, f"METRICS={address}\n".encode())
+    if machine.host == file.hosts.database:
+        if not (kept := read_kept(machine)).dump_key:
+            write_kept(machine, structs.replace(kept, dump_key=secrets.token_bytes(32)))
+        due = time.time() - PERIOD_SECONDS
+        (machine.reported / DUMPED).touch()
+        os.utime(machine.reported / DUMPED, (due, due))
+    jobs = machine.root / "etc/prometheus/prometheus.yml"
+    if machine.host == file.hosts.prometheus and jobs.exists():
+        if REPORTER.job not in (text := jobs.read_text()):
+            job = job_entry(REPORTER.job, [str(Endpoint(host, port)) for host in file.hosts.all])
+            text = text.replace("scrape_configs:\n", f"scrape_configs:\n{job}", 1)
+            write_whole(jobs, text.encode(), 0o644)
+        machine.restart(["prometheus"])
+        if (options := machine.root / "etc/default" / ALERTMANAGER).exists():
+            write_whole(options, options.read_bytes().replace(b'ARGS=""', _ALONE), 0o644)
+
+
+def applied_on(machine: Machine) -> SignedSettings | None:
+    """Return the last change that a machine has taken."""
+    file = machine.reported / SETTINGS
+    return parse_signed(file.read_bytes()) if file.exists() else None
+
+
+def record_applied(machine: Machine, signed: SignedSettings | None) -> None:
+    """Save that change. From now on, the machine refuses older ones."""
+    if signed is None:
+        (machine.reported / SETTINGS).unlink(missing_ok=True)
+    else:
+        write_whole(machine.reported / SETTINGS, signed.content, 0o644)
+
+
+def web_tables_of(machine: Machine, file: ExchangeFile) -> dict[str, dict[str, Any]]:
+    """Return what the public file adds to web.toml, with this machine's paths."""
+    tables = {name: dict(getattr(file, name)) for name in web_tables.READERS}
+    for setting, name in names_of_copies(file).items():
+        table, _, key = setting.partition(".")
+        tables[table][key] = str(machine.settings / _FILES / name)
+    return tables
+
+
+def write_web_settings(
+    machine: Machine, file: ExchangeFile, files: Mapping[str, bytes], before: ExchangeFile | None
+) -> None:
+    """Update each web.toml. A local setting stays, unless the public file has the same key."""
+    numbers = numbers_of(WEB, machine.units)
+    for setting, name in names_of_copies(file).items() if numbers else ():
+        _make_public_folder(machine.settings / _FILES)
+        write_whole(machine.settings / _FILES / name, files[setting], 0o644)
+    old = web_tables_of(machine, before) if before else {}
+    with machine.as_programs_user():
+        for number in numbers:
+            _update(machine.data / f"web-{number}/web.toml", old, web_tables_of(machine, file))
+
+
+def _update(
+    path: Path, old: Mapping[str, dict[str, Any]], new: Mapping[str, dict[str, Any]]
+) -> None:
+    document = read(path)
+    for name, table in new.items():
+        if not table and not old.get(name):
+            continue
+        local = document.get(name, {})
+        if isinstance(local, str):  # `site` may name a file.
+            local = to_builtins(load_site(path.parent / local))
+        document[name] = {key: local[key] for key in local if key not in old.get(name, {})} | table
+    if document == read(path):
+        return
+    content, draft = (_WEB_HEAD + toml_document(document)).encode(), path.with_suffix(".draft")
+    try:
+        write_whole(draft, content)
+        load_settings(draft)  # Local settings may contradict the new ones.
+    finally:
+        draft.unlink(missing_ok=True)
+    write_whole(path, content)
+
+
+def write_alert_settings(machine: Machine, file: ExchangeFile) -> None:
+    """Give Alertmanager its receivers, if it runs here and they have changed."""
+    if machine.host != file.hosts.prometheus or not file.alerts:
+        return
+    content = alertmanager_settings(file.alerts, read_kept(machine).alerts).encode()
+    path, unfinished = machine.root / ALERTMANAGER_FILE, machine.progress / "alerts-unfinished"
+    if unfinished.exists() or not path.exists() or path.read_bytes() != content:
+        unfinished.touch()
+        write_whole(path, content)
+        machine.own(path, "prometheus")
+        machine.restart([ALERTMANAGER])
+        unfinished.unlink()
+
+
+def _make_public_folder(folder: Path) -> None:
+    folder.mkdir(exist_ok=True)
+    folder.chmod(0o755)

@@ -1,0 +1,96 @@
+"""Serves a machine's free disk space, the result of its last sync, and the signed settings.
+
+It has no key and no rights. Machines without the bucket's key fetch the settings here.
+"""
+
+import shutil
+import time
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import Final
+from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
+
+import msgspec
+from prometheus_client.core import GaugeMetricFamily, Metric
+
+STATUS: Final = "status.json"
+SETTINGS: Final = "settings.json"
+DUMPED: Final = "dumped"
+"""An empty file, which has the time of the last dump."""
+_PREFIX: Final = "quorumbook_machine"
+_FOLDERS: Final = ("quorumbook", "postgresql", "prometheus", "quorumbook-signer")
+_DISKS: Final = ("/", *(f"/var/lib/{name}" for name in _FOLDERS), "/var/log", "/var/cache", "/opt")
+_SILENT_SECONDS_MAX: Final = 900
+
+
+class Status(msgspec.Struct, frozen=True):
+    """The result of a machine's last sync."""
+
+    version: int = 0
+    """Of the settings in use."""
+    synced_at: float = 0
+    failed: list[str] = []
+    """The names of the steps that have failed. Only the machine's journal has the reasons."""
+    release: str = ""
+    keep_unfilled_orders_days: int = 0
+    """What the database was last given."""
+
+
+def read_status(folder: Path) -> Status:
+    """Return the last result, or an empty one."""
+    with suppress(OSError, msgspec.DecodeError):
+        return msgspec.json.decode((folder / STATUS).read_bytes(), type=Status)
+    return Status()
+
+
+class Reporter:
+    """Reads the disks and a folder whenever it is asked."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        self.pages: Final[dict[str, WSGIApplication]] = {
+            f"/{name}": self._send for name in (STATUS, SETTINGS)
+        }
+
+    def trouble(self) -> str:
+        """Return why the machine may be out of date; "" if it is not."""
+        status = read_status(self._folder)
+        if time.time() - status.synced_at > _SILENT_SECONDS_MAX:
+            return "quorumbook-sync has not finished in the last 15 minutes"
+        return f"quorumbook-sync fails at: {', '.join(status.failed)}" if status.failed else ""
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield every figure."""
+        free = GaugeMetricFamily(f"{_PREFIX}_disk_free_bytes", "Free disk space", labels=["path"])
+        size = GaugeMetricFamily(f"{_PREFIX}_disk_size_bytes", "A disk's size", labels=["path"])
+        devices = set()
+        for path in _DISKS:
+            with suppress(OSError):  # Each machine has only some of these folders.
+                if (device := Path(path).stat().st_dev) not in devices:
+                    usage = shutil.disk_usage(path)
+                    devices.add(device)
+                    free.add_metric([path], usage.free)
+                    size.add_metric([path], usage.total)
+        yield from (free, size)
+        yield GaugeMetricFamily(
+            f"{_PREFIX}_synced", "1 if the last sync is recent and has worked", not self.trouble()
+        )
+        yield GaugeMetricFamily(
+            f"{_PREFIX}_settings_timestamp_seconds",
+            "When the settings in use were proposed; 0 for those of the launch",
+            read_status(self._folder).version // 10**9,
+        )
+        age = GaugeMetricFamily(f"{_PREFIX}_dump_age_seconds", "Time since the database was dumped")
+        with suppress(FileNotFoundError):
+            age.add_metric([], time.time() - (self._folder / DUMPED).stat().st_mtime)
+        yield age
+
+    def _send(self, request: WSGIEnvironment, start: StartResponse) -> Iterable[bytes]:
+        try:
+            content = (self._folder / request["PATH_INFO"][1:]).read_bytes()
+        except FileNotFoundError:
+            start("404 Not Found", [])
+            return []
+        start("200 OK", [("Content-Type", "application/json")])
+        return [content]

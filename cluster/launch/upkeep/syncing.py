@@ -1,0 +1,192 @@
+"""`quorumbook machine sync`: brings one server up to date. A timer runs it every minute."""
+
+import time
+from collections.abc import Callable
+from contextlib import closing
+from typing import Final
+
+import msgspec
+
+from quorumbook.client.history.database import DatabaseError, open_database
+from quorumbook.cluster.deploy.programs import NODE, WEB
+from quorumbook.cluster.deploy.units import REPORTER, unit_name
+from quorumbook.cluster.launch import kept_secrets, messages
+from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE
+from quorumbook.cluster.launch.upkeep import configuring, delivery
+from quorumbook.cluster.launch.upkeep.reporter import STATUS, Status, read_status
+from quorumbook.cluster.local import spare_certificates
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.machines.exchange_file import merged_text, read_exchange
+from quorumbook.cluster.machines.named_files import mistakes_in_files
+from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.releases import quorum
+from quorumbook.cluster.releases.installing import Releases
+from quorumbook.cluster.releases.services import numbers_of
+from quorumbook.cluster.releases.signed_settings import Settings, SignedSettings, version_of
+from quorumbook.cluster.releases.turns import Turns
+from quorumbook.config import ConfigError
+from quorumbook.config.durable_files import write_whole
+from quorumbook.config.loading import read
+from quorumbook.config.text_files import read_text
+
+_TURN_SECONDS_MAX: Final = 120
+"""A web process that is down elsewhere must not keep a country unblocked here."""
+_DAY_NS: Final = 86_400 * 10**9
+
+
+def sync(machine: Machine, person: Person, *, renews: bool = False) -> Status:
+    """Take each step, also if another one fails. The person is warned of each failure."""
+    with locked(machine.progress):
+        return _Sync(machine, person).run(renews=renews)
+
+
+class _Sync:
+    def __init__(self, machine: Machine, person: Person) -> None:
+        self._machine, self._person = machine, person
+        self._path = machine.settings / PUBLIC_FILE
+        self._file = read_exchange(self._path)
+        self._status = read_status(machine.reported)
+
+    def run(self, *, renews: bool) -> Status:
+        steps: dict[str, Callable[[], None]] = {
+            "certificates": lambda: self._renew_certificates(now=renews),
+            "quorum": self._store_quorum,
+            "settings": self._fetch_settings,
+            "access": self._compare_access,
+            "alerts": self._route_alerts,
+            "history": self._expire_orders,
+            "reporter": self._upgrade_reporter,
+        }
+        failed = []
+        for name, step in steps.items():
+            try:
+                step()
+            except (DeploymentError, ConfigError, DatabaseError, OSError, ValueError) as error:
+                failed.append(name)
+                self._person.warn(f"{name}: {reason_of(error)}")
+        version = version_of(configuring.applied_on(self._machine))
+        self._note(version=version, synced_at=time.time(), failed=failed)
+        write_whole(self._machine.reported / STATUS, msgspec.json.encode(self._status), 0o644)
+        return self._status
+
+    def _note(self, **changes: object) -> None:
+        self._status = msgspec.structs.replace(self._status, **changes)
+
+    def _renew_certificates(self, *, now: bool) -> None:
+        machine = self._machine
+        spares, numbers = (
+            spare_certificates.read_spares(machine.data),
+            numbers_of(NODE, machine.units),
+        )
+        if now and not numbers:
+            raise DeploymentError("only a node's machine has certificates to renew")
+        for number in numbers:
+            with machine.as_programs_user():
+                if spare_certificates.renew(machine.data / f"node-{number}", spares, now=now):
+                    self._person.tell(f"Node {number} has new certificates.")
+
+    def _store_quorum(self) -> None:
+        machine = self._machine
+        if key := quorum.servers_key(machine.data):
+            before = quorum.stored_quorum(machine.settings)
+            if quorum.refresh_quorum(machine.settings, machine.data, key) != before:
+                self._person.tell("The operators or their quorum have changed.")
+
+    def _fetch_settings(self) -> None:
+        machine, path = self._machine, self._machine.settings / AGREEMENT
+        # The cluster's id comes from root's file, because programs can write to the data folder.
+        proposal = messages.decode(path.read_bytes(), messages.Agreement, path).proposal
+        offers, failures = delivery.machines_offers(self._file, machine.host), []
+        variables = machine.variables("backup.env")
+        if store := variables.get("QUORUMBOOK_BACKUPS"):
+            backups = store.rstrip("/").rpartition("/")[0]
+            try:
+                offers += delivery.SettingsBucket(backups, proposal.cluster_id, variables).offers()
+            except (DeploymentError, OSError) as error:
+                failures.append(reason_of(error))
+        elif not offers:
+            port = REPORTER.port_of(self._file.base_port)
+            failures.append(f"no node's machine answers at port {port}")
+        applied, stored = configuring.applied_on(machine), quorum.stored_quorum(machine.settings)
+        newest, refusals = delivery.newest_of(
+            offers, self._file, proposal.cluster_id, stored, version_of(applied)
+        )
+        if newest:
+            self._take(newest, (applied or proposal).settings)
+        if failures or refusals:
+            raise DeploymentError("; ".join(failures + refusals))
+
+    def _take(self, signed: SignedSettings, before: Settings) -> None:
+        """Use new settings. They are recorded last, so an interrupted run is repeated."""
+        machine, settings = self._machine, signed.settings
+        units = [unit_name(WEB, number) for number in numbers_of(WEB, machine.units)]
+        if units and (mistakes := list(mistakes_in_files(settings.file, settings.files))):
+            raise DeploymentError("; ".join(map(": ".join, mistakes)))
+        is_repeated = self._web_part(before)[0] != configuring.web_tables_of(machine, self._file)
+        configuring.write_web_settings(machine, settings.file, settings.files, self._file)
+        write_whole(self._path, merged_text(read_text(self._path), settings.text).encode(), 0o644)
+        self._file = read_exchange(self._path)
+        if units and (is_repeated or self._web_part(before) != self._web_part(settings)):
+            self._await_turn(units)
+            machine.restart(units, if_running=True)
+        if not quorum.servers_key(machine.data):
+            revoked = quorum.stored_quorum(machine.settings).revoked | settings.quorum.revoked
+            quorum.store_quorum(machine.settings, quorum.Quorum(settings.quorum.size, revoked))
+        configuring.record_applied(machine, signed)
+        self._person.tell("This machine has taken new settings.")
+
+    def _web_part(self, settings: Settings) -> tuple[object, object]:
+        """Return what a web process reads only when it starts. It follows the block list itself."""
+        files = {name: one for name, one in settings.files.items() if name != "access.block_list"}
+        return configuring.web_tables_of(self._machine, settings.file), files
+
+    def _await_turn(self, units: list[str]) -> None:
+        turns = Turns(open_deployment(self._machine.data), self._file, units)
+        end = time.monotonic() + _TURN_SECONDS_MAX
+        while time.monotonic() < end and (turns.open_turn(time.time()) is None or turns.troubles()):
+            time.sleep(0.5)
+
+    def _compare_access(self) -> None:
+        """Report a hand-made rule on who may trade now, while this machine still has it."""
+        machine = self._machine
+        wanted = configuring.web_tables_of(machine, self._file)["access"]
+        for number in numbers_of(WEB, machine.units):
+            path = machine.data / f"web-{number}/web.toml"
+            with machine.as_programs_user():
+                if read(path).get("access", {}) != wanted:
+                    raise DeploymentError(
+                        f"[access] in {path} differs from the public file, so a new machine would "
+                        "not have it. Let the operators apply it, or undo it here"
+                    )
+
+    def _route_alerts(self) -> None:
+        machine, file = self._machine, self._file
+        if machine.host != file.hosts.prometheus or not file.alerts:
+            return
+        before = kept_secrets.read_kept(machine)
+        if (kept := kept_secrets.with_alert_secrets(before, file.alerts, self._person)) != before:
+            kept_secrets.write_kept(machine, kept)
+            self._person.tell(
+                "The secrets of the alerts have changed: run `quorumbook safe write`."
+            )
+        configuring.write_alert_settings(machine, file)
+
+    def _expire_orders(self) -> None:
+        days = self._file.keep_unfilled_orders_days
+        is_here = self._machine.host == self._file.hosts.database
+        if is_here and days != self._status.keep_unfilled_orders_days:
+            from quorumbook.cluster.history.expiry import set_expiry
+
+            with closing(open_database(self._machine.database(), create=False)) as database:
+                set_expiry(database, days * _DAY_NS)
+            self._note(keep_unfilled_orders_days=days)
+
+    def _upgrade_reporter(self) -> None:
+        """Restart the reporter after an upgrade, which restarts only the exchange's programs."""
+        release = Releases(self._machine.root).link.resolve().name
+        if self._status.release not in {"", release}:
+            self._machine.restart([unit_name(REPORTER)], if_running=True)
+        self._note(release=release)

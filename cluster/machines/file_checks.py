@@ -1,0 +1,109 @@
+"""What a valid public file may still get wrong: choices that are unsafe, or that fail later.
+
+Reading a file does not check these, because an exchange that was launched with such a choice must
+still be able to upgrade and to restore.
+"""
+
+from collections.abc import Iterator
+from ipaddress import ip_address
+from typing import Final
+
+from quorumbook.cluster.machines.exchange_file import DEVELOPMENT_CHAINS, ExchangeFile, Mistake
+from quorumbook.cluster.machines.placement import DATABASE_PORT, PORTS, PROMETHEUS_PORT, is_address
+
+_LEAST_CHALLENGE_SECONDS: Final = 600
+_MOST_USDC: Final = {"least_amount": 1_000, "least_cap": 100_000_000}
+"""A larger number was probably meant as micro-USDC."""
+_OTHER_PORTS: Final = (DATABASE_PORT, PROMETHEUS_PORT, 9_093, 9_094)
+
+
+def errors_of(file: ExchangeFile) -> Iterator[Mistake]:
+    """Yield what no new exchange may have."""
+    if file.kind != "real":
+        yield "kind", 'only "real" is launched from a file. For the others, see `quorumbook up`'
+    for name in ("web", "proxy", "claimer"):
+        hosts = file.hosts.web if name == "web" else [getattr(file.hosts, name)]
+        if shared := [host for host in file.hosts.nodes if host in hosts]:
+            reason = (
+                "this program faces the internet, so it must not share a machine with a node and "
+                f"its signer, as on {', '.join(shared)}. Use a further server"
+            )
+            yield f"hosts.{name}", reason
+    if taken := [port for port in _OTHER_PORTS if 0 <= port - file.base_port < PORTS]:
+        yield "base_port", f"the {PORTS} ports from here on include {taken[0]}, which is in use"
+    yield from errors_of_limits(file)
+    if file.vault.chain_id not in DEVELOPMENT_CHAINS:
+        yield from _with_real_money(file)
+
+
+def errors_of_limits(file: ExchangeFile) -> Iterator[Mistake]:
+    """Yield the part of those that `apply` could bring in later."""
+    if file.limits.get("resolver_quorum", 2) < 2:
+        yield "limits.resolver_quorum", "one resolver could decide a result alone: write 2 or more"
+    is_short = file.limits["challenge_seconds"] < _LEAST_CHALLENGE_SECONDS
+    if is_short and file.vault.chain_id not in DEVELOPMENT_CHAINS:
+        reason = f"people need at least {_LEAST_CHALLENGE_SECONDS} seconds to dispute a result"
+        yield "limits.challenge_seconds", reason
+
+
+def _with_real_money(file: ExchangeFile) -> Iterator[Mistake]:
+    vault = file.vault
+    if file.profile != "production":
+        yield "profile", 'real money needs "production"'
+    if vault.threshold == len(file.hosts.nodes):
+        yield (
+            "vault.threshold",
+            "one lost signer would stop all withdrawals: write a smaller number",
+        )
+    for name, most in _MOST_USDC.items():
+        if (amount := getattr(vault, name)) > most:
+            yield f"vault.{name}", f"this means {amount:,} USDC, permanently. The most is {most:,}"
+    if vault.least_cap < vault.least_amount:
+        yield "vault.least_cap", "the daily limit is below `least_amount`"
+    for name in ("resolvers", "scheduler", "maker") if file.markets else ():
+        chosen = getattr(file.hosts, name) or file.hosts.recorder
+        if set(file.hosts.nodes).intersection([chosen] if isinstance(chosen, str) else chosen):
+            yield (
+                f"hosts.{name}",
+                "it reads data from the internet, so it must not run beside a signer",
+            )
+    seen = set()
+    for name in file.hosts.__struct_fields__:
+        value = getattr(file.hosts, name)
+        for host in [value] if isinstance(value, str) else value:
+            if _is_local(host) and host not in seen:
+                seen.add(host)
+                yield f"hosts.{name}", f"no other machine can reach {host}"
+
+
+def _is_local(host: str) -> bool:
+    return ip_address(host).is_loopback if is_address(host) else host.endswith("localhost")
+
+
+def warnings_of(file: ExchangeFile) -> Iterator[Mistake]:
+    """Yield the risks that founders may accept."""
+    hosts = file.hosts
+    if not file.alerts:
+        yield "alerts", "no alert reaches anybody, unless you set up Alertmanager by hand"
+    elif "heartbeat" not in file.alerts:
+        yield (
+            "alerts.heartbeat",
+            "without it, nobody hears that the machine with the alerts is down",
+        )
+    if not file.late_limit:
+        yield "late_limit", "with 0, withdrawals may wait for administrators after each outage"
+    if hosts.recorder != hosts.database:
+        yield "hosts.recorder", "the database is dumped only if the recorder runs on its machine"
+    if header := file.access.get("country_header"):
+        reason = f"visitors can forge {header}, unless only your CDN can reach the proxy"
+        yield "access.country_header", reason
+
+
+def permanent_terms(file: ExchangeFile) -> list[str]:
+    """Return the amounts that nobody can change after the launch, with their units."""
+    vault = file.vault
+    return [
+        f"Permanent: the smallest deposit is {vault.least_amount:,} USDC.",
+        f"Permanent: the daily limit of withdrawals is at least {vault.least_cap:,} USDC.",
+        f"Permanent: each withdrawal waits {vault.withdrawal_delay:,} seconds for the guardian.",
+    ]

@@ -1,0 +1,65 @@
+"""The tables of the public file that go into each `web.toml`. The web's own code checks them."""
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
+from pathlib import Path
+from typing import Any, Final
+
+import msgspec
+
+from quorumbook.cluster.machines import exchange_fields as fields
+from quorumbook.cluster.web.countries import read_place
+from quorumbook.cluster.web.settings import AccessSettings, ChainSettings, RateSettings
+from quorumbook.cluster.web.site.settings import PICTURES, SiteSettings, site_of
+from quorumbook.config import ConfigError
+
+TEXT_FILES: Final = ("access.terms", "access.block_list")
+NAMED_FILES: Final = (*TEXT_FILES, *(f"site.{name}" for name in PICTURES))
+"""The settings whose value is the path of another file."""
+_PUBLIC_LINKS: Final = ("public_url", "explorer", "funding_url")
+"""The other settings under [chain] are secret, or follow from the vault and the hosts."""
+
+
+def _read(table: str, name: str, kind: object, value: object) -> object:
+    if isinstance(value, str):
+        value = fields.text(value)
+    if f"{table}.{name}" in NAMED_FILES:
+        path = fields.text(value)
+        if not re.fullmatch(r"\w[\w ./-]*", path) or ".." in path:
+            raise ValueError("name a file in this file's folder, or below it")
+        return path
+    if name == "blocked_countries":
+        places = value if isinstance(value, list) else [value]
+        return sorted({read_place(fields.text(one)) for one in places})
+    try:
+        if table == "site":
+            site_of({name: value}, Path())
+        return msgspec.convert(value, kind)
+    except (ConfigError, msgspec.ValidationError) as error:
+        raise ValueError(str(error).split("site: ", 1)[-1]) from None
+
+
+READERS: Final[Mapping[str, Mapping[str, Callable[[object], object]]]] = {
+    table: {
+        one.name: partial(_read, table, one.name, one.type)
+        for one in msgspec.structs.fields(settings)
+        if settings is not ChainSettings or one.name in _PUBLIC_LINKS
+    }
+    for table, settings in (
+        ("access", AccessSettings),
+        ("site", SiteSettings),
+        ("rates", RateSettings),
+        ("chain", ChainSettings),
+    )
+}
+
+
+def incomplete(access: Mapping[str, Any], site: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield the settings that need another one, each with the reason."""
+    try:
+        msgspec.convert(access, AccessSettings).check(has_proxies=True)
+    except ValueError as error:
+        yield "access", str(error).removeprefix("access: ")
+    if "dark_logo" in site and "logo" not in site:
+        yield "site.dark_logo", "it needs `logo`"

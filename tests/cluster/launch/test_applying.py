@@ -1,0 +1,242 @@
+"""A quorum changes the public file, and replaces machines without the first operator."""
+
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, suppress
+from pathlib import Path
+
+import pytest
+from msgspec.structs import astuple, replace
+from nacl.signing import SigningKey
+
+from quorumbook.cluster.launch.applying import machines_behind
+from quorumbook.cluster.launch.joining import Options, join
+from quorumbook.cluster.launch.machine_keys import write_machine_safe
+from quorumbook.cluster.launch.messages import public_of
+from quorumbook.cluster.launch.operator_folder import own_files
+from quorumbook.cluster.launch.review import check_proposal
+from quorumbook.cluster.launch.upkeep.reporter import Reporter, read_status
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.machines.exchange_file import read_exchange
+from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
+from quorumbook.cluster.releases.quorum import stored_quorum
+from quorumbook.cluster.releases.signed_settings import SignedSettings
+from quorumbook.cluster.releases.signing import Statement
+from quorumbook.cluster.venue import clients
+from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.terms import Role
+from tests.cluster.launch.changes import (
+    BLOCKING,
+    agree,
+    changed,
+    lose,
+    sign,
+    start_reporters,
+    sync,
+    web_file,
+    web_settings,
+)
+from tests.cluster.launch.founders import HOSTS, NODES, WEBS, Founders
+from tests.support.settlement.development_chain import Development
+from tests.support.terminal import Terminal, settle
+
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
+WEB = WEBS[1]
+"""It has no key of the bucket."""
+
+
+@pytest.fixture(scope="module")
+def running(tmp_path_factory: pytest.TempPathFactory, chain: Development) -> Iterator[Founders]:
+    """Return the founders of a protected exchange."""
+    with ExitStack() as ending:
+        founders = Founders(tmp_path_factory.mktemp("applying"), chain, ending)
+        founders.run_until("to find a leader")
+        founders.start_nodes()
+        founders.run_until("to start")
+        founders.kill(*founders.commands)
+        start_reporters(founders, ending)
+        yield founders
+
+
+def test_change_reaches_every_machine_and_the_log(running: Founders) -> None:
+    (running.folder / "list.csv").write_text("192.0.2.0/24\n", "utf-16")
+    tables = f'{BLOCKING}block_list = "list.csv"\n[limits]\nrate_refill = 77'
+    version = agree(running, changed(running, tables, "late_limit = 50"))
+    for line in ("+ access.blocked_countries: US", "+192.0.2.0/24", "+ late_limit: 50 USDC a day"):
+        assert f"| {line}\n" in running.screens["cleo"]
+    assert len(machines_behind(read_exchange(running.file), version)) == len(HOSTS)
+    assert sync(running) == sync(running) == []
+    assert machines_behind(read_exchange(running.file), version) == []
+    access = web_settings(running, WEB).access
+    assert access.blocked_countries == ("US",)
+    assert Path(access.block_list).read_text("utf-16") == "192.0.2.0/24\n"
+    assert running.machines[WEB].restarted == ["quorumbook-web@2"]
+    data = running.folder / "ben"
+    assert clients.read(data, lambda one: one.queries.status()).limits[Limit.RATE_REFILL] == 77
+    assert clients.read(data, lambda one: one.queries.votes()) == []
+
+    agree(running, changed(running, ""))
+    assert sync(running) == []
+    assert web_settings(running, WEB).access.blocked_countries == ()
+
+
+def test_change_waits_if_the_votes_on_its_limits_have_ended(running: Founders) -> None:
+    with pytest.raises(VotesMissingError):
+        sign(running, "ana", changed(running, "[limits]\nrate_refill = 78"))
+    Terminal(running.folder / "ana")("votes", "withdraw")
+    with pytest.raises(VotesMissingError, match="have expired"):
+        sign(running, "cleo")
+    sign(running, "ana")
+    assert own_files(running.folder / "ana").file.limits["rate_refill"] == 78
+
+
+def test_keys_machines_and_the_vault_cannot_be_changed(running: Founders) -> None:
+    file, other = running.folder / "changed.toml", public_of(SigningKey.generate())
+    for old, new, name in (
+        (public_of(running.keys["ben"]), other, "operators.ben"),
+        (NODES[0], "127.0.0.14", "hosts.nodes"),
+        ("providers = 1", "providers = 1\nthreshold = 3", "vault.threshold"),
+    ):
+        file.write_text(running.file.read_text().replace(old, new))
+        with pytest.raises(DeploymentError, match=rf"line \d+, {name}: `apply` cannot change"):
+            sign(running, "ana", file)
+
+
+def test_machine_refuses_older_files_and_those_without_a_quorum(running: Founders) -> None:
+    agree(running, changed(running, '[site]\nname = "Older"'))
+    older = own_files(running.folder / "cleo").applied
+    assert older is not None
+    version, host = agree(running, changed(running, BLOCKING)), WEBS[0]
+    assert sync(running) == []
+    statement, keys = replace(older.statement, signed_ns=version + 1), [*running.keys.values()]
+
+    def signed(by: list[SigningKey], **changes: object) -> SignedSettings:
+        found = SignedSettings(replace(statement, **changes), older.settings)
+        for key in by:
+            found = found.with_signature(key)
+        return found
+
+    release = Statement(*astuple(statement)).message
+    of_release = {public_of(key): key.sign(release).signature for key in keys}
+    file = next(running.folder.glob("bucket/settings/*/applied")) / f"{version + 1}.json"
+    for reason, content in {
+        "is older than the settings in use": older.content,
+        "this one is signed by ana\n": signed([keys[0], SigningKey.generate()]).content,
+        "signed by none of them": replace(signed([]), signatures=of_release).content,
+        "changed after they were signed": signed(keys).content.replace(b"Older", b"Other"),
+        "for another exchange": signed(keys, cluster_id="00" * 16).content,
+        "in the future": signed(keys, signed_ns=time.time_ns() + 10**13).content,
+        "are damaged": b"{",
+    }.items():
+        file.write_bytes(content)
+        assert sync(running, host) == ["settings"]
+        assert reason in running.screens.pop(host)
+        assert web_settings(running, host).access.blocked_countries == ("US",)
+    assert "fails at: settings" in Reporter(running.machines[host].reported).trouble()
+    file.unlink()
+    assert sync(running, host) == []
+
+
+def test_leader_cannot_undo_a_change_while_replacing_a_machine(running: Founders) -> None:
+    version = agree(running, changed(running, '[site]\nname = "In use"'))
+    own = own_files(running.folder / "cleo")
+    assert own.applied is not None
+    launched = own.agreement.proposal
+    statement = replace(
+        own.applied.statement, release=launched.settings.hash, signed_ns=version + 1
+    )
+    alone = SignedSettings(statement, launched.settings).with_signature(running.keys["ana"])
+    for applied, reason in ((None, "lacks the last change"), (alone, "2 operators must sign")):
+        proposal = replace(launched, replaced=WEB, applied=applied)
+        with pytest.raises(RefusedError, match=reason):
+            check_proposal(replace(own.agreement, proposal=proposal), own)
+
+
+def test_interrupted_sync_is_repeated(running: Founders) -> None:
+    def fail(*_: object, **__: object) -> None:
+        raise DeploymentError("systemctl has failed")
+
+    version = agree(running, changed(running, '[site]\nname = "Interrupted"'))
+    machine = running.machines[WEBS[0]]
+    machine.restarted.clear()
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(machine, "restart", fail)
+        assert sync(running, WEBS[0]) == ["settings"]
+    assert read_status(machine.reported).version < version
+    assert sync(running, WEBS[0]) == []
+    assert machine.restarted == ["quorumbook-web@1"]
+
+
+def test_replaced_web_machine_keeps_applied_settings_and_names_local_ones(
+    running: Founders,
+) -> None:
+    file = web_file(running, WEB)
+    file.write_text(f"books = 5\n{file.read_text()}")
+    agree(running, changed(running, BLOCKING))
+    assert sync(running) == []
+    assert web_settings(running, WEB).books == 5
+    write_machine_safe(running.machines[WEB], running.person(WEB))
+    lose(running, WEB)
+    running.run_until("to start", (WEB, "cleo"))
+    assert running.step(WEB, "ben", "cleo") == ""
+    assert web_settings(running, WEB).access.blocked_countries == ("US",)
+    (warning,) = (one for one in running.screens[WEB].splitlines() if "NOT carried over" in one)
+    assert "/var/lib/quorumbook/web-2/web.toml: books. " in warning
+
+
+def test_others_replace_a_node_with_the_secrets_in_its_safe(running: Founders) -> None:
+    host, machine, data = NODES[1], running.machines[NODES[1]], running.folder / "ben"
+    backup_key = (machine.data / "backup.key").read_bytes()
+    running.nodes[host].kill()
+    settle(
+        lambda: any(
+            one and one.role == "leader" for one in poll_status(open_deployment(data)).values()
+        )
+    )
+    lose(running, host)
+    options = Options(allows_new_keys=True)
+    with pytest.raises(RefusedError, match=r"the node's certificates.*Give --safe"):
+        next(join(running.invitation(host), machine, running.person(host), options))
+    running.run_until("to start", (host, "cleo"))
+    running.start_nodes([host])
+    settle(
+        lambda: all(
+            one and not one.recovering for one in poll_status(open_deployment(data)).values()
+        )
+    )
+    running.kill(*running.commands)
+    assert (machine.data / "backup.key").read_bytes() == backup_key
+    assert [one.name for one in data.glob("authority/*")] == ["authorities.pem"]
+
+
+def test_raised_quorum_is_stored_and_counts_for_changes_and_new_machines(running: Founders) -> None:
+    missed = agree(running, changed(running, '[site]\nname = "Ben has missed this"'))
+    assert sync(running) == []
+    fourth = bytes(SigningKey.generate().verify_key)
+    for name in ("ana", "ben"):
+        with suppress(VotesMissingError):
+            clients.trade(
+                running.folder / name, lambda one: one.admin.grant_key(Role.OPERATOR, fourth)
+            )
+    for name in running.keys:
+        with suppress(VotesMissingError):
+            clients.trade(running.folder / name, lambda one: one.admin.protect(3))
+    settle(
+        lambda: not sync(running, WEB) and stored_quorum(running.machines[WEB].settings).size == 3
+    )
+    file = changed(running, '[site]\nname = "Three"')
+    with pytest.raises(RefusedError, match="too few of today's operators"):
+        sign(running, "ben", file)
+    assert sign(running, "ben") == missed
+    for name, missing in (("ana", 2), ("ana", 2), ("ben", 1)):
+        with pytest.raises(VotesMissingError, match=f"{missing} more"):
+            sign(running, name, file)
+    sign(running, "cleo", file)
+    assert sync(running) == []
+    assert web_settings(running, WEB).site.name == "Three"
+    lose(running, WEB)
+    running.run_until("ana to run `quorumbook approve`", (WEB, "cleo"))
+    assert running.step(WEB) == "the operators to approve"
+    running.kill(*running.commands)

@@ -1,0 +1,101 @@
+"""An exchange that the code of 0.5.0 has launched can use `apply`, and needs no first operator."""
+
+import os
+import shutil
+import subprocess
+import sys
+from contextlib import ExitStack
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.launch.machine_keys import write_machine_safe
+from quorumbook.cluster.launch.messages import encode
+from quorumbook.cluster.launch.operator_folder import write_operator_safe
+from quorumbook.cluster.launch.upkeep.configuring import set_up
+from quorumbook.cluster.launch.upkeep.syncing import sync as sync_machine
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.local.key_transfer import export_keys, install_keys
+from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.machines.exchange_file import read_exchange
+from quorumbook.cluster.releases.readable import require_readable
+from quorumbook.config.sealed_files import is_sealed
+from tests.cluster.launch.changes import (
+    BLOCKING,
+    agree,
+    changed,
+    lose,
+    start_reporters,
+    sync,
+    web_file,
+    web_settings,
+)
+from tests.cluster.launch.founders import NODES, WEBS, Founders
+from tests.support.paths import ROOT
+from tests.support.settlement.development_chain import Development
+from tests.support.terminal import settle
+
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
+_LAUNCH = """
+import contextlib, pathlib, sys
+from tests.cluster.launch.founders import Development, Founders, messages
+assert pathlib.Path(messages.__file__).is_relative_to(pathlib.Path.cwd())
+with contextlib.ExitStack() as ending:
+    founders = Founders(pathlib.Path(sys.argv[1]), Development(sys.argv[2], 3), ending)
+    founders.run_until("to find a leader")
+    founders.start_nodes()
+    founders.run_until("to start")
+"""
+
+
+def launch_with_old_code(founders: Founders, source: Path) -> None:
+    """Replace the founders' files by those of an exchange that 0.5.0 has launched and stopped."""
+    pytest.importorskip("coincurve")
+    packed = subprocess.run(
+        ["git", "-C", ROOT, "archive", "5034f98e"], capture_output=True, check=False
+    )
+    if packed.returncode:
+        pytest.skip("this checkout lacks the commit of 0.5.0")
+    subprocess.run(["tar", "-xC", source], input=packed.stdout, check=True)
+    for name in founders.keys:
+        shutil.rmtree(founders.folder / name)
+    words = [sys.executable, "-c", _LAUNCH, str(founders.folder), founders.chain.url]
+    subprocess.run(words, cwd=source, env={**os.environ, "PYTHONPATH": str(source)}, check=True)
+    for machine in founders.machines.values():
+        for file in machine.settings.glob("env/*"):
+            shutil.copy(file, machine.settings)
+
+
+def test_upgraded_exchange_applies_a_change_and_replaces_a_machine(
+    tmp_path_factory: pytest.TempPathFactory, chain: Development
+) -> None:
+    with ExitStack() as ending:
+        founders, web = Founders(tmp_path_factory.mktemp("old"), chain, ending), WEBS[1]
+        launch_with_old_code(founders, tmp_path_factory.mktemp("source"))
+        file, data = web_file(founders, web), founders.folder / "ana"
+        file.write_text(f'{file.read_text()}[access]\nunknown_country = "allow"\n')
+        founders.start_nodes()
+        for host, machine in founders.machines.items():
+            set_up(machine, read_exchange(founders.file))
+            write_machine_safe(machine, founders.person(host))
+        assert "web.toml: access.unknown_country\n" in founders.screens[web]
+        write_operator_safe(data, founders.person("ana"))
+        assert is_sealed(data / "authority/authority.pem")
+        require_readable(data)
+        node = founders.machines[NODES[0]]
+        install_keys(open_deployment(node.data), encode(export_keys(open_deployment(data), 1)))
+        start_reporters(founders, ending)
+        settle(
+            lambda: all(one and one.leader for one in poll_status(open_deployment(data)).values())
+        )
+
+        agree(founders, changed(founders, BLOCKING))
+        assert sync(founders) == ["access"]  # The local setting stays, and raises an alert.
+        access = web_settings(founders, web).access
+        assert (access.blocked_countries, access.unknown_country) == (("US",), "allow")
+        assert sync_machine(node, founders.person(NODES[0]), renews=True).failed == []
+
+        lose(founders, web)
+        founders.run_until("to start", (web, "cleo"))
+        assert founders.step(web, "ben", "cleo") == ""
+        assert web_settings(founders, web).access.blocked_countries == ("US",)

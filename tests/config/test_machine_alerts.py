@@ -1,0 +1,44 @@
+"""A machine's reporter raises its alerts, and the heartbeat reaches only its own receiver."""
+
+import os
+import shutil
+import time
+from contextlib import ExitStack
+from pathlib import Path
+
+import msgspec
+import pytest
+
+from quorumbook.cluster.launch.upkeep.reporter import DUMPED, STATUS, Reporter, Status
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.deployment import Plan, create_deployment
+from quorumbook.cluster.service.health import serve
+from tests.support.free_ports import free_ports
+from tests.support.monitoring.alert_stack import Notice, alert_stack
+from tests.support.monitoring.caused_alerts import CausedAlerts
+from tests.support.terminal import settle
+
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
+
+
+def test_machines_alerts_fire_and_clear(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    deployment = create_deployment(tmp_path / "cluster", Plan(3, free_base_port(), "dev"))
+    (port,), disk, reporter = free_ports(1), shutil.disk_usage("/"), Reporter(tmp_path)
+    jobs = {"quorumbook-machine": [f"127.0.0.1:{port}"]}
+    with alert_stack(tmp_path, deployment, jobs) as stack, ExitStack() as ending:
+        alerts = CausedAlerts(stack)
+        alerts.await_firing({"QuorumbookMachineDown"})
+        monkeypatch.setattr(shutil, "disk_usage", lambda _: disk._replace(free=0))
+        (tmp_path / DUMPED).touch()
+        os.utime(tmp_path / DUMPED, (0, 0))
+        ending.callback(serve(reporter, "127.0.0.1", port))
+        alerts.await_firing({"QuorumbookMachineDiskFillsUp", "QuorumbookMachineDiskFull"})
+        alerts.await_firing({"QuorumbookMachineOutOfDate", "QuorumbookDumpMissing"})
+
+        monkeypatch.setattr(shutil, "disk_usage", lambda _: disk._replace(free=disk.total))
+        (tmp_path / DUMPED).touch()
+        (tmp_path / STATUS).write_bytes(msgspec.json.encode(Status(synced_at=time.time())))
+        alerts.await_clear()
+        heartbeat = Notice("heartbeat", "Watchdog", "firing")
+        settle(lambda: heartbeat in stack.notices, 120)
+        assert {one for one in stack.notices if one.alert == "Watchdog"} == {heartbeat}
