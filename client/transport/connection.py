@@ -158,7 +158,7 @@ class Connection(asyncio.Protocol):
         self.fell_silent = False
         """Whether the connection was given up because the node did not answer."""
         self._beat_heard = b""
-        self._certificate_end = math.inf
+        self.certificate_end = math.inf
         self._is_between_frames = True
         self.take_lone_reply: Callable[[bytes], bool] | None = None
         """Is offered the next data once, if that is just a reply; returns whether it took it."""
@@ -223,9 +223,11 @@ class Connection(asyncio.Protocol):
     ) -> Connection:
         name = address.host if context is not None else None
         async with asyncio.timeout(timing.connect):
-            _, connection = await asyncio.get_running_loop().create_connection(
+            transport, connection = await asyncio.get_running_loop().create_connection(
                 lambda: cls(timing), host, address.port, ssl=context, server_hostname=name
             )
+        if context is not None and connection.is_open:
+            connection.certificate_end = certificate_end(transport)
         return connection
 
     async def cluster_id(self) -> bytes:
@@ -325,7 +327,6 @@ class Connection(asyncio.Protocol):
         """Keep the transport."""
         # A cast and no check: the transports of uvloop are no subclasses of asyncio's.
         self.transport = cast("asyncio.Transport", transport)
-        self._certificate_end = certificate_end(transport)
 
     def data_received(self, data: bytes) -> None:
         """Sort the frames and hand them on.
@@ -402,7 +403,7 @@ class Connection(asyncio.Protocol):
         self._beat = self._loop.call_later(self._timing.heartbeat, self._send_beat)
 
     def _send_beat(self) -> None:
-        if time.time() > self._certificate_end:
+        if time.time() > self.certificate_end:
             # A new connection gets the renewed certificate. If there is none, this program must
             # not go on trading and look ready while no operator can connect.
             self.abort()
