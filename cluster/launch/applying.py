@@ -137,7 +137,7 @@ class _Applying:
         if not self._quorum.covers(signed.settings.quorum):
             raise RefusedError("the published change names another quorum: delete it")
         self._show(signed)
-        self._person.tell("This was published before. Sign only if the exchange should use it.")
+        self._person.tell("The bucket lists this as applied. Sign only if you want it in use.")
         confirm()
         self._bucket.publish(signed := signed.with_signature(self._key))
         if len(self._signers(signed)) < self._quorum.size:

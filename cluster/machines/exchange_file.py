@@ -6,6 +6,7 @@ Reading it needs no other file and no variable, so all machines understand the s
 import re
 import tomllib
 from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
 from difflib import get_close_matches
 from pathlib import Path
 from typing import Any, Final
@@ -249,11 +250,16 @@ def merged_text(own: str, other: str) -> str:
     merged = with_settings(first, second)
     if merged == first:
         return own
-    text = other if merged == second else exchange_text(merged)
     # An upgrade notes the commit beside the release, and a restore needs it.
     pattern = re.compile(rf'(?m)^release = "{first.release}".*')
     line = pattern.search(own)
-    return pattern.sub(lambda found: (line or found)[0], text, count=1)
+    for text in (other, exchange_text(merged)):
+        noted = pattern.sub(lambda found: (line or found)[0], text, count=1)
+        # The pattern can also match inside a string, so the result must be checked again.
+        with suppress(DeploymentError):
+            if parse_exchange(noted, FILE) == merged:
+                return noted
+    return exchange_text(merged)
 
 
 def _read(table: str, values: object, mistakes: list[Mistake]) -> dict[str, Any]:

@@ -244,7 +244,9 @@ class MachineUpgrade:
         if release and release != named:
             commit = (self._releases.link / "quorumbook/commit.txt").read_text()
             line = f'release = "{release}"  # commit {commit}'
-            text = re.sub(f"(?im)^[^#\n]*{named}.*", line, read_text(self._path))
+            # The site's texts and links may contain the hash too.
+            setting = rf"""(?im)^[ \t"']*release[ \t"']*=[ \t]*(["']+)\w*{named}\1[ \t\r]*(#.*)?$"""
+            text = re.sub(setting, line, read_text(self._path))
             _rewrite(self._path, text)
 
     def _remove_others(self, record: Record) -> None:

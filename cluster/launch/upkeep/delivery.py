@@ -160,6 +160,10 @@ def catch_up(own: Safe, backups: str, person: Person) -> tuple[Safe, SignedSetti
         content = offer.download()  # If the bucket fails, nobody may go on with older settings.
         with suppress(DeploymentError):
             signed = parse_signed(content)
+            # It can be in use only if it once had a quorum. Otherwise anybody who can write to the
+            # bucket could block restores with a proposal that one operator has signed.
+            if len(signed.signers(own.file, own.cluster_id, Quorum())) < Quorum().size:
+                continue
             if version_of(signed) > known and signed.signers(own.file, own.cluster_id, own.quorum):
                 return own, signed
     return own, None

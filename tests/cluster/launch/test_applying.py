@@ -135,6 +135,8 @@ def test_machine_refuses_older_files_and_those_without_a_quorum(running: Founder
         assert reason in running.screens.pop(host)
         assert web_settings(running, host).access.blocked_countries == ("US",)
     assert "fails at: settings" in Reporter(running.machines[host].reported).trouble()
+    file.write_bytes(signed(keys[:1]).content)
+    assert sign(running, "ben") == version, "one signature in the bucket must block nobody"
     file.unlink()
     assert sync(running, host) == []
 

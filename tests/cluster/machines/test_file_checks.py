@@ -102,6 +102,11 @@ def test_machine_takes_only_the_changeable_settings_of_a_signed_file() -> None:
     assert "# commit abc" in merged
 
 
+def test_text_that_imitates_the_release_line_cannot_damage_a_machines_file() -> None:
+    other = f"site.description = '''\nrelease = \"{RELEASE}\"'''\n{EXAMPLE}"
+    assert parse_exchange(merged_text(EXAMPLE, other), "x") == parse_exchange(other, "x")
+
+
 @pytest.mark.integration
 @pytest.mark.parametrize("service", ["", "slack:", "discord:"])
 def test_alertmanager_accepts_each_service(tmp_path: Path, service: str) -> None:
