@@ -53,10 +53,18 @@ _CHAIN_MODULES = (
 )
 MOVED_IN_CLUSTER = {
     "commands.history.durations": "commands.options.durations",
+    "deploy.__main__": "machines.__main__",
+    "deploy.database_roles": "machines.database_roles",
+    "deploy.generated": "machines.generated",
+    "deploy.restored_history": "restored_history",
+    "deploy.units": "machines.units",
     "history.embedded": "deploy.history",
     "local.side_upgrade": "deploy.side_upgrade",
     "local.upgrade_record": "deploy.upgrade_record",
     "local.upgrading": "deploy.upgrading",
+    "machines.describing": "public_file.describing",
+    "machines.exchange_fields": "public_file.exchange_fields",
+    "machines.exchange_file": "public_file.exchange_file",
     "markets.embedded": "deploy.markets",
     "markets.maker.embedded": "deploy.maker",
     "markets.maker.settings": "markets.maker_settings",
@@ -112,7 +120,7 @@ MOVED_NAMES = {
         "settlement.bound_vault": "REACHED_SECONDS_MAX await_settled await_vault deposit "
         "owner_address settler_file",
     },
-    "backups.database_restore": {"deploy.restored_history": "align_history"},
+    "backups.database_restore": {"restored_history": "align_history"},
     "history.running": {
         "service.health": "Figures",
         "service.source": "SILENCE_SECONDS find_source",
@@ -218,6 +226,11 @@ class _Moved:
     ) -> ModuleSpec | None:
         """Return the spec of a module that has moved, or that some names have left."""
         if name.startswith(_CLUSTER) and name.removeprefix(_CLUSTER) in MOVED_IN_CLUSTER:
+            if name.endswith(".__main__"):  # `python -m` needs the new module's code.
+                from importlib.util import find_spec, spec_from_file_location  # noqa: PLC0415
+
+                moved = find_spec(_new_name(name))
+                return moved and spec_from_file_location(name, moved.origin)
             return ModuleSpec(name, _Alias())  # type: ignore[arg-type]
         found = PathFinder.find_spec(name, path, target) if name in _NEW_HOMES else None
         if found is not None and found.origin is not None:

@@ -36,7 +36,7 @@ def command(file: Path | None, *, yes: bool, no_wait: bool, data: Path) -> Resul
     Example: quorumbook apply exchange.toml
     """
     from quorumbook.cluster.launch.applying import apply, machines_behind
-    from quorumbook.cluster.machines.exchange_file import FILE, read_exchange
+    from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
 
     if yes and not file:
         raise click.UsageError("--yes needs FILE, or it would sign whatever another has proposed")

@@ -291,7 +291,7 @@ def restore_database(
     from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
     from quorumbook.cluster.backups import database_restore
     from quorumbook.cluster.backups.restore_point import FILE, read_point
-    from quorumbook.cluster.deploy.restored_history import align_history
+    from quorumbook.cluster.restored_history import align_history
 
     with backup_failures_explained(), scratch_folder(scratch) as folder, Progress() as progress:
         point = read_point(data)

@@ -21,8 +21,8 @@ def command(file: Path) -> Result:
     Example: quorumbook check exchange.toml
     """
     from quorumbook.cluster.launch.checking import check_new_file
-    from quorumbook.cluster.machines.exchange_file import read_exchange
-    from quorumbook.cluster.machines.file_checks import permanent_terms
+    from quorumbook.cluster.public_file.exchange_file import read_exchange
+    from quorumbook.cluster.public_file.file_checks import permanent_terms
 
     with mistakes_listed():
         warnings = check_new_file(file, read_text(file))

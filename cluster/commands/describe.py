@@ -10,8 +10,8 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.settlement.vault_options import block_option, rpc_option
 from quorumbook.cluster.local.secret_files import create
-from quorumbook.cluster.machines.exchange_file import FILE, exchange_text, read_exchange
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import FILE, exchange_text, read_exchange
 from quorumbook.cluster.releases.installed import own_release
 from quorumbook.config.chain_providers import are_providers
 
@@ -41,7 +41,7 @@ def command(
     Example: quorumbook describe exchange.toml
     """
     from quorumbook.cluster.chain.vault_chain import ChainError
-    from quorumbook.cluster.machines.describing import as_it_runs, from_folders
+    from quorumbook.cluster.public_file.describing import as_it_runs, from_folders
     from quorumbook.contracts.deploy import FAILURES
 
     with failures_explained(ChainError, *FAILURES):

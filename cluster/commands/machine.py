@@ -45,7 +45,7 @@ def setup() -> Result:
     Example: quorumbook machine setup
     """
     from quorumbook.cluster.launch.upkeep.configuring import set_up, upkeep_units
-    from quorumbook.cluster.machines.exchange_file import FILE, read_exchange
+    from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
 
     machine = _this_machine(is_set_up=False)
     with failures_explained():

@@ -12,9 +12,9 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.deploy.database_roles import OWNER, role_name, set_web_password
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.machines.database_roles import OWNER, role_name, set_web_password
 from quorumbook.cluster.output.console import print_json, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 

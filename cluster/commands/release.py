@@ -10,8 +10,8 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.machines.exchange_file import FILE, read_exchange
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
 from quorumbook.cluster.releases.installed import own_release
 from quorumbook.cluster.releases.installing import InstallError, commit_of, hash_of, pack
 from quorumbook.cluster.releases.quorum import refresh_quorum, stored_quorum

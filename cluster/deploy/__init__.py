@@ -1,4 +1,5 @@
-"""The table of all programs, and how `up` and systemd start each.
+"""Runs a whole exchange on this computer, as `quorumbook up` does.
 
-Which server runs which program is decided in `machines`.
+`programs` is the table of all programs, and `starting` starts those that an exchange needs. Files
+for other servers are written by `machines`.
 """

@@ -1,7 +1,7 @@
 """The table of all long-running programs.
 
 `up`, `status`, `doctor`, `upgrade` and `create` read it. After a change, write the units,
-Prometheus's jobs and the manual's table again: python -m quorumbook.cluster.deploy
+Prometheus's jobs and the manual's table again: python -m quorumbook.cluster.machines
 """
 
 import re

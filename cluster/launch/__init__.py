@@ -1,4 +1,6 @@
-"""`launch`, `join` and `approve`: people set up an exchange together, and none trusts another.
+"""Lets operators and servers that do not trust each other agree on the public file, and follow it.
+
+`launch`, `join` and `approve` take these steps:
 
 1. The first operator proposes the public file, and invites machines and operators (`leading`).
 2. Each machine makes its keys, and answers with their public parts (`joining`).
@@ -6,5 +8,6 @@
 4. With a quorum's signatures, each machine writes its own settings, and starts its node.
 5. Operators vote for the keys, check the result, and sign again. Then the other programs start.
 
-A restore and the replacement of a machine take the same steps. `upkeep` has what follows.
+A restore and the replacement of a machine take the same steps. `applying` changes the file later,
+and `upkeep` has the jobs that each server then runs by itself.
 """

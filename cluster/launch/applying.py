@@ -12,17 +12,24 @@ from msgspec import to_builtins
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.launch import operator_folder, review
+from quorumbook.cluster.launch import operator_folder, review, signed_settings
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.proposing import bucket_access
 from quorumbook.cluster.launch.quoting import quoted, short_errors
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, write_files
 from quorumbook.cluster.launch.settings import limits_of
+from quorumbook.cluster.launch.signed_settings import (
+    ChangeStatement,
+    Settings,
+    SignedSettings,
+    version_of,
+)
 from quorumbook.cluster.launch.upkeep import delivery
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.machines import file_checks, named_files
-from quorumbook.cluster.machines.exchange_file import (
+from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
+from quorumbook.cluster.public_file import file_checks, named_files
+from quorumbook.cluster.public_file.exchange_file import (
     ExchangeFile,
     located,
     merged_text,
@@ -30,15 +37,7 @@ from quorumbook.cluster.machines.exchange_file import (
     parse_exchange,
     with_settings,
 )
-from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
-from quorumbook.cluster.releases import signed_settings
 from quorumbook.cluster.releases.quorum import refresh_quorum
-from quorumbook.cluster.releases.signed_settings import (
-    ChangeStatement,
-    Settings,
-    SignedSettings,
-    version_of,
-)
 from quorumbook.cluster.venue import clients
 from quorumbook.config.text_files import read_text
 from quorumbook.node.domain.codes import Code

@@ -7,16 +7,16 @@ from tempfile import TemporaryDirectory
 from quorumbook.cluster.launch.messages import Proposal
 from quorumbook.cluster.launch.proposing import markets_beside
 from quorumbook.cluster.launch.settings import markets_of
-from quorumbook.cluster.machines.exchange_file import (
+from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.public_file.exchange_file import (
     ExchangeFile,
     Mistake,
     located,
     mistakes_error,
     parse_exchange,
 )
-from quorumbook.cluster.machines.file_checks import errors_of, warnings_of
-from quorumbook.cluster.machines.named_files import mistakes_in_files, read_named_files
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.public_file.file_checks import errors_of, warnings_of
+from quorumbook.cluster.public_file.named_files import mistakes_in_files, read_named_files
 from quorumbook.config.text_files import TextFileError
 
 

@@ -20,7 +20,7 @@ from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.local.deployment import CLUSTER_KEY
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.local.spare_certificates import read_spares
-from quorumbook.cluster.machines.alert_settings import alertmanager_settings, variables_of
+from quorumbook.cluster.public_file.alert_settings import alertmanager_settings, variables_of
 from quorumbook.node.tls.files import CLIENTS, FOLDER, PEERS
 
 if TYPE_CHECKING:

@@ -30,8 +30,8 @@ from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, unti
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.machines.exchange_file import merged_text, parse_exchange
-from quorumbook.cluster.machines.named_files import read_named_files
+from quorumbook.cluster.public_file.exchange_file import merged_text, parse_exchange
+from quorumbook.cluster.public_file.named_files import read_named_files
 from quorumbook.cluster.settlement.signers.key_signers import make_key, read_key
 from quorumbook.config.text_files import read_text
 from quorumbook.contracts.deploy import local_account

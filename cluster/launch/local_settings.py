@@ -20,7 +20,7 @@ from quorumbook.cluster.launch.upkeep.configuring import (
     REPORTER_FILE,
     web_tables_of,
 )
-from quorumbook.cluster.machines.exchange_file import read_exchange
+from quorumbook.cluster.public_file.exchange_file import read_exchange
 from quorumbook.config.text_files import TextFileError, printable, read_text
 
 _LIST: Final = "local-settings.txt"

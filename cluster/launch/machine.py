@@ -13,8 +13,8 @@ from tempfile import TemporaryFile
 from typing import IO, Final
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.deploy.database_roles import OWNER, set_web_password
 from quorumbook.cluster.launch.waiting import FixedTextError
+from quorumbook.cluster.machines.database_roles import OWNER, set_web_password
 from quorumbook.cluster.machines.server_settings import translation_unit
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config.durable_files import write_whole

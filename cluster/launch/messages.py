@@ -13,11 +13,11 @@ from nacl.public import SealedBox
 from nacl.signing import SigningKey, VerifyKey
 
 from quorumbook.cluster.backups.restore_point import RestorePoint
+from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
-from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile, parse_exchange
 from quorumbook.cluster.releases.quorum import Quorum
-from quorumbook.cluster.releases.signed_settings import Settings, SignedSettings
 
 _T = TypeVar("_T")
 SIGNER: Final = "signer"

@@ -7,7 +7,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.restore_point import write_point
-from quorumbook.cluster.launch import safes
+from quorumbook.cluster.launch import safes, signed_settings
 from quorumbook.cluster.launch.installing import replicas_of
 from quorumbook.cluster.launch.key_lists import OLD_KEYS
 from quorumbook.cluster.launch.messages import Agreement, Secrets, encode, public_of
@@ -19,10 +19,10 @@ from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import holds_cluster, read_key
 from quorumbook.cluster.local.own_key import chosen_file
 from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.signing_record import record_signing
-from quorumbook.cluster.releases import quorum, signed_settings
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.releases import quorum
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.config.locked_files import locked_public_key
 from quorumbook.config.sealed_files import read_unsealed, seal

@@ -10,7 +10,6 @@ from msgspec import structs
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.files import StoreError, is_address
 from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE, S3Settings
-from quorumbook.cluster.deploy import database_roles
 from quorumbook.cluster.launch import restored_data
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Secrets, decode, encode
 from quorumbook.cluster.launch.operator_folder import seal_secrets
@@ -28,10 +27,11 @@ from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local import deployment
 from quorumbook.cluster.local.certificates import Certificates
 from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.machines.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.machines import database_roles
 from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_series
 from quorumbook.cluster.machines.program_settings import environment
 from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile, parse_exchange
 from quorumbook.cluster.releases.quorum import Quorum
 from quorumbook.config.sealed_files import read_unsealed
 from quorumbook.node.confirmation import replica_keys

@@ -5,8 +5,8 @@ from typing import Final
 
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.machines.program_settings import environment
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.config import fast_deposits
 from quorumbook.config.chain_providers import (
     are_providers,

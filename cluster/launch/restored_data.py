@@ -12,7 +12,6 @@ from quorumbook.cluster.backups.backup_key import parse_key
 from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
 from quorumbook.cluster.backups.restore_point import RestorePoint, write_point
 from quorumbook.cluster.backups.store import Store, open_files
-from quorumbook.cluster.deploy.restored_history import align_history
 from quorumbook.cluster.launch.messages import Proposal
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.settings import scratch_in
@@ -20,6 +19,7 @@ from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.output.progress import Progress
 from quorumbook.cluster.releases.quorum import LEAST, Quorum
+from quorumbook.cluster.restored_history import align_history
 from quorumbook.node.audit.past_state import PastState
 from quorumbook.node.confirmation import restores
 from quorumbook.node.confirmation.replica_keys import decode_replica_keys

@@ -14,18 +14,18 @@ from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore
 from quorumbook.cluster.launch.quoting import quoted
 from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
 from quorumbook.cluster.launch.settings import MARKETS, genesis_of, hash_of_key
+from quorumbook.cluster.launch.signed_settings import version_of
 from quorumbook.cluster.launch.voting import active_keys
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
-from quorumbook.cluster.machines.exchange_file import ExchangeFile, located, with_settings
-from quorumbook.cluster.machines.file_checks import errors_of, permanent_terms
-from quorumbook.cluster.machines.named_files import mistakes_in_files
-from quorumbook.cluster.machines.web_tables import TEXT_FILES
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile, located, with_settings
+from quorumbook.cluster.public_file.file_checks import errors_of, permanent_terms
+from quorumbook.cluster.public_file.named_files import mistakes_in_files
+from quorumbook.cluster.public_file.web_tables import TEXT_FILES
 from quorumbook.cluster.releases.installing import hash_of
 from quorumbook.cluster.releases.quorum import Quorum
-from quorumbook.cluster.releases.signed_settings import version_of
 from quorumbook.config.fast_deposits import RISK
 from quorumbook.config.text_files import decode
 from quorumbook.node.confirmation import replica_keys

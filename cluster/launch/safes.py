@@ -9,15 +9,15 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
+from quorumbook.cluster.launch import signed_settings
 from quorumbook.cluster.launch.messages import Agreement, decode, encode
 from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings
 from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError
 from quorumbook.cluster.local.passphrases import lock, unlock
 from quorumbook.cluster.local.secret_files import create, make_folder, replace
-from quorumbook.cluster.machines.exchange_file import ExchangeFile, merged_text, parse_exchange
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile, merged_text, parse_exchange
 from quorumbook.cluster.releases import quorum as quorums
-from quorumbook.cluster.releases import signed_settings
-from quorumbook.cluster.releases.signed_settings import Settings, SignedSettings
 from quorumbook.config.sealed_files import read_unsealed
 
 PUBLIC_FILE: Final = "exchange.toml"

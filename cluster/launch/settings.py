@@ -15,14 +15,13 @@ from typing import Final, NamedTuple
 from quorumbook.cluster.backups.backup_key import BackupKey, parse_key
 from quorumbook.cluster.backups.files import is_address
 from quorumbook.cluster.backups.s3_settings import S3Settings
-from quorumbook.cluster.deploy.database_roles import ROLES
 from quorumbook.cluster.deploy.programs import PROGRAMS
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Secrets, digest_of
 from quorumbook.cluster.launch.safes import files_in, write_files
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import Plan, create_deployment, genesis_limits
 from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
+from quorumbook.cluster.machines.database_roles import ROLES
 from quorumbook.cluster.machines.folders import Folders
 from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.markets import place_markets
@@ -30,6 +29,7 @@ from quorumbook.cluster.machines.own_keys import OwnKey, read_own_keys
 from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, Vault
 from quorumbook.cluster.machines.roles import Roles
 from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit

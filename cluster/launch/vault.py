@@ -16,8 +16,8 @@ from quorumbook.cluster.launch.messages import Agreement
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.providers import checked_providers
 from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.settlement.procedures.lasting_terms import doubts, mistakes
 from quorumbook.contracts import deploy
 from quorumbook.contracts.artefacts import DEFAULT_VERSION

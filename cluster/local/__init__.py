@@ -1,4 +1,4 @@
-"""One data folder: its files, keys, certificates and processes.
+"""Reads and changes one data folder: its settings, keys, certificates and processes.
 
-Which programs run there is decided in `deploy`.
+Every command that takes `--data` builds on it. `deploy` decides which programs run in the folder.
 """

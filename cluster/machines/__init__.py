@@ -1,4 +1,4 @@
-"""The public file, its checks, and the files that follow from it for each server.
+"""Generates the files that a server needs: settings, keys, systemd units and database roles.
 
 It starts nothing. `launch` installs these files, and `create` hands them to administrators.
 """

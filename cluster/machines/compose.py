@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.deploy.programs import BACKUP, ProgramKind
-from quorumbook.cluster.deploy.units import MARKETS_FOLDER
+from quorumbook.cluster.machines.units import MARKETS_FOLDER
 from quorumbook.config import Endpoint
 
 _SERVICE: Final = """

@@ -24,7 +24,6 @@ import msgspec
 
 from quorumbook.client.history import location
 from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.deploy import database_roles
 from quorumbook.cluster.deploy.programs import (
     BACKUP,
     GRANTER,
@@ -40,7 +39,6 @@ from quorumbook.cluster.deploy.programs import (
     WEB,
     ProgramKind,
 )
-from quorumbook.cluster.deploy.units import MARKETS_FOLDER, unit_name
 from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER
 from quorumbook.cluster.local.deployment import (
     CLUSTER_KEY,
@@ -50,13 +48,14 @@ from quorumbook.cluster.local.deployment import (
     remove_deployment,
 )
 from quorumbook.cluster.local.secret_files import make_folder, replace, sync_folder
-from quorumbook.cluster.machines import own_keys, program_settings, server_settings
+from quorumbook.cluster.machines import database_roles, own_keys, program_settings, server_settings
 from quorumbook.cluster.machines.compose import Process, compose_file
 from quorumbook.cluster.machines.kept_keys import KeptKeys, wallet_name
 from quorumbook.cluster.machines.key_places import KeyPlaces
 from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_series
 from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, Vault
 from quorumbook.cluster.machines.roles import write_roles
+from quorumbook.cluster.machines.units import MARKETS_FOLDER, unit_name
 from quorumbook.cluster.markets.maker_settings import maker_settings
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.service.backup_progress import expect_backups

@@ -3,8 +3,8 @@
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from quorumbook.cluster.deploy.database_roles import roles_script
-from quorumbook.cluster.deploy.generated import job_entry
+from quorumbook.cluster.machines.database_roles import roles_script
+from quorumbook.cluster.machines.generated import job_entry
 from quorumbook.cluster.machines.placement import DATABASE_PORT, PORTS, Placement
 from quorumbook.config import Endpoint
 

@@ -11,7 +11,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.cluster.launch.messages import public_of
 from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.machines.exchange_file import ExchangeFile, Hosts, VaultTerms
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile, Hosts, VaultTerms
 from quorumbook.cluster.releases.installed import own_release
 from quorumbook.contracts.devchain.accounts import CHAIN_ID
 

@@ -9,8 +9,8 @@ from pathlib import Path
 from string import Template
 from typing import Final
 
-from quorumbook.cluster.deploy.units import REPORTER, unit_name, unit_text
 from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.machines.units import REPORTER, unit_name, unit_text
 from quorumbook.cluster.rehearsal.processes import QUORUMBOOK, Process
 from quorumbook.cluster.releases.services import program_of
 

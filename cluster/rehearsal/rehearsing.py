@@ -28,14 +28,14 @@ from quorumbook.cluster.launch.upkeep.syncing import sync
 from quorumbook.cluster.launch.waiting import Waits, until_done
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.secret_files import create
-from quorumbook.cluster.machines.exchange_file import (
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import (
     FILE,
     ExchangeFile,
     exchange_text,
     parse_exchange,
 )
-from quorumbook.cluster.machines.named_files import paths_in
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.named_files import paths_in
 from quorumbook.cluster.rehearsal.local_chain import LocalChain
 from quorumbook.cluster.rehearsal.local_file import local_file, local_hosts, without_placeholders
 from quorumbook.cluster.rehearsal.local_machine import LocalMachine

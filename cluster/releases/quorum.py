@@ -15,8 +15,8 @@ import msgspec
 from quorumbook.client import Client
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.own_key import chosen_key
-from quorumbook.cluster.machines.exchange_file import FILE as PUBLIC_FILE
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import FILE as PUBLIC_FILE
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.cluster.venue.keys_by_node import ask_each_node
 from quorumbook.config.durable_files import write_whole

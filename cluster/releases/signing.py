@@ -11,8 +11,8 @@ from nacl.exceptions import CryptoError
 from nacl.signing import SigningKey, VerifyKey
 
 from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.releases.installing import commit_of, hash_of
 
 VALID_DAYS: Final = 14

@@ -113,7 +113,10 @@ def test_what_moved_inside_cluster_keeps_its_released_names() -> None:
         return import_module(f"quorumbook.cluster.{name}")
 
     for old, new in _old_names.MOVED_IN_CLUSTER.items():
-        assert module(old) is module(new)
+        if old.endswith(".__main__"):
+            assert vars(module(old))["__file__"] == vars(module(new))["__file__"]
+        else:
+            assert module(old) is module(new)
     for old, homes in _old_names.MOVED_NAMES.items():
         assert not hasattr(module(old), "never_there")
         for new, names in homes.items():

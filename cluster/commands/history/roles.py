@@ -9,8 +9,8 @@ from quorumbook.client.history.location import VARIABLE, history_address
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.deploy.database_roles import address_of, new_passwords, roles_script
 from quorumbook.cluster.local.secret_files import create, make_folder
+from quorumbook.cluster.machines.database_roles import address_of, new_passwords, roles_script
 from quorumbook.cluster.output.failure import DeploymentError
 
 

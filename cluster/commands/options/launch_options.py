@@ -68,7 +68,7 @@ def _ask_for(name: str, meaning: str) -> None:
 @contextmanager
 def mistakes_listed() -> Iterator[None]:
     """Explain failures, and give each mistake of a public file a line of its own."""
-    from quorumbook.cluster.machines.exchange_file import MistakesError
+    from quorumbook.cluster.public_file.exchange_file import MistakesError
 
     with failures_explained(TextFileError):
         try:

@@ -12,20 +12,20 @@ from typing import Any, Final
 
 from msgspec import structs, to_builtins
 
-from quorumbook.cluster.deploy.generated import job_entry
 from quorumbook.cluster.deploy.programs import WEB
 from quorumbook.cluster.deploy.settings_text import toml_document
-from quorumbook.cluster.deploy.units import DUMP, REPORTER, SYNC, unit_name
 from quorumbook.cluster.launch.kept_secrets import read_kept, write_kept
 from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
+from quorumbook.cluster.launch.signed_settings import SignedSettings, parse_signed
 from quorumbook.cluster.launch.upkeep.dumps import PERIOD_SECONDS
 from quorumbook.cluster.launch.upkeep.reporter import DUMPED, SETTINGS, STATUS
-from quorumbook.cluster.machines import web_tables
-from quorumbook.cluster.machines.alert_settings import alertmanager_settings
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
-from quorumbook.cluster.machines.named_files import names_of_copies
+from quorumbook.cluster.machines.generated import job_entry
+from quorumbook.cluster.machines.units import DUMP, REPORTER, SYNC, unit_name
+from quorumbook.cluster.public_file import web_tables
+from quorumbook.cluster.public_file.alert_settings import alertmanager_settings
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.public_file.named_files import names_of_copies
 from quorumbook.cluster.releases.services import numbers_of
-from quorumbook.cluster.releases.signed_settings import SignedSettings, parse_signed
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.cluster.web.site.settings import load_site
 from quorumbook.config import Endpoint

@@ -18,21 +18,21 @@ import msgspec
 from quorumbook.cluster.backups.files import MissingFileError, is_address
 from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE
 from quorumbook.cluster.backups.store import open_files
-from quorumbook.cluster.deploy.units import REPORTER
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.quoting import shortened
 from quorumbook.cluster.launch.safes import Safe
-from quorumbook.cluster.launch.upkeep.reporter import SETTINGS, STATUS, Status
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.releases.quorum import Quorum
-from quorumbook.cluster.releases.signed_settings import (
+from quorumbook.cluster.launch.signed_settings import (
     BYTES_MAX,
     SignedSettings,
     parse_signed,
     version_of,
 )
+from quorumbook.cluster.launch.upkeep.reporter import SETTINGS, STATUS, Status
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.machines.units import REPORTER
+from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.releases.quorum import Quorum
 from quorumbook.config.outgoing.blocking import fetch_internal
 
 SIGN_AGAIN: Final = (

@@ -9,23 +9,23 @@ import msgspec
 
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.cluster.deploy.programs import NODE, WEB
-from quorumbook.cluster.deploy.units import REPORTER, unit_name
 from quorumbook.cluster.launch import kept_secrets, messages
 from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE
+from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings, version_of
 from quorumbook.cluster.launch.upkeep import configuring, delivery
 from quorumbook.cluster.launch.upkeep.reporter import STATUS, Status, read_status
 from quorumbook.cluster.local import spare_certificates
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.machines.exchange_file import merged_text, read_exchange
-from quorumbook.cluster.machines.named_files import mistakes_in_files
+from quorumbook.cluster.machines.units import REPORTER, unit_name
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.public_file.exchange_file import merged_text, read_exchange
+from quorumbook.cluster.public_file.named_files import mistakes_in_files
 from quorumbook.cluster.releases import quorum
 from quorumbook.cluster.releases.installing import Releases
 from quorumbook.cluster.releases.services import numbers_of
-from quorumbook.cluster.releases.signed_settings import Settings, SignedSettings, version_of
 from quorumbook.cluster.releases.turns import Turns
 from quorumbook.config import ConfigError
 from quorumbook.config.durable_files import write_whole

@@ -18,10 +18,10 @@ from quorumbook.cluster.catalogue import moderation_tables, play_tables, reward_
 from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day, statement_of
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.catalogue.tables import Kind, write_entry, write_picture
-from quorumbook.cluster.deploy.database_roles import OWNERS, ROLES, address_of, new_passwords
 from quorumbook.cluster.deploy.programs import BACKUP, PROGRAMS
 from quorumbook.cluster.history.binding import prepare
 from quorumbook.cluster.history.rewind import rewind
+from quorumbook.cluster.machines.database_roles import OWNERS, ROLES, address_of, new_passwords
 from quorumbook.cluster.machines.server_settings import database_setup
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.rewards import dues

@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.deploy.units import REPORTER
 from quorumbook.cluster.launch.applying import apply
 from quorumbook.cluster.launch.joining import join
 from quorumbook.cluster.launch.leading import launch
 from quorumbook.cluster.launch.upkeep import syncing
 from quorumbook.cluster.launch.upkeep.reporter import Reporter
-from quorumbook.cluster.machines.exchange_file import read_exchange
+from quorumbook.cluster.machines.units import REPORTER
 from quorumbook.cluster.output.failure import VotesMissingError
+from quorumbook.cluster.public_file.exchange_file import read_exchange
 from quorumbook.cluster.service.health import serve
 from quorumbook.cluster.web.settings import WebSettings, load_settings
 from tests.cluster.launch.founders import HOSTS, Founders

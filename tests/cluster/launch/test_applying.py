@@ -15,14 +15,14 @@ from quorumbook.cluster.launch.machine_keys import write_machine_safe
 from quorumbook.cluster.launch.messages import public_of
 from quorumbook.cluster.launch.operator_folder import own_files
 from quorumbook.cluster.launch.review import check_proposal
+from quorumbook.cluster.launch.signed_settings import SignedSettings
 from quorumbook.cluster.launch.upkeep.reporter import Reporter, read_status
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.machines.exchange_file import read_exchange
 from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
+from quorumbook.cluster.public_file.exchange_file import read_exchange
 from quorumbook.cluster.releases.quorum import stored_quorum
-from quorumbook.cluster.releases.signed_settings import SignedSettings
 from quorumbook.cluster.releases.signing import Statement
 from quorumbook.cluster.venue import clients
 from quorumbook.node.domain.limits import Limit

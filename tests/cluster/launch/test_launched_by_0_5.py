@@ -17,7 +17,7 @@ from quorumbook.cluster.launch.upkeep.syncing import sync as sync_machine
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.key_transfer import export_keys, install_keys
 from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.machines.exchange_file import read_exchange
+from quorumbook.cluster.public_file.exchange_file import read_exchange
 from quorumbook.cluster.releases.readable import require_readable
 from quorumbook.config.sealed_files import is_sealed
 from tests.cluster.launch.changes import (

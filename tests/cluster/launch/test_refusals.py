@@ -19,8 +19,8 @@ from quorumbook.cluster.launch.messages import SIGNER, Letter, Secrets, digest_o
 from quorumbook.cluster.launch.providers import checked_providers
 from quorumbook.cluster.launch.settings import bucket_variables
 from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.machines.exchange_file import read_exchange
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import read_exchange
 from quorumbook.contracts import deploy
 from tests.cluster.launch.founders import HOSTS, NODES, FolderMachine, Founders
 from tests.support.series_file import SERIES

@@ -14,9 +14,9 @@ from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, dec
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe
 from quorumbook.cluster.launch.screen import Screen
-from quorumbook.cluster.machines.exchange_file import parse_exchange
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.public_file.exchange_file import parse_exchange
 from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN
 
 LAUNCH = Proposal("ab" * 4, "first", EXAMPLE, {}, b"", b"", "/my backups", "ab" * 32)

@@ -10,8 +10,8 @@ import psycopg
 import pytest
 
 from quorumbook.cluster.backups.restoring import read_secrets
-from quorumbook.cluster.deploy.database_roles import address_of
 from quorumbook.cluster.local.deployment import open_deployment, read_key
+from quorumbook.cluster.machines.database_roles import address_of
 from quorumbook.cluster.machines.reports import Report, read_report, with_reports
 from quorumbook.cluster.machines.roles import Roles, read_roles, wants_signed_commands, write_roles
 from quorumbook.cluster.output.failure import DeploymentError

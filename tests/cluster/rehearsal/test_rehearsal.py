@@ -10,7 +10,11 @@ from click.testing import CliRunner
 from msgspec import structs
 
 from quorumbook.cluster.app import app
-from quorumbook.cluster.machines.exchange_file import exchange_text, parse_exchange, read_exchange
+from quorumbook.cluster.public_file.exchange_file import (
+    exchange_text,
+    parse_exchange,
+    read_exchange,
+)
 from quorumbook.cluster.rehearsal.local_file import local_file
 from quorumbook.cluster.rehearsal.rehearsing import rehearsal_of
 from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.machines.exchange_file import read_exchange
+from quorumbook.cluster.public_file.exchange_file import read_exchange
 from quorumbook.cluster.releases.installing import Releases, hash_of
 from quorumbook.cluster.releases.services import Services
 from quorumbook.cluster.releases.signing import SignedRelease, sign_release

@@ -12,8 +12,8 @@ import pytest
 
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.processes import start_node, stop_nodes
-from quorumbook.cluster.machines.exchange_file import parse_exchange
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import parse_exchange
 from quorumbook.cluster.releases.services import settler_address
 from quorumbook.cluster.releases.turns import OPEN_SECONDS, TURN_SECONDS, Turns
 from quorumbook.config import Member

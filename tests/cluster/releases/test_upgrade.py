@@ -8,8 +8,8 @@ import pytest
 from msgspec import structs
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.machines.exchange_file import read_exchange
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import read_exchange
 from quorumbook.cluster.releases.installing import InstallError, Releases, hash_of
 from quorumbook.cluster.releases.signing import SignedRelease, read_release, sign_release
 from quorumbook.cluster.releases.upgrading import MachineUpgrade

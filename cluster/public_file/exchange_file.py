@@ -18,11 +18,11 @@ from quorumbook.cluster.deploy.kinds import Kind
 from quorumbook.cluster.deploy.settings_text import toml_document
 from quorumbook.cluster.deploy.settlement import SettlementOptions
 from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, Plan
-from quorumbook.cluster.machines import alert_settings, web_tables
-from quorumbook.cluster.machines import exchange_fields as fields
 from quorumbook.cluster.machines.placement import is_address
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.parsing.toml_lines import key_lines
+from quorumbook.cluster.public_file import alert_settings, web_tables
+from quorumbook.cluster.public_file import exchange_fields as fields
 from quorumbook.config import fast_deposits, profile_names
 from quorumbook.config.text_files import TextFileError, printable, read_text, toml_fault
 from quorumbook.node.domain.limits import LIMIT_RANGES, Limit

@@ -4,11 +4,15 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.machines import exchange_file
-from quorumbook.cluster.machines.exchange_file import exchange_text, parse_exchange, read_exchange
 from quorumbook.cluster.machines.placement import Vault
 from quorumbook.cluster.machines.program_settings import settler_settings
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file import exchange_file
+from quorumbook.cluster.public_file.exchange_file import (
+    exchange_text,
+    parse_exchange,
+    read_exchange,
+)
 from quorumbook.contracts import deploy
 from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC
 

@@ -3,9 +3,9 @@
 import re
 
 from quorumbook.cluster.deploy import programs
-from quorumbook.cluster.deploy.generated import generated_files
 from quorumbook.cluster.deploy.programs import NODE, PROGRAMS
-from quorumbook.cluster.deploy.units import REPORTER, unit_text
+from quorumbook.cluster.machines.generated import generated_files
+from quorumbook.cluster.machines.units import REPORTER, unit_text
 from tests.support.paths import ROOT
 
 

@@ -10,9 +10,9 @@ import pytest
 from click.testing import CliRunner, Result
 
 from quorumbook.cluster.app import app
-from quorumbook.cluster.machines.alert_settings import alertmanager_settings
-from quorumbook.cluster.machines.exchange_file import exchange_text, merged_text, parse_exchange
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.alert_settings import alertmanager_settings
+from quorumbook.cluster.public_file.exchange_file import exchange_text, merged_text, parse_exchange
 from quorumbook.cluster.rehearsal.local_file import without_placeholders
 from tests.cluster.machines.example_file import EXAMPLE, RELEASE
 from tests.support.paths import ROOT

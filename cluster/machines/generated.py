@@ -6,8 +6,8 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.cluster.deploy.programs import BACKUP_TRIAL, EXPORTER, NODE, PROGRAMS, ProgramKind
-from quorumbook.cluster.deploy.units import OF_A_MACHINE, unit_name, unit_text
 from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST, PORTS_PER_NODE
+from quorumbook.cluster.machines.units import OF_A_MACHINE, unit_name, unit_text
 
 _JOBS: Final = ("config/monitoring/prometheus.yml", "scrape_configs:\n")
 _MANUAL: Final = (

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 import msgspec
 
-from quorumbook.cluster.machines import exchange_fields as fields
+from quorumbook.cluster.public_file import exchange_fields as fields
 from quorumbook.cluster.web.countries import read_place
 from quorumbook.cluster.web.settings import AccessSettings, ChainSettings, RateSettings
 from quorumbook.cluster.web.site.settings import PICTURES, SiteSettings, site_of

@@ -1,8 +1,8 @@
-"""`python -m quorumbook.cluster.deploy`: writes the project's files that come from the table."""
+"""`python -m quorumbook.cluster.machines`: writes the files that come from the programs' table."""
 
 from pathlib import Path
 
-from quorumbook.cluster.deploy.generated import generated_files
+from quorumbook.cluster.machines.generated import generated_files
 
 if __name__ == "__main__":
     for file, text in generated_files(Path(__file__).resolve().parents[2]).items():

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from ipaddress import ip_address
 from typing import Final
 
-from quorumbook.cluster.machines.exchange_file import DEVELOPMENT_CHAINS, ExchangeFile, Mistake
 from quorumbook.cluster.machines.placement import DATABASE_PORT, PORTS, PROMETHEUS_PORT, is_address
+from quorumbook.cluster.public_file.exchange_file import DEVELOPMENT_CHAINS, ExchangeFile, Mistake
 
 _LEAST_CHALLENGE_SECONDS: Final = 600
 _MOST_USDC: Final = {"least_amount": 1_000, "least_cap": 100_000_000}

@@ -12,13 +12,13 @@ from quorumbook.cluster.backups.backup_key import key_in
 from quorumbook.cluster.chain.vault_reader import open_vault
 from quorumbook.cluster.deploy.kinds import Kind
 from quorumbook.cluster.local.deployment import genesis_limits, open_deployment
-from quorumbook.cluster.machines.exchange_file import (
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import (
     DEFAULT_LIMITS,
     ExchangeFile,
     Hosts,
     VaultTerms,
 )
-from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue import clients
 from quorumbook.cluster.venue.keys_by_node import keys_at_each_node
 from quorumbook.config.loading import read

@@ -9,8 +9,8 @@ from tempfile import TemporaryDirectory
 from typing import Final
 
 from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.machines.exchange_file import ExchangeFile, Mistake
-from quorumbook.cluster.machines.web_tables import NAMED_FILES, TEXT_FILES
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile, Mistake
+from quorumbook.cluster.public_file.web_tables import NAMED_FILES, TEXT_FILES
 from quorumbook.cluster.web.admission.block_list import parse_entries
 from quorumbook.cluster.web.site.settings import site_of
 from quorumbook.config import ConfigError

@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from importlib.resources import files
 from typing import Final
 
-from quorumbook.cluster.machines import exchange_fields as fields
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file import exchange_fields as fields
 
 RECEIVERS: Final = ("pager", "chat", "heartbeat")
 _SECRET_KEYS: Final = {

@@ -1,0 +1,1 @@
+"""The public file of an exchange with real money."""
