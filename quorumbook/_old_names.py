@@ -108,6 +108,8 @@ MOVED_NAMES = {
     "deploy.maker": {"deploy.old_constants": "METRICS_PORT=MAKER_PORT"},
     "deploy.resolvers": {"deploy.old_constants": "METRICS_PORT=RESOLVER_PORT"},
     "deploy.web": {"deploy.old_constants": "PORT=WEB_PORT", "deploy.starter": "START_SECONDS_MAX"},
+    "launch.messages": {"releases.quorum": "QUORUM=LEAST"},
+    "releases.signing": {"releases.quorum": "QUORUM=LEAST"},
     "local.side_processes": {
         "deploy.old_constants": "CLAIMER=CLAIMER_FOLDER",
         "deploy.programs": "OF_MARKETS=MARKETS_FOLDERS OTHERS=OTHER_FOLDERS",

@@ -16,6 +16,8 @@ from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import key_files
 
+CHANGED_MARK: Final = "backup-key-changed"
+"""An empty file in an operator's folder, from a change of the key until the next `safe write`."""
 FILE: Final = "backup.key"
 VARIABLE: Final = "QUORUMBOOK_BACKUP_KEY"
 """Has the line of a key, for a program that sees no cluster's folder."""

@@ -9,6 +9,7 @@ from quorumbook.cluster.commands.options.launch_options import (
     ask_invitation,
     fingerprint_option,
     follow,
+    older_settings_option,
     operator_here,
     operators_result,
     safe_option,
@@ -20,16 +21,22 @@ from quorumbook.cluster.commands.reporting.result import Result, prints_result
 @click.argument("invitation", required=False)
 @safe_option
 @fingerprint_option
+@older_settings_option
 @data_option
 @prints_result
 def command(
-    invitation: str | None, *, safe: Path | None, fingerprint: str | None, data: Path
+    invitation: str | None,
+    *,
+    safe: Path | None,
+    fingerprint: str | None,
+    allow_older_settings: bool = False,
+    data: Path,
 ) -> Result:
     """Check a launch, a restore or a new machine, sign it, and vote for its keys.
 
     It shows the public file, and asks for the fingerprint that the servers' administrators tell
     you. It checks the vault through your own providers, in QUORUMBOOK_RPC. You may stop it at any
-    time, and repeat it.
+    time, and repeat it. For a restore, it also needs the bucket's key in the AWS_ variables.
 
     Paste the invitation when it is asked for. A shell would run commands that are hidden in it, so
     the argument is only for scripts.
@@ -39,4 +46,5 @@ def command(
     from quorumbook.cluster.launch.approving import approve
 
     invitation = invitation or ask_invitation()
-    return operators_result(follow(approve(invitation, operator_here(data, safe, fingerprint))))
+    operator = operator_here(data, safe, fingerprint, allows_older=allow_older_settings)
+    return operators_result(follow(approve(invitation, operator)))

@@ -8,6 +8,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.launch_options import (
     fingerprint_option,
     follow,
+    older_settings_option,
     operator_here,
     operators_result,
     safe_option,
@@ -27,6 +28,7 @@ from quorumbook.cluster.commands.reporting.result import Result, prints_result
     help="With --safe: undo all after this log index, which `settlement repair` names.",
 )
 @fingerprint_option
+@older_settings_option
 @data_option
 @prints_result
 def command(
@@ -37,6 +39,7 @@ def command(
     anew: bool,
     to_index: int | None = None,
     fingerprint: str | None,
+    allow_older_settings: bool = False,
     data: Path,
 ) -> Result:
     """Launch the exchange that FILE describes, or with --safe restore it from its backups.
@@ -56,7 +59,7 @@ def command(
         raise click.UsageError("--to-index needs --safe")
     with failures_explained():
         host = "" if replace is None else checked_host(replace)
-    operator = operator_here(data, safe, fingerprint)
+    operator = operator_here(data, safe, fingerprint, allows_older=allow_older_settings)
     return operators_result(
         follow(launch(file, operator, replace=host, anew=anew, to_index=to_index))
     )

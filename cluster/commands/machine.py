@@ -42,9 +42,12 @@ def _this_machine(*, is_set_up: bool = True) -> "Machine":
 def setup() -> Result:
     """Start the reporter and the timers, after an upgrade from 0.5.0. `join` does this itself.
 
+    A program that faces the internet beside a node is restarted with the node's keys hidden.
+
     Example: quorumbook machine setup
     """
     from quorumbook.cluster.launch.upkeep.configuring import set_up, upkeep_units
+    from quorumbook.cluster.launch.upkeep.isolation import exposed_units
     from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
 
     machine = _this_machine(is_set_up=False)
@@ -52,6 +55,8 @@ def setup() -> Result:
         file = read_exchange(machine.settings / FILE)
         set_up(machine, file)
         machine.start(units := upkeep_units(machine, file))
+        if exposed := exposed_units(machine):
+            machine.restart(exposed, if_running=True)
     return Result({"units": units}, f"started {', '.join(units)}; now run `quorumbook safe write`")
 
 

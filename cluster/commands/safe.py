@@ -34,12 +34,13 @@ def write(*, data: Path) -> Result:
     """
     from quorumbook.cluster.launch.machine import Machine
     from quorumbook.cluster.launch.machine_keys import warn_of_other_signers, write_machine_safe
-    from quorumbook.cluster.launch.operator_folder import write_operator_safe
+    from quorumbook.cluster.launch.operator_folder import seal_invitations, write_operator_safe
     from quorumbook.cluster.launch.safes import AGREEMENT
 
     with failures_explained():
         if (data / AGREEMENT).exists():
             file = write_operator_safe(data, person_here(None))
+            seal_invitations(data)  # A killed `launch`, or that of 0.5.0, has left them readable.
         elif (Machine().settings / AGREEMENT).exists():
             file = write_machine_safe(Machine(), person_here(None))
             warn_of_other_signers(Machine(), person_here(None))

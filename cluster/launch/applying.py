@@ -2,17 +2,16 @@
 
 import time
 from collections import Counter
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from contextlib import suppress
-from functools import partial
 from pathlib import Path
 from typing import Final
 
 from msgspec import to_builtins
 
-from quorumbook.client import Client, RejectedError
 from quorumbook.cluster.deploy.settings_text import dotted
 from quorumbook.cluster.launch import operator_folder, review, signed_settings
+from quorumbook.cluster.launch.limit_votes import cast_votes, votes_for_change
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.proposing import bucket_access
 from quorumbook.cluster.launch.quoting import quoted, short_errors
@@ -24,7 +23,7 @@ from quorumbook.cluster.launch.signed_settings import (
     SignedSettings,
     version_of,
 )
-from quorumbook.cluster.launch.upkeep import delivery
+from quorumbook.cluster.launch.upkeep import catching_up, delivery
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
@@ -40,16 +39,22 @@ from quorumbook.cluster.public_file.exchange_file import (
 from quorumbook.cluster.releases.quorum import refresh_quorum
 from quorumbook.cluster.venue import clients
 from quorumbook.config.text_files import read_text
-from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 
 _FIXED: Final = "`apply` cannot change this: see docs/exchange/changing-settings.md"
+_REASONS: Final = {
+    "vault.deposits": "`apply` cannot change this, because each settler needs suitable providers "
+    "and a restart. See docs/exchange/changing-settings.md#fast-or-final-deposits"
+}
 
 
-def apply(path: Path | None, operator: Operator, confirm: Callable[[], None]) -> int:
+def apply(
+    path: Path | None, operator: Operator, confirm: Callable[[], None], *, cancels: bool = False
+) -> int:
     """Propose a file, or without one sign the waiting proposal; return the version that counts.
 
     `confirm` is called after the difference was shown, and raises unless the person agrees.
+    `cancels` proposes the settings in use as a new version, which ends all earlier proposals.
     Raises VotesMissingError if more operators must sign, DeploymentError and OSError.
     """
     if not (operator.data / AGREEMENT).exists():
@@ -59,7 +64,7 @@ def apply(path: Path | None, operator: Operator, confirm: Callable[[], None]) ->
             f"{path} records what is in use. Undo your changes there, and edit a copy"
         )
     with locked(operator.data):
-        return _Applying(operator).run(path, confirm)
+        return _Applying(operator).run(path, confirm, cancels=cancels)
 
 
 def machines_behind(file: ExchangeFile, version: int) -> list[str]:
@@ -90,40 +95,47 @@ class _Applying:
         self._name, self._key = operator_folder.own_key(data, own.file)
         bucket_access(own.file.backups, operator)
         self._bucket = delivery.SettingsBucket(own.file.backups, own.cluster_id, person.environment)
-        own, self._doubtful = delivery.catch_up(own, own.file.backups, person)
+        own, self._doubtful = catching_up.catch_up(own, [own.file.backups], operator)
         self._own, self._current = self._saved(own), own.settings
         for limit, named, voted in zip(Limit, limits_of(own.file), in_log, strict=False):
             if named != voted:
                 person.warn(f"{limit.name.lower()} is {voted} in the log, and {named} in the file")
 
-    def run(self, path: Path | None, confirm: Callable[[], None]) -> int:
+    def run(self, path: Path | None, confirm: Callable[[], None], *, cancels: bool) -> int:
         if self._doubtful:
-            if path:
-                raise RefusedError(delivery.SIGN_AGAIN)
+            if path or cancels:
+                raise RefusedError(catching_up.SIGN_AGAIN)
             return self._countersign(self._doubtful, confirm)
-        signed = self._from_file(path) if path else self._waiting()
-        if signed is None:
-            self._person.tell("There is no change to sign.")
-            stored = [one.version for one in self._bucket.offers()]
-            if self._own.applied and version_of(self._own.applied) not in stored:
-                self._bucket.publish(self._own.applied)
-            return version_of(self._own.applied)
+        if cancels:
+            text = merged_text(self._own.read(PUBLIC_FILE).decode(), self._current.text)
+            unchanged = Settings(text, self._current.files, self._quorum)
+            return self._sign(self._new_version(unchanged), confirm)
+        if signed := self._from_file(path) if path else self._waiting():
+            return self._sign(signed, confirm)
+        self._person.tell("There is no change to sign. To end an earlier proposal, use --cancel.")
+        if self._own.applied:  # Somebody may have deleted or overwritten it.
+            self._bucket.publish(self._own.applied)
+        return version_of(self._own.applied)
+
+    def _sign(self, signed: SignedSettings, confirm: Callable[[], None]) -> int:
         self._show(signed)
         confirm()
         signed = signed.with_signature(self._key)
         if self._name not in (signers := self._signers(signed)):
             raise RefusedError("your key is revoked")
-        is_voted = self._vote(signed.settings.file)
-        self._bucket.propose(signed)
-        if (missing := self._quorum.size - len(signers)) > 0:
+        missing = self._quorum.size - len(signers)
+        not_in_force = self._vote(signed, is_last=missing <= 0)
+        if missing > 0:
+            self._bucket.propose(signed)
             raise VotesMissingError(
                 f"signed by {' and '.join(signers)}. Nothing has changed yet: {missing} more of "
                 "the operators must run `quorumbook apply`"
             )
-        if not is_voted:
+        if not_in_force:  # With the last signature, anybody could publish the file without them.
             raise VotesMissingError(
-                "the earlier votes on the limits have expired. Within an hour, the others who have "
-                "signed must run `quorumbook apply` again"
+                f"the earlier votes on {', '.join(not_in_force)} have expired, so your signature "
+                "was not sent. The others who have signed must run `quorumbook apply` again, and "
+                "then you, all within an hour"
             )
         self._bucket.publish(signed)
         self._saved(self._own.with_applied(signed))
@@ -134,10 +146,22 @@ class _Applying:
         text = merged_text(self._own.read(PUBLIC_FILE).decode(), signed.settings.text)
         self._check(Settings(text, signed.settings.files, self._quorum), "the published file")
         if not self._quorum.covers(signed.settings.quorum):
-            raise RefusedError("the published change names another quorum: delete it")
+            raise RefusedError(
+                "the published change names another quorum: add --allow-older-settings"
+            )
         self._show(signed)
         self._person.tell("The bucket lists this as applied. Sign only if you want it in use.")
         confirm()
+        # Its first signers have usually voted already, and after a loss there are no nodes. So
+        # missing votes must not keep this signature back.
+        try:
+            if names := ", ".join(self._vote(signed, is_last=False)):
+                self._person.warn(
+                    f"your votes on {names} are waiting. Unless the others have set these limits "
+                    "already, they must join them within an hour: see `quorumbook votes list`"
+                )
+        except DeploymentError as error:
+            self._person.warn(f"check the limits later, because you could not vote: {error}")
         self._bucket.publish(signed := signed.with_signature(self._key))
         if len(self._signers(signed)) < self._quorum.size:
             raise VotesMissingError("more of the operators must run `quorumbook apply`")
@@ -156,7 +180,7 @@ class _Applying:
         write_files(self._data / folder, {names[one]: settings.files[one] for one in names})
 
     def _signers(self, signed: SignedSettings) -> list[str]:
-        return signed.signers(self._file, self._own.cluster_id, self._quorum)
+        return self._own.signers_of(signed)
 
     def _waiting(self) -> SignedSettings | None:
         """Return the proposal in the bucket, checked as if it were this operator's own."""
@@ -191,10 +215,17 @@ class _Applying:
         # A newer version, even without a difference, ends the signatures of a waiting proposal.
         if waiting is None and self._effect(settings) == self._effect(self._current):
             return None
-        version = max(time.time_ns(), version_of(self._own.applied) + 1)
-        statement = ChangeStatement(self._own.cluster_id, self._file.url, settings.hash, version)
         if len(text) > signed_settings.TEXT_MAX:
             raise RefusedError(f"{path} has more than {signed_settings.TEXT_MAX:,} characters")
+        return self._new_version(settings)
+
+    def _new_version(self, settings: Settings) -> SignedSettings:
+        """Return a proposal that is newer than the last, even if its author's clock was ahead."""
+        last = version_of(self._own.applied)
+        with suppress(DeploymentError):
+            last = max(last, version_of(self._waiting()))
+        version = max(time.time_ns(), last + 1)
+        statement = ChangeStatement(self._own.cluster_id, self._file.url, settings.hash, version)
         return SignedSettings(statement, settings)
 
     def _effect(self, settings: Settings) -> tuple[ExchangeFile, object, object]:
@@ -204,7 +235,11 @@ class _Applying:
         file = settings.file
         wanted, allowed = (dotted(to_builtins(one)) for one in (file, self._effect(settings)[0]))
         names = (wanted.keys() | allowed.keys()) - {"release"}
-        mistakes = [(name, _FIXED) for name in names if wanted.get(name) != allowed.get(name)]
+        mistakes = [
+            (name, _REASONS.get(name, _FIXED))
+            for name in names
+            if wanted.get(name) != allowed.get(name)
+        ]
         mistakes += named_files.mistakes_in_files(file, settings.files)
         old = set(file_checks.errors_of_limits(self._current.file))
         mistakes += set(file_checks.errors_of_limits(file)) - old
@@ -237,36 +272,16 @@ class _Applying:
         values = sorted(review.changed_values(before, after), key=lambda one: one[2:7] != "site.")
         for line in quoted(values):
             tell(line)
+        if not values and new.files == old.files:
+            tell("No setting changes. Once this is applied, no earlier proposal can be completed.")
         if new.quorum != old.quorum:
             tell(f"All machines learn the revoked keys, and that {new.quorum.size} must agree.")
         tell(f"Signed so far by: {', '.join(self._signers(signed)) or 'nobody'}.")
 
-    def _vote(self, file: ExchangeFile) -> bool:
-        """Vote in the log for each limit that changes; return whether all are in force."""
-        before = self._effect(self._current)[0]
-        old, new = limits_of(before), limits_of(file)
-
-        async def vote(client: Client) -> bool:
-            now = (await client.queries.status(linearizable=True)).limits
-            commands: list[Callable[[], Awaitable[object]]] = [
-                partial(client.admin.configure, limit, new[limit])
-                for limit in Limit
-                if new[limit] != old[limit] and new[limit] != now[limit]
-            ]
-            if file.late_limit != before.late_limit:
-                commands.append(partial(client.admin.set_late_limit, file.late_limit * 10**6))
-            results = [await _is_executed(command) for command in commands]
-            return all(results)
-
-        is_unchanged = (old, before.late_limit) == (new, file.late_limit)
-        return is_unchanged or clients.trade(self._data, vote)
-
-
-async def _is_executed(command: Callable[[], Awaitable[object]]) -> bool:
-    try:
-        await command()
-    except RejectedError as error:
-        if error.code is not Code.VOTES_MISSING:
-            raise
-        return False
-    return True
+    def _vote(self, signed: SignedSettings, *, is_last: bool) -> list[str]:
+        """Vote in the log for each limit that changes; return those that are not in force yet."""
+        before, after = (self._effect(one)[0] for one in (self._current, signed.settings))
+        if not (votes := votes_for_change(before, after)):
+            return []
+        last_voter = self._file.operators[self._name] if is_last else ""
+        return clients.trade(self._data, lambda client: cast_votes(client, votes, last_voter))

@@ -9,10 +9,11 @@ from quorumbook.cluster.launch.guest import ALL_KEYS, Guest
 from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
 from quorumbook.cluster.launch.messages import Agreement, Answer, Purpose, Secrets
 from quorumbook.cluster.launch.people import Operator
+from quorumbook.cluster.launch.proposing import ask_for_bucket_key
 from quorumbook.cluster.launch.quoting import short_errors, shortened
 from quorumbook.cluster.launch.safes import Safe
 from quorumbook.cluster.launch.settings import markets_of, needs_of
-from quorumbook.cluster.launch.upkeep.delivery import with_newest
+from quorumbook.cluster.launch.upkeep.catching_up import with_newest
 from quorumbook.cluster.launch.vault import VaultWork
 from quorumbook.cluster.launch.voting import Voting
 from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, reworded, until_done
@@ -77,7 +78,7 @@ def _take_part(guest: Guest, proposed: Agreement, operator: Operator) -> Waits[A
         letter = yield from guest.letter("all machines to install", lambda one: one.are_installed)
         if "checked" in letter.signatures and not agreement.proposal.is_new:
             return agreement  # The others have voted, and the keys may have changed again since.
-        yield from until_done("the exchange", Voting(operator, agreement, name).step)
+        yield from until_done("the exchange", Voting(operator, agreement, is_first=False).step)
         progress.signed.append("checked")
         yield from answer()
     return agreement
@@ -93,12 +94,16 @@ def _check(
         old = operator_folder.current_files(data)
     else:
         operator_folder.require_no_exchange(data)
+    last_seen = old
     if old is not None and not proposal.is_new:
-        old = with_newest(old, proposal.file.backups, person)
+        if proposal.restore:
+            ask_for_bucket_key(old.file.backups, operator)
+        # The leader may name a copy of the bucket that lacks the last change.
+        old = with_newest(old, [old.file.backups, proposal.file.backups], operator)
     review.check_proposal(proposed, old)
     needs, vault = needs_of(proposal, data), VaultWork(proposal.file, person)
     person.passphrase()
-    for line in review.describe(proposal, old):
+    for line in review.describe(proposal, last_seen):
         person.tell(line)
     if markets := markets_of(proposal, data / "proposed"):
         person.tell(f"Read {markets.file.path} too: resolvers believe the sources that it names.")

@@ -24,7 +24,7 @@ def check_new_file(path: Path, text: str) -> list[str]:
     """Return the warnings about a new exchange. Raises DeploymentError with all its mistakes."""
     file = parse_exchange(text, str(path))
     files = read_named_files(path.parent, file, {})
-    mistakes = [*errors_of(file), *mistakes_in_files(file, files), *_of_markets(path, text, file)]
+    mistakes = [*errors_of(file), *mistakes_in_files(file, files), *of_markets(path, text, file)]
     if mistakes:
         raise mistakes_error(text, str(path), mistakes)
     return located(text, str(path), list(warnings_of(file)))
@@ -38,7 +38,8 @@ def check_running_file(path: Path, text: str, files: Mapping[str, bytes]) -> lis
     return located(text, str(path), [*errors_of(file), *warnings_of(file)])
 
 
-def _of_markets(path: Path, text: str, file: ExchangeFile) -> list[Mistake]:
+def of_markets(path: Path, text: str, file: ExchangeFile) -> list[Mistake]:
+    """Return the mistakes in the markets file that a public file names."""
     if file.vault.address:  # Its markets run already, and some may have closed.
         return []
     try:

@@ -84,8 +84,8 @@ class Installation:
         elif proposal.restore:
             from quorumbook.cluster.launch.restored_data import restore_node
 
-            folder = self.machine.progress
-            restore_node(self._backups(), proposal, node, folder, self.person)
+            folder, quorum = self.machine.progress, proposal.quorum
+            restore_node(self._backups(), proposal.restore, node, folder, self.person, quorum)
 
     def fill_database(self, *, has_history: bool, dump_key: bytes = b"") -> None:
         """Let the web processes in, and restore the tables of an exchange that has run."""

@@ -22,6 +22,7 @@ from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request
+from quorumbook.config.sealed_files import read_unsealed
 
 _T = TypeVar("_T")
 FILE: Final = "invitations.txt"
@@ -116,5 +117,5 @@ def parse_invitation(text: str) -> Invitation:
 
 def invitations_in(data: Path) -> dict[str, str]:
     """Return the invitations that the first operator has made, by host or operator."""
-    lines = filter(None, map(str.split, (data / FILE).read_text().splitlines()))
+    lines = filter(None, map(str.split, read_unsealed(data / FILE).decode().splitlines()))
     return {words[0].removesuffix(":"): words[-1] for words in lines}

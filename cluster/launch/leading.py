@@ -18,12 +18,13 @@ from quorumbook.cluster.launch import (
     review,
 )
 from quorumbook.cluster.launch.installing import replicas_of
+from quorumbook.cluster.launch.invitations import invitations_in
 from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
 from quorumbook.cluster.launch.letters import Letters, Progress, saved_progress
 from quorumbook.cluster.launch.messages import Agreement, MachineKeys, Purpose, Stage
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.settings import needs_of
-from quorumbook.cluster.launch.upkeep.delivery import with_newest
+from quorumbook.cluster.launch.upkeep.catching_up import with_newest
 from quorumbook.cluster.launch.vault import GAS_WEI, VaultWork
 from quorumbook.cluster.launch.voting import Voting
 from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, until_done
@@ -53,7 +54,11 @@ def launch(
     ends at `to_index`, if that is given. Raises DeploymentError, OSError.
     """
     with locked(operator.data):
-        return (yield from _Leading(file, operator, replace, anew=anew, to_index=to_index).run())
+        leading = _Leading(file, operator, replace, anew=anew, to_index=to_index)
+        try:
+            return (yield from leading.run())
+        finally:
+            operator_folder.seal_invitations(operator.data)
 
 
 class _Leading:
@@ -73,6 +78,7 @@ class _Leading:
             if host not in (hosts := self._old.agreement.machines):
                 raise RefusedError(f"the exchange has no machine {host}, only {', '.join(hosts)}")
         proposing.bucket_access(file.backups, operator)
+        self._last_seen = self._old
         text, self._files = self._checked_settings(path, text, host)
         self._vault = VaultWork(file, self._person)
         markets = proposing.markets_beside(path, file, self._old)
@@ -92,7 +98,7 @@ class _Leading:
             files = read_named_files(path.parent, self._file, {})
             warnings = checking.check_new_file(path, text)
         else:
-            self._old = old = with_newest(self._old, self._file.backups, self._person)
+            self._old = old = with_newest(self._old, [self._file.backups], self._operator)
             files = read_named_files(path.parent, self._file, old.settings.files_by_path)
             if host or old.applied:
                 current = merged_text(text, old.settings.text), old.settings.files
@@ -154,12 +160,17 @@ class _Leading:
         file = self._letters.invite()
         if progress.is_done:
             again = " To replace the machine once more, add --anew." * bool(self._proposal.replaced)
-            tell(f"This was done before. Only the links in {file} were renewed.{again}")
+            tell(f"This was done before.{again} An operator who was away can still approve:")
+            for name, invitation in invitations_in(self._data).items():
+                if name in self._others:
+                    tell(f"{name}: {invitation}")
             return progress.agreement
         self._person.passphrase()
-        for line in review.describe(self._proposal, self._old) + review.main_terms(self._proposal):
+        described = review.describe(self._proposal, self._last_seen)
+        for line in described + review.main_terms(self._proposal):
             tell(line)
         tell(f"Send each person their line of {file}, over an encrypted channel.")
+        tell("That file is readable only while this command runs: open it in another terminal.")
         if self._proposal.is_new and not progress.agreement.vault and (lack := self._missing_gas()):
             tell(f"The launch needs {lack}. Send it on chain {self._file.vault.chain_id}.")
         for awaited in self._steps():
@@ -195,7 +206,7 @@ class _Leading:
             if self._proposal.is_new:
                 wallets = [progress.agreement.keys[name] for name in self._gas_wallets()]
                 yield from retried("the chain", lambda: self._vault.pay_gas(wallets, self._payer()))
-            voting = Voting(self._operator, progress.agreement, self._name)
+            voting = Voting(self._operator, progress.agreement, is_first=True)
             yield from until_done("the exchange", voting.step)
             progress.is_checked = True
         if "checked" not in progress.signatures:
@@ -224,6 +235,9 @@ class _Leading:
             if not late or (len(valid) >= quorum.size and not needs_all):
                 return {key: found[key] for key in valid}
             yield f"{(' and ' if needs_all else ' or ').join(late)} {what}"
+            if needs_all and purpose == "checked":
+                voting = Voting(self._operator, agreement, is_first=True)
+                yield from retried("the exchange", voting.second_late_limit)
 
     def _list_keys(self) -> None:
         progress = self._progress

@@ -12,11 +12,12 @@ from quorumbook.cluster.backups.store import open_files
 from quorumbook.cluster.launch import invitations, messages
 from quorumbook.cluster.launch.invitations import Invitation
 from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Purpose
+from quorumbook.cluster.launch.operator_folder import PROGRESS, write_secret
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.secret_files import replace
+from quorumbook.config.sealed_files import read_unsealed
 
-_FILE: Final = "launch.json"
 _ANSWER_BYTES_MAX: Final = 1 << 20
 
 
@@ -39,8 +40,8 @@ class Progress(Struct):
 
 def saved_progress(data: Path) -> Progress | None:
     """Return how far the last `launch` in a folder has come."""
-    file = data / _FILE
-    return messages.decode(file.read_bytes(), Progress, file) if file.exists() else None
+    file = data / PROGRESS
+    return messages.decode(read_unsealed(file), Progress, file) if file.exists() else None
 
 
 class Letters:
@@ -78,7 +79,7 @@ class Letters:
     def save(self) -> None:
         """Save the progress, if it has changed."""
         if (content := messages.encode(self._progress)) != self._saved:
-            replace(self._operator.data / _FILE, content)
+            write_secret(self._operator.data, self._operator.data / PROGRESS, content)
             self._saved = content
 
     def write(self) -> None:

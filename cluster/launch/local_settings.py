@@ -20,6 +20,7 @@ from quorumbook.cluster.launch.upkeep.configuring import (
     REPORTER_FILE,
     web_tables_of,
 )
+from quorumbook.cluster.launch.upkeep.isolation import DROP_IN
 from quorumbook.cluster.public_file.exchange_file import read_exchange
 from quorumbook.config.text_files import TextFileError, printable, read_text
 
@@ -87,7 +88,8 @@ def _in_units(machine: Machine, usual: Path) -> _Found:
         if file.name != REPORTER_FILE:
             yield file, sorted(machine.variables(file.name).keys() - set(names))
     for file in sorted(machine.root.glob("etc/systemd/system/quorumbook-*.d/*.conf")):
-        yield file, _WHOLE
+        if file.name != DROP_IN:
+            yield file, _WHOLE
 
 
 def _whole(machine: Machine, usual: Path) -> _Found:

@@ -7,7 +7,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.restore_point import write_point
-from quorumbook.cluster.launch import safes, signed_settings
+from quorumbook.cluster.launch import invitations, safes, signed_settings
 from quorumbook.cluster.launch.installing import replicas_of
 from quorumbook.cluster.launch.key_lists import OLD_KEYS
 from quorumbook.cluster.launch.messages import Agreement, Secrets, encode, public_of
@@ -30,11 +30,13 @@ from quorumbook.config.text_files import read_text
 from quorumbook.node.confirmation import replica_keys
 
 KEY: Final = "operator.key"
+PROGRESS: Final = "launch.json"
+"""How far the last `launch` has come. It contains the secrets of the invitations."""
 _WRITTEN: Final = ("node-*/**/*", "history/address", "roles.toml", replica_keys.FILE)
 _KEPT: Final = (*_WRITTEN, "*.key", "*.toml", "keys/*", "authority/*", "restored.json", AGREEMENT)
 _SECRETS: Final = (
     *("authority/authority.pem", "authority/next.pem", "authority/*.key", "authority/*.json"),
-    *("*backup*.key", "gas.key", "history/address"),
+    *("*backup*.key", "gas.key", "history/address", PROGRESS),
 )
 
 
@@ -46,11 +48,27 @@ def own_files(data: Path) -> Safe:
 
 def seal_secrets(data: Path) -> None:
     """Encrypt the folder's other secrets for the operator's key."""
-    if not _has_key_inside(data):
-        return
-    public = read_key(_key_file(data)).verify_key
-    for file in [file for pattern in _SECRETS for file in data.glob(pattern)]:
-        replace(file, seal(read_unsealed(file), public))
+    files = [file for pattern in _SECRETS for file in data.glob(pattern)]
+    if (data / backup_key.CHANGED_MARK).exists():  # It has yet to be copied to the servers.
+        files = [file for file in files if file != data / backup_key.FILE]
+    _seal(data, files)
+
+
+def seal_invitations(data: Path) -> None:
+    """Encrypt the invitations, which the operator must be able to read while `launch` runs."""
+    _seal(data, list(data.glob(invitations.FILE)))
+
+
+def _seal(data: Path, files: list[Path]) -> None:
+    for file in files if _has_key_inside(data) else ():
+        write_secret(data, file, read_unsealed(file))
+
+
+def write_secret(data: Path, file: Path, content: bytes) -> None:
+    """Write a file in the folder. It is encrypted if the operator's key is kept there too."""
+    if _has_key_inside(data):
+        content = seal(content, read_key(_key_file(data)).verify_key)
+    replace(file, content)
 
 
 def _has_key_inside(data: Path) -> bool:
@@ -134,4 +152,11 @@ def write_operator_safe(data: Path, person: Person) -> Path:
     if advice := missing_prefix(own.file.backups, own):
         person.warn(advice)
     # A restore on a new machine finds the current key without `--as`.
-    return safes.write_safe(name, {**own.files, KEY: _key_file(data).read_bytes()}, person)
+    file = safes.write_safe(name, {**own.files, KEY: _key_file(data).read_bytes()}, person)
+    if (mark := data / backup_key.CHANGED_MARK).exists():
+        mark.unlink()
+        person.warn(
+            f"the new {data / backup_key.FILE} is not encrypted yet, so that you can copy it to "
+            "the servers. When they have it, run `quorumbook safe write` again"
+        )
+    return file

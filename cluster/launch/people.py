@@ -36,3 +36,5 @@ class Operator:
     person: Person
     heard: Callable[[str], str]
     """Gets the right fingerprint, and returns the one that the administrators have read out."""
+    allows_older_settings: bool = False
+    """Whether to go on although newer settings, which cannot be verified, may have been applied."""

@@ -165,13 +165,18 @@ def _check_replaceable(data: Path, host: str) -> None:
         raise RefusedError("no node leads. If most nodes are lost, restore with --safe")
 
 
+def ask_for_bucket_key(address: str, operator: Operator) -> None:
+    """Let a person at a terminal type the bucket's key, unless the variables have it."""
+    if is_address(address) and not any(map(operator.person.environment.get, (*KEYS, MACHINE_ROLE))):
+        for name, meaning in _BUCKET_QUESTIONS.items():
+            operator.person.ask_for(name, meaning)
+
+
 def bucket_access(address: str, operator: Operator) -> Secrets:
     """Return what lets this shell reach the bucket. Raises DeploymentError."""
     if not is_address(address):
         return Secrets()
-    if not any(map(operator.person.environment.get, (*KEYS, MACHINE_ROLE))):
-        for name, meaning in _BUCKET_QUESTIONS.items():
-            operator.person.ask_for(name, meaning)
+    ask_for_bucket_key(address, operator)
     if operator.person.environment.get("AWS_SESSION_TOKEN"):
         raise RefusedError("backups need a key of the bucket that does not expire, not a session's")
     settings = S3Settings(address, operator.person.environment)

@@ -12,7 +12,7 @@ from quorumbook.cluster.backups.backup_key import parse_key
 from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
 from quorumbook.cluster.backups.restore_point import RestorePoint, write_point
 from quorumbook.cluster.backups.store import Store, open_files
-from quorumbook.cluster.launch.messages import Proposal
+from quorumbook.cluster.launch.messages import Restore
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.settings import scratch_in
 from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError
@@ -65,8 +65,8 @@ def _quorum_in(state: PastState) -> Quorum:
     return Quorum(max(LEAST, state.operator_quorum), revoked)
 
 
-def _require_quorum(proposal: Proposal, state: PastState) -> None:
-    if not proposal.quorum.covers(voted := _quorum_in(state)):
+def _require_quorum(quorum: Quorum, state: PastState) -> None:
+    if not quorum.covers(voted := _quorum_in(state)):
         raise FixedTextError(
             f"the backups show that {voted.size} operators with valid keys must agree, and this "
             "restore demands less. Tell all operators"
@@ -74,16 +74,19 @@ def _require_quorum(proposal: Proposal, state: PastState) -> None:
 
 
 def restore_node(
-    store: Store, proposal: Proposal, node: Path, folder: Path, person: Person
+    store: Store,
+    restore: Restore,
+    node: Path,
+    folder: Path,
+    person: Person,
+    quorum: Quorum | None = None,
 ) -> None:
-    """Give a new node's folder the approved state. Raises DeploymentError."""
-    restore = proposal.restore
-    assert restore is not None
+    """Give a new node's folder the state that `quorum` has approved. Raises DeploymentError."""
     point = restore.point
     with scratch_in(folder, "backups") as scratch:
         state = _replay(store, restore.replicas, scratch, person, None).state
         # From the end of the log, so that going back to an earlier index cannot undo a vote.
-        _require_quorum(proposal, state)
+        _require_quorum(quorum or Quorum(), state)
         if restore.to_index is not None:
             del state  # Two states may not fit into memory.
             state = _replay(store, restore.replicas, scratch, person, restore.to_index).state

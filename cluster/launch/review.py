@@ -92,6 +92,13 @@ def _check_applied(proposal: Proposal, old: Safe) -> None:
             applied.verify(old.file, old.cluster_id, old.quorum, 0)
         except DeploymentError as error:
             raise RefusedError(f"{error}. If it is in use, first run `quorumbook apply`") from None
+    elif applied and old.applied:
+        # Machines and safes store this copy, and others must be able to verify it there.
+        needed = min(old.quorum.size, len(old.signers_of(old.applied)))
+        if len(old.signers_of(applied)) < needed:
+            raise RefusedError(
+                "the proposal lacks signatures of the last applied change. Lead this step yourself"
+            )
     if applied and with_settings(proposal.file, applied.settings.file) != proposal.file:
         raise RefusedError("the proposed file has other settings than were applied")
 
@@ -259,6 +266,7 @@ def main_terms(proposal: Proposal) -> list[str]:
         lines.append(f"{quorum.size} of these operators must agree: {', '.join(valid)}.")
         if revoked := [name for name in operators if name not in valid]:
             lines.append(f"REVOKED PERMANENTLY: {', '.join(revoked)}. Sign only if you know that.")
+        lines += _age_of_settings(proposal)
     if proposal.file.vault.deposits == "fast":
         lines.append(f"Deposits are fast: {RISK}.")
     if proposal.restore and proposal.restore.to_index is not None:
@@ -275,6 +283,16 @@ def main_terms(proposal: Proposal) -> list[str]:
             f"Challenge windows stand still until {until}.",
         ]
     return lines
+
+
+def _age_of_settings(proposal: Proposal) -> list[str]:
+    version = version_of(proposal.applied)
+    return [
+        f"The settings are version {version}, proposed with `apply` on {at_text(version)}."
+        if version
+        else "The settings have no change from `apply`.",
+        "Sign only if no operator knows of a later change, because it would be undone.",
+    ]
 
 
 def _markets(proposal: Proposal) -> list[str]:

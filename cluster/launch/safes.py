@@ -71,6 +71,10 @@ class Safe:
         """The exchange's id. A restore keeps it."""
         return self.agreement.proposal.cluster_id
 
+    def signers_of(self, signed: SignedSettings) -> list[str]:
+        """Return which of today's operators have signed a change. Raises DeploymentError."""
+        return signed.signers(self.file, self.cluster_id, self.quorum)
+
     def with_applied(self, signed: SignedSettings | None) -> "Safe":
         """Return a copy that has a later change."""
         if signed is None:

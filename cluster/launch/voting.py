@@ -9,6 +9,7 @@ from typing import Final
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.record_types.key_records import KeyRecord
 from quorumbook.cluster.launch.key_lists import OLD_KEYS
+from quorumbook.cluster.launch.limit_votes import late_limit_vote
 from quorumbook.cluster.launch.messages import Agreement
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.settings import limits_of
@@ -26,6 +27,7 @@ from quorumbook.node.domain.withdrawal_terms import DEFAULT_MINIMUM, DEFAULT_PER
 
 _REPEAT_SECONDS: Final = 60.0
 """A vote can end or be dropped, so it is sent again."""
+_FRESH_VOTE_SECONDS: Final = 600.0
 _WITHDRAWAL_TERMS: Final = (DEFAULT_MINIMUM, 0, DEFAULT_PER_DAY)
 _Commands = dict[str, Callable[[], Awaitable[object]]]
 
@@ -39,16 +41,12 @@ def active_keys(data: Path) -> dict[str, Role]:
 class Voting:
     """One operator's votes. Each follows from the agreement, and none from another's vote."""
 
-    def __init__(self, operator: Operator, agreement: Agreement, name: str) -> None:
-        self._data, self._person = operator.data, operator.person
-        self._is_first = name == agreement.proposal.first_operator
+    def __init__(self, operator: Operator, agreement: Agreement, *, is_first: bool) -> None:
+        self._data, self._person, self._is_first = operator.data, operator.person, is_first
         self._agreement, self._proposal = agreement, agreement.proposal
         self._file = self._proposal.file
         self._sent_at: dict[str, float] = {}
-        # No query shows this limit, which the first operator could set before protection began.
-        # So two others set it again. A third vote would only wait in the list of votes.
-        others = [one for one in self._file.operators if one != self._proposal.first_operator]
-        self._sets_late_limit = name in others[:LEAST]
+        self._late_vote_at = 0.0
         grants = read_grants(self._data).values()
         self._roles = {bytes.fromhex(one.public_key): Role[one.role.upper()] for one in grants}
         if self._proposal.is_new:
@@ -107,10 +105,34 @@ class Voting:
             await self._send({"protect": partial(client.admin.protect, LEAST)})
         elif protection.complete and not signing.required:
             await self._send({"sign": client.admin.require_signatures})
-        if signing.required and self._sets_late_limit:
-            amount = self._file.late_limit * 10**6
-            await self._send({"late limit": partial(client.admin.set_late_limit, amount)})
-        return "" if signing.required else "a second operator's votes to protect the exchange"
+        if not signing.required:
+            return "a second operator's votes to protect the exchange"
+        if self._is_first or await self._is_late_limit_set(client):
+            return ""
+        return "a second vote on the late limit, which the first operator's `launch` casts"
+
+    async def _is_late_limit_set(self, client: Client) -> bool:
+        """Vote for the late limit, and return whether that vote has been executed.
+
+        No query shows this limit, and the first operator could set it before protection began. So
+        each other operator sets it again. A vote that is gone long before it expires was executed.
+        """
+        vote = late_limit_vote(self._file)
+        is_waiting = bool(await vote.voters(client))
+        age = time.time() - self._late_vote_at  # This clock also runs while a laptop sleeps.
+        if not is_waiting and age < _FRESH_VOTE_SECONDS:
+            return True
+        if age < _REPEAT_SECONDS:
+            return False
+        sent_at, is_executed = time.time(), await vote.cast(client)
+        self._late_vote_at = sent_at
+        return is_executed
+
+    def second_late_limit(self) -> None:
+        """As the first operator, complete another operator's vote for the agreed late limit."""
+        vote, own = late_limit_vote(self._file), self._file.operators[self._proposal.first_operator]
+        if read(self._data, vote.voters) - {own}:
+            trade(self._data, vote.cast)
 
     async def _differences(self, client: Client, known: Mapping[bytes, KeyRecord]) -> list[str]:
         """Return what the first operator has done beyond the agreement, while nobody had a vote."""

@@ -1,308 +1,40 @@
 """The pages on launch, upgrade and lost machines, block by block, under real systemd."""
 
-import json
-import re
-import shutil
-import time
-from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, Final
 
 import pytest
 
-from quorumbook.cluster.machines.roles import read_roles
-from quorumbook.contracts import deploy, toolchain
-from quorumbook.contracts.devchain.accounts import development_keys
-from tests.support.arbitrum.chain import Arbitrum, Safe, running_arbitrum
-from tests.support.arbitrum.provider import ArbitrumProvider
-from tests.support.history.postgresql_server import find_programs
-from tests.support.monitoring.alert_stack import Notice, receiving_alerts
-from tests.support.namespaces.guide import WAIT_SECONDS, await_targets, blocks_of
+from tests.support.monitoring.alert_stack import Notice
+from tests.support.namespaces.guide import await_targets
 from tests.support.namespaces.hosts import (
     DATABASE,
     JOBS,
-    OPERATORS,
-    PROGRAMS,
-    PROXY,
-    S3,
-    SECOND_WEB,
     SERVER,
-    URL,
-    WEB,
-    prepare_outside,
 )
-from tests.support.namespaces.network import isolated_network
-from tests.support.namespaces.team import NAMES, Team
-from tests.support.paths import ROOT
-from tests.support.releases import commit_release
-from tests.support.s3_server import running_s3
-from tests.support.settlement.development_chain import need_anvil
+from tests.support.namespaces.launching import (
+    ANA,
+    FILE,
+    LARGE_HOSTS,
+    admit_traders,
+    await_settled,
+    block_a_country,
+    describe,
+    launch,
+    lose_all_machines,
+    make_api_keys,
+    renew_certificates,
+    replace,
+    restore,
+    resume,
+    running_world,
+    standing,
+    trade,
+    upgrade,
+    wait,
+    withdraw,
+)
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
-
-PAGE: Final = (ROOT / "docs/exchange/real-money-launch.md").read_text()
-FILE, MARKETS = re.findall(r"```(?:toml|csv)\n(.*?)```", PAGE, re.DOTALL)
-KEY, CHECK, LAUNCH, JOIN, APPROVE, IMPORT = blocks_of("real-money-launch.md")
-PROPOSE, SIGN = blocks_of("changing-settings.md")
-(RENEW,) = blocks_of("certificates.md")
-LARGE_HOSTS, BLOCKING = (
-    re.findall(r"(?s)```toml\n(.*?)```", (ROOT / "docs/exchange" / page).read_text())[0]
-    for page in ("larger-exchange.md", "changing-settings.md")
-)
-RESTORE, JOIN_AGAIN, APPROVE_RESTORE, RESUME, REPLACE = blocks_of("../on-call/lost-machines.md")
-(ORDER,) = (one for one in blocks_of("deployment.md") if "/v1/orders" in one)
-ANA, BEN, CLEO = OPERATORS
-SERVERS: Final = (11, 12, 13, 14, 15, WEB, SECOND_WEB, PROXY, DATABASE)
-WALLETS: Final = dict(zip(("alice", "bob"), development_keys()[1:3], strict=True))
-OWNERS: Final = {name: deploy.local_account(key).address for name, key in WALLETS.items()}
-ORDERS: Final = {
-    "alice": ORDER,
-    "bob": ORDER.replace("alice", "bob").replace('"yes"', '"no"').replace("0.62", "0.38"),
-}
-DEPOSIT: Final = 10_000_000_001
-
-
-@dataclass
-class World:
-    """The people, and what outlives their machines."""
-
-    team: Team
-    chain: Arbitrum
-    bucket: dict[str, str]
-    servers: tuple[int, ...]
-    webhooks: dict[str, str]
-    notices: list[Notice]
-    file: str = FILE
-    vault: str = ""
-
-    def ask(self, command: str) -> Any:
-        """Return the result of one of Ben's commands."""
-        return json.loads(self.team.type(BEN, f"quorumbook {command} --json"))
-
-    def lead(self, number: int, command: str) -> None:
-        """Let an operator begin `launch`."""
-        self.team.export(number, self.bucket)
-        (self.team.home(number) / "exchange.toml").write_text(self.file)
-        self.team.begin(number, self.team.with_safe(number, command))
-
-    def nodes_keys(self) -> set[str]:
-        """Return the replicas' and stoppers' keys that count."""
-        keys = self.ask("keys roles")
-        return {
-            one["public_key"]
-            for one in keys
-            if one["role"] in {"replica", "stopper"} and not one["revoked"]
-        }
-
-    def accounts(self) -> list[Any]:
-        """Return the traders' cash and positions."""
-        return [self.ask(f"account show {owner}") for owner in OWNERS.values()]
-
-
-@contextmanager
-def running_world(folder: Path, servers: tuple[int, ...] = SERVERS) -> Iterator[World]:
-    """Run the network, the bucket, and the chain with three providers."""
-    if lack := toolchain.missing() or ("" if find_programs() else "PostgreSQL is not installed"):
-        pytest.skip(lack)
-    need_anvil()  # Both come from npm, which the network below cannot reach.
-    toolchain.install(ROOT / "tests/support/arbitrum")
-    with (
-        isolated_network(folder / "machines", S3, (*PROGRAMS, "git", "make")) as network,
-        running_s3(folder / "s3", host=S3) as s3,
-        # With faster blocks, anvil forgets the state of old ones before the test ends.
-        running_arbitrum(block_ms=2_500) as chain,
-        ExitStack() as ending,
-    ):
-        urls = [ending.enter_context(ArbitrumProvider(chain.url).running(S3)).url for _ in range(3)]
-        prepare_outside(folder / "outside")
-        network.names["trade.example"] = f"10.0.0.{SERVER if SERVER in servers else PROXY}"
-        notices: list[Notice] = []
-        port = ending.enter_context(receiving_alerts(notices, S3))
-        names = ("pager", "chat", "heartbeat")
-        webhooks = {f"ALERT_{name.upper()}": f"http://{S3}:{port}/{name}" for name in names}
-        team = Team(network, folder / "outside", " ".join(urls))
-        yield World(team, chain, s3.environment, servers, webhooks, notices)
-
-
-def wait(is_reached: Callable[[], object]) -> None:
-    """Ask seldom, because each question starts a program."""
-    end = time.monotonic() + WAIT_SECONDS
-    while not is_reached():
-        assert time.monotonic() < end
-        time.sleep(5)
-
-
-def describe(world: World) -> None:
-    """Do steps 1 and 2."""
-    team, safe = world.team, Safe(world.chain, development_keys()[4:6]).address
-    release = commit_release(team.outside / "source", "1")
-    world.file = re.sub("GUARDIAN|FEE_OWNER", safe, world.file).replace("RELEASE", release)
-    for number in (*OPERATORS, *world.servers):
-        team.add(number)
-    team.export(world.servers[-1], world.webhooks)
-    for number, name in NAMES.items():
-        key = re.findall("[0-9a-f]{64}", team.type(number, KEY))[0]
-        world.file = world.file.replace(f"KEY_OF_{name.upper()}", key)
-    (team.home(ANA) / "exchange.toml").write_text(world.file)
-    assert "warning" not in team.type(ANA, CHECK)
-
-
-def launch(world: World) -> None:
-    """Do step 3. The first operator's command is killed once."""
-    team = world.team
-    world.lead(ANA, LAUNCH)
-    amount, payer = team.read(ANA, r"needs (\S+) ETH at (\w+)").groups()
-    world.chain.ask("anvil_setBalance", payer, hex(world.chain.web3.to_wei(amount, "ether")))
-    for number in (*world.servers, BEN, CLEO):
-        team.accept(ANA, number, APPROVE if number in OPERATORS else JOIN)
-    team.call(OPERATORS, world.servers)
-    team.read(ANA, "to install")
-    team.kill(ANA)
-    world.lead(ANA, LAUNCH)
-    team.finish()
-    world.vault = team.read(BEN, r"vault: (\w+)")[1]
-    assert "kind: real" in team.type(CLEO, "quorumbook status")
-
-
-def admit_traders(world: World) -> None:
-    """List the page's market, and give two wallets money."""
-    team = world.team
-    for owner in OWNERS.values():
-        world.chain.deposit(world.vault, owner, DEPOSIT)
-    (team.home(ANA) / "markets.csv").write_text(MARKETS)
-    team.type(ANA, IMPORT)
-    wait(lambda: world.ask(f"account show {OWNERS['bob']}")["account"])
-
-
-def make_api_keys(world: World) -> None:
-    """Let both wallets approve the web processes, and log in."""
-    team = world.team
-    broker = read_roles(team.home(BEN) / "exchange").public("web")
-    for name, key in WALLETS.items():
-        team.type(BEN, f"umask 077; echo {key.hex()} >/media/safe/{name}.key")
-        world.ask(f"keys approve {broker} --wallet /media/safe/{name}.key --spend 10000")
-        example = f"python {ROOT}/docs/examples/api_key.py {URL} /media/safe/{name}.key"
-        api_key = team.type(BEN, f"SSL_CERT_FILE=/media/authority.pem {example}")
-        (team.outside / f"{name}.api-key").write_text(api_key)
-
-
-def trade(world: World) -> None:
-    """Let both traders buy ten shares, through the proxy."""
-    start = "cd /media; export CURL_CA_BUNDLE=authority.pem\n"
-    world.team.type(BEN, f"{start}until curl -fs {URL}/readyz; do sleep 1; done")
-    for order in ORDERS.values():
-        assert json.loads(world.team.type(BEN, start + order))["status"] == "accepted"
-
-
-def shares_of(world: World) -> list[int]:
-    """Return Alice's YES and Bob's NO."""
-    alice, bob = (one["positions"][0] for one in world.accounts())
-    return [alice["yes_free"], bob["no_free"]]
-
-
-def upgrade(world: World) -> None:
-    """Upgrade all machines at once, while the traders go on."""
-    team, (sign, command) = world.team, blocks_of("upgrades.md")[:2]
-    commit_release(team.outside / "source", "2")
-    for number in (ANA, BEN):
-        team.type(number, "rm -rf source; cp -r /media/source .; cp /media/safe/*.release . || :")
-        team.type(number, f"{sign}cp next.release /media/safe")
-    before = shares_of(world)
-    loop = "".join(f"{order}echo\n" for order in ORDERS.values())
-    team.type(
-        CLEO,
-        "set +e; cd /media; export CURL_CA_BUNDLE=authority.pem\n"
-        f"(until [ -e ~/enough ]; do\n{loop}echo pair; sleep 3; done; rm ~/enough) &>~/orders &",
-    )
-    for number in SERVERS:
-        shutil.copy(team.outside / "safe/next.release", team.home(number))
-        team.begin(number, command)
-    team.finish()
-    orders = team.type(CLEO, "touch enough; while [ -e enough ]; do sleep 1; done; cat orders")
-    pairs = orders.splitlines().count("pair")
-    unanswered = 2 * pairs - orders.count('"accepted"')  # curl repeats no order.
-    assert unanswered < pairs / 5, orders
-    for shares, of_one in zip(shares_of(world), before, strict=True):
-        assert pairs - unanswered <= shares // of_one - 1 <= pairs
-    for number in SERVERS:
-        assert team.type(number, "cat /opt/quorumbook/VERSION") == "2"
-    as_root = f"cd ~operator; . ./.profile; {command.strip()} --data /var/lib/operator/exchange"
-    team.machines[BEN].run(as_root)
-    for number in (BEN, 11):
-        team.begin(number, "quorumbook safe write")
-    team.finish()
-
-
-def await_settled(world: World) -> None:
-    """Wait until the vault has all trades, and compare every balance with it."""
-
-    def is_settled() -> bool:
-        vault = world.ask("settlement status")["vault"]
-        return bool(vault["sequence"] == vault["final"] > 0 and not vault["lanes"] + vault["gas"])
-
-    wait(is_settled)
-    settler = "/var/lib/quorumbook/settler-3/settler.toml"
-    world.team.type(13, f"quorumbook settlement reconcile --config {settler}")
-
-
-def lose_all_machines(world: World) -> None:
-    """Only the safes, the bucket and the chain are left. Ana is away from now on."""
-    team = world.team
-    for number in (*SERVERS, *OPERATORS):
-        team.machines.pop(number).lose_power()
-    for number in (BEN, CLEO, *SERVERS):
-        team.add(number)
-
-
-def restore(world: World) -> None:
-    """Restore the exchange. Another operator leads than at the launch."""
-    team = world.team
-    team.type(BEN, team.with_safe(BEN, "quorumbook safe open SAFE opened"))
-    world.file = team.type(BEN, "cat opened/exchange.toml")
-    world.lead(BEN, RESTORE)
-    for number in (*SERVERS, CLEO):
-        team.accept(BEN, number, APPROVE_RESTORE if number == CLEO else JOIN_AGAIN)
-    team.call((BEN, CLEO), SERVERS)
-    team.finish()
-
-
-def resume(world: World) -> None:
-    """End the halt. No vote works without the chain."""
-    with pytest.raises(AssertionError, match="exit code 3") as vote:
-        world.team.type(BEN, RESUME)
-    joining = re.findall(r"quorumbook votes join \w+", str(vote.value))[0]
-    for command in (RESUME, f"{joining} --yes"):
-        with pytest.raises(AssertionError, match="compared with its vault"):
-            world.team.type(CLEO, f"unset QUORUMBOOK_RPC; {command}")
-    assert "has every batch of the vault" in world.team.type(CLEO, RESUME)
-
-
-def replace(world: World, number: int) -> None:
-    """Lose one machine, and replace it."""
-    team = world.team
-    team.machines.pop(number).lose_power()
-    team.add(number)
-    world.lead(BEN, REPLACE.replace("10.0.0.13", f"10.0.0.{number}"))
-    team.accept(BEN, number, JOIN_AGAIN)
-    team.accept(BEN, CLEO, APPROVE)
-    team.call((BEN, CLEO), [number])
-    team.finish()
-
-
-def withdraw(world: World) -> None:
-    """Pay a part of Alice's cash to her wallet."""
-    wallet, balance = "--wallet /media/safe/alice.key", world.chain.usdc.functions.balanceOf
-    world.ask(f"keys register alice {wallet} --rights withdraw")
-    before = world.ask("settlement status")["vault"]["sequence"]
-    world.ask("account withdraw alice 1234.567891")
-    wait(lambda: world.ask("settlement status")["vault"]["final"] > before)
-    await_settled(world)
-    world.chain.skip_delay(OWNERS["alice"])
-    world.ask(f"settlement claim {OWNERS['alice']} {wallet} --vault {world.vault}")
-    assert balance(OWNERS["alice"]).call() == 1_234_567_891
-    assert balance(world.vault).call() == 2 * DEPOSIT - 1_234_567_891
 
 
 def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_path: Path) -> None:
@@ -331,32 +63,6 @@ def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_pa
         world.team.type(DATABASE, "systemctl start quorumbook-backup-trial")
         jobs = {**JOBS, "quorumbook": 5, "quorumbook-settler": 5, "quorumbook-backup": 3}
         await_targets(world.team.machines[DATABASE], jobs | {"quorumbook-machine": 9})
-
-
-def standing(world: World, country: str) -> object:
-    """Return whether a visitor may trade, if the CDN names that country."""
-    ask = f"curl -fsS --cacert /media/authority.pem -H 'CF-IPCountry: {country}' {URL}/v1/access"
-    answer = json.loads(world.team.type(BEN, f"until {ask}; do sleep 1; done"))
-    return next(iter(answer.values()))
-
-
-def block_a_country(world: World) -> None:
-    """Let Ana and Cleo change the file. Ben does not hear of it."""
-    team = world.team
-    (team.home(ANA) / "exchange.toml").write_text(f"{world.file}\n{BLOCKING}")
-    with pytest.raises(AssertionError, match="exit code 3"):
-        team.type(ANA, f"echo y | {PROPOSE}")
-    team.export(CLEO, world.bucket)
-    assert "all machines use" in team.type(CLEO, f"echo y | {SIGN}")
-
-
-def renew_certificates(world: World) -> None:
-    """Renew them early. Otherwise each machine would do that by itself in ten months."""
-    for number in (11, 12, 13):
-        ask = f"curl -fsS http://10.0.0.{number}:74{number - 10}2/status"
-        world.team.type(number, RENEW)
-        ends = json.loads(world.team.type(number, ask))["certificates"]
-        assert min(ends.values()) > time.time() + 700 * 86_400
 
 
 def test_small_exchange_outlives_its_web_machine_and_its_first_operator(tmp_path: Path) -> None:

@@ -7,6 +7,8 @@ import sysconfig
 from collections.abc import Mapping
 from pathlib import Path
 
+import pytest
+
 from quorumbook.cluster.releases.installing import hash_of, pack
 from tests.support.paths import ROOT
 
@@ -31,6 +33,29 @@ def commit_release(checkout: Path, version: str, files: Mapping[str, str] | None
     for name, text in {"Makefile": _MAKEFILE, "VERSION": version, **(files or {})}.items():
         (checkout / name).parent.mkdir(exist_ok=True)
         (checkout / name).write_text(text)
+    return _commit(checkout, version)
+
+
+def unpack_released(commit: str, folder: Path, *paths: str) -> None:
+    """Write the sources of an earlier commit. Skip the test if they cannot run here."""
+    pytest.importorskip("coincurve")
+    words = ["git", "-C", str(ROOT), "archive", commit, *paths]
+    packed = subprocess.run(words, capture_output=True, check=False)
+    if packed.returncode:
+        pytest.skip(f"this checkout lacks the commit {commit}")
+    folder.mkdir(exist_ok=True)
+    subprocess.run(["tar", "-xC", folder], input=packed.stdout, check=True)
+
+
+def commit_released(checkout: Path, commit: str) -> str:
+    """Make a release that runs the code of an earlier commit, uncompiled; return its hash."""
+    unpack_released(commit, checkout, ":!tests", ":!docs")
+    places = f"\tprintf '%s\\n' $(CURDIR) {sysconfig.get_path('purelib')} >{_SITE}/shared.pth\n"
+    (checkout / "Makefile").write_text(_MAKEFILE + places)
+    return _commit(checkout, "released")
+
+
+def _commit(checkout: Path, version: str) -> str:
     git = ["git", "-C", str(checkout), "-c", "user.name=Test", "-c", "user.email=test@example.org"]
     for words in ("init", "add --all", f"commit --no-gpg-sign -m {version}", f"tag {version}"):
         subprocess.run([*git, *words.split()], check=True, capture_output=True)

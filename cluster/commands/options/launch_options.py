@@ -34,6 +34,12 @@ safe_option: Final = click.option(
 fingerprint_option: Final = click.option(
     "--fingerprint", help="What the administrators have read out. Default: ask for it."
 )
+older_settings_option: Final = click.option(
+    "--allow-older-settings",
+    is_flag=True,
+    help="Go on if the bucket cannot be searched for applied settings, or has newer ones that too "
+    "few have signed. That may undo a change.",
+)
 
 
 def ask_invitation() -> str:
@@ -80,13 +86,16 @@ def mistakes_listed() -> Iterator[None]:
             raise DeploymentError(f"the file has {len(error.lines)} mistakes") from None
 
 
-def operator_here(data: Path, safe: Path | None, fingerprint: str | None) -> Operator:
+def operator_here(
+    data: Path, safe: Path | None, fingerprint: str | None, *, allows_older: bool = False
+) -> Operator:
     """Return the operator at this terminal."""
 
     def ask(_: str) -> str:
         return ask_text("To sign all of the above, type their fingerprint:", "add --fingerprint")
 
-    return Operator(data, person_here(safe), ask if fingerprint is None else lambda _: fingerprint)
+    heard = ask if fingerprint is None else lambda _: fingerprint
+    return Operator(data, person_here(safe), heard, allows_older)
 
 
 def follow(procedure: "Waits[Agreement]") -> "Agreement":

@@ -5,5 +5,6 @@
    settings of the programs there (`configuring`).
 3. Each machine reports its disks and the result, and passes the file on (`reporter`).
 
+Operators find the changes that they have missed with `catching_up`.
 The database's machine also copies the history into the bucket (`dumps`).
 """

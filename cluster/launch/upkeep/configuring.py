@@ -18,6 +18,7 @@ from quorumbook.cluster.launch.kept_secrets import read_kept, write_kept
 from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
 from quorumbook.cluster.launch.signed_settings import SignedSettings, parse_signed
 from quorumbook.cluster.launch.upkeep.dumps import PERIOD_SECONDS
+from quorumbook.cluster.launch.upkeep.isolation import hide_nodes
 from quorumbook.cluster.launch.upkeep.reporter import DUMPED, SETTINGS, STATUS
 from quorumbook.cluster.machines.generated import job_entry
 from quorumbook.cluster.machines.units import DUMP, REPORTER, SYNC, unit_name
@@ -37,7 +38,7 @@ REPORTER_FILE: Final = f"{REPORTER.name}.env"
 _ALONE: Final = b'ARGS="--cluster.listen-address= --web.listen-address=127.0.0.1:9093"'
 """By default, Alertmanager needs a private address to start, and lets anybody silence alerts."""
 _FILES: Final = "files"
-_WEB_HEAD: Final = "# Change [access], [site] and [rates] with `quorumbook apply`, not here.\n"
+_WEB_HEAD: Final = "# Change [access], [site], [rates] and links with `quorumbook apply`.\n"
 
 
 def upkeep_units(machine: Machine, file: ExchangeFile) -> list[str]:
@@ -49,6 +50,7 @@ def upkeep_units(machine: Machine, file: ExchangeFile) -> list[str]:
 def set_up(machine: Machine, file: ExchangeFile) -> None:
     """Write what these units need, and let Prometheus read every machine's reporter."""
     port = REPORTER.port_of(file.base_port)
+    hide_nodes(machine)
     _make_public_folder(machine.reported)
     (machine.reported / STATUS).unlink(missing_ok=True)
     address = Endpoint(machine.host, port)

@@ -7,20 +7,17 @@ BACKUPS/settings/CLUSTER/applied/VERSION.json    each change that a quorum has s
 """
 
 import re
+import time
 from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
 from functools import partial
 from typing import Final, NamedTuple
 
 import msgspec
 
-from quorumbook.cluster.backups.files import MissingFileError, is_address
-from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE
+from quorumbook.cluster.backups.files import MissingFileError
 from quorumbook.cluster.backups.store import open_files
-from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.quoting import shortened
-from quorumbook.cluster.launch.safes import Safe
 from quorumbook.cluster.launch.signed_settings import (
     BYTES_MAX,
     SignedSettings,
@@ -28,21 +25,16 @@ from quorumbook.cluster.launch.signed_settings import (
     version_of,
 )
 from quorumbook.cluster.launch.upkeep.reporter import SETTINGS, STATUS, Status
-from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.machines.units import REPORTER
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.releases.quorum import Quorum
 from quorumbook.config.outgoing.blocking import fetch_internal
 
-SIGN_AGAIN: Final = (
-    "too few of today's operators have signed the newest settings, perhaps because a key was "
-    "revoked since. First read and sign them with `quorumbook apply`, or delete them from "
-    "the bucket. After a loss, `quorumbook safe open` gives you the folder for that command"
-)
 _STATUS_SECONDS: Final = 5.0
 _DOWNLOAD_SECONDS: Final = 30.0
-_NEWEST_TRIED: Final = 10
+_HOUR_NS: Final = 3_600 * 10**9
+_REFUSALS_SHOWN: Final = 5
 
 
 class Offer(NamedTuple):
@@ -52,6 +44,11 @@ class Offer(NamedTuple):
     source: str
     download: Callable[[], bytes]
 
+    @property
+    def is_from_the_future(self) -> bool:
+        """Whether no valid change can have this version, so that it needs no download."""
+        return self.version > time.time_ns() + _HOUR_NS
+
 
 class SettingsBucket:
     """Methods raise DeploymentError or OSError."""
@@ -60,13 +57,12 @@ class SettingsBucket:
         self._files, self._folder = open_files(backups, variables), f"settings/{cluster_id}"
 
     def offers(self) -> list[Offer]:
-        """Return the newest changes, without downloading them."""
-        found = [
+        """Return all changes without downloading them. Any number of the newest may be junk."""
+        return [
             Offer(int(named[1]), f"{one.name} in the bucket", partial(self._read, one.name))
             for one in self._files.below(f"{self._folder}/applied")
             if (named := re.search(r"/applied/([0-9]{19})\.json$", one.name))
         ]
-        return found[-_NEWEST_TRIED:]
 
     def proposed(self) -> SignedSettings | None:
         """Return the last proposal, not yet verified."""
@@ -87,7 +83,7 @@ class SettingsBucket:
         content = b""
         for part in self._files.parts(name):
             if len(content := content + part) > BYTES_MAX:
-                raise DeploymentError(f"{name} is too large for signed settings")
+                return b""  # It is refused as damaged, and does not count as a failing bucket.
         return content
 
 
@@ -126,6 +122,9 @@ def newest_of(
     for offer in sorted(offers, key=lambda one: -one.version):
         if offer.version <= version:
             break
+        if offer.is_from_the_future:
+            refusals.append(f"refused from {offer.source}: its version is in the future")
+            continue
         try:
             signed = parse_signed(offer.download())
             signed.verify(file, cluster_id, quorum, version)
@@ -133,45 +132,6 @@ def newest_of(
             refusals.append(shortened(f"refused from {offer.source}: {reason_of(error)}"))
         else:  # It may be older than its source claims, so the others still count.
             newest, version = signed, version_of(signed)
+    if (more := len(refusals) - _REFUSALS_SHOWN) > 0:
+        refusals[-more:] = [f"refused from {more:,} more files"]
     return newest, refusals
-
-
-def catch_up(own: Safe, backups: str, person: Person) -> tuple[Safe, SignedSettings | None]:
-    """Return an operator's files with the changes that others have applied since.
-
-    Also return a still newer change that some of today's operators have signed, but too few. It may
-    be in use, if a key was revoked or the quorum was raised after it.
-    """
-    stored = []
-    if not is_address(backups) or any(map(person.environment.get, (*KEYS, MACHINE_ROLE))):
-        stored = SettingsBucket(backups, own.cluster_id, person.environment).offers()
-    elif person.safe:
-        person.warn(
-            "without the bucket's key, you cannot see whether applied settings are left out"
-        )
-    # In a restore, the old addresses may belong to strangers.
-    offers = stored + ([] if person.safe else machines_offers(own.file, ""))
-    known = version_of(own.applied)
-    newest, refusals = newest_of(offers, own.file, own.cluster_id, own.quorum, known)
-    for refusal in refusals:
-        person.warn(f"newer settings were {refusal}")
-    own, known = own.with_applied(newest), max(known, version_of(newest))
-    for offer in (one for one in reversed(stored) if one.version > known):
-        content = offer.download()  # If the bucket fails, nobody may go on with older settings.
-        with suppress(DeploymentError):
-            signed = parse_signed(content)
-            # It can be in use only if it once had a quorum. Otherwise anybody who can write to the
-            # bucket could block restores with a proposal that one operator has signed.
-            if len(signed.signers(own.file, own.cluster_id, Quorum())) < Quorum().size:
-                continue
-            if version_of(signed) > known and signed.signers(own.file, own.cluster_id, own.quorum):
-                return own, signed
-    return own, None
-
-
-def with_newest(own: Safe, backups: str, person: Person) -> Safe:
-    """Return the same files. Raises RefusedError if the settings in use may be newer still."""
-    own, doubtful = catch_up(own, backups, person)
-    if doubtful:
-        raise RefusedError(SIGN_AGAIN)
-    return own

@@ -6,16 +6,19 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 
 import pytest
+from click.testing import CliRunner
 from msgspec.structs import astuple, replace
 from nacl.signing import SigningKey
 
+from quorumbook.cluster.app import app
 from quorumbook.cluster.launch.applying import machines_behind
 from quorumbook.cluster.launch.joining import Options, join
 from quorumbook.cluster.launch.machine_keys import write_machine_safe
 from quorumbook.cluster.launch.messages import public_of
 from quorumbook.cluster.launch.operator_folder import own_files
 from quorumbook.cluster.launch.review import check_proposal
-from quorumbook.cluster.launch.signed_settings import SignedSettings
+from quorumbook.cluster.launch.signed_settings import BYTES_MAX, SignedSettings, parse_signed
+from quorumbook.cluster.launch.upkeep.delivery import SettingsBucket
 from quorumbook.cluster.launch.upkeep.reporter import Reporter, read_status
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import open_deployment
@@ -54,10 +57,30 @@ def running(tmp_path_factory: pytest.TempPathFactory, chain: Development) -> Ite
         founders = Founders(tmp_path_factory.mktemp("applying"), chain, ending)
         founders.run_until("to find a leader")
         founders.start_nodes()
+        # Ben's vote on the late limit must not depend on Cleo, who is away for a while.
+        founders.run_until("to check the exchange", (*HOSTS, "ben"))
+        settle(lambda: founders.step("ana", "ben") == "the programs to start")
+        assert clients.read(founders.folder / "ben", lambda one: one.queries.votes()) == []
+        for _ in range(2):
+            assert "a second vote on the late limit" in founders.step("cleo")
         founders.run_until("to start")
         founders.kill(*founders.commands)
         start_reporters(founders, ending)
         yield founders
+
+
+def rate_in_log(founders: Founders) -> int:
+    """Return the limit `rate_refill` that the nodes use."""
+    status = clients.read(
+        founders.folder / "ben", lambda one: one.queries.status(linearizable=True)
+    )
+    return status.limits[Limit.RATE_REFILL]
+
+
+def bucket_of(founders: Founders) -> SettingsBucket:
+    """Return the place of the signed settings."""
+    own = own_files(founders.folder / "ana")
+    return SettingsBucket(own.file.backups, own.cluster_id, {})
 
 
 def test_change_reaches_every_machine_and_the_log(running: Founders) -> None:
@@ -84,12 +107,50 @@ def test_change_reaches_every_machine_and_the_log(running: Founders) -> None:
 
 def test_change_waits_if_the_votes_on_its_limits_have_ended(running: Founders) -> None:
     with pytest.raises(VotesMissingError):
-        sign(running, "ana", changed(running, "[limits]\nrate_refill = 78"))
+        sign(running, "ana", changed(running, "[limits]\nrate_refill = 78", "late_limit = 7"))
     Terminal(running.folder / "ana")("votes", "withdraw")
     with pytest.raises(VotesMissingError, match="have expired"):
         sign(running, "cleo")
-    sign(running, "ana")
-    assert own_files(running.folder / "ana").file.limits["rate_refill"] == 78
+    (proposed,) = running.folder.glob("bucket/settings/*/proposed.json")
+    assert public_of(running.keys["cleo"]) not in parse_signed(proposed.read_bytes()).signatures
+    with pytest.raises(VotesMissingError, match="1 more"):
+        sign(running, "ana")
+    assert rate_in_log(running) != 78
+    sign(running, "cleo")
+    assert own_files(running.folder / "cleo").file.limits["rate_refill"] == 78
+    assert rate_in_log(running) == 78
+    assert clients.read(running.folder / "ben", lambda one: one.queries.votes()) == []
+
+
+def test_deleted_proposal_can_be_cancelled(running: Founders) -> None:
+    with pytest.raises(VotesMissingError):
+        sign(running, "ana", changed(running, '[site]\nname = "Regretted"'))
+    (proposed,) = running.folder.glob("bucket/settings/*/proposed.json")
+    completed = parse_signed(proposed.read_bytes()).with_signature(running.keys["ben"])
+    proposed.unlink()
+    Terminal(running.folder / "ana")("votes", "withdraw")
+    Terminal(running.folder / "ana")("apply", "--cancel", "--yes", code=3)
+    words = ["apply", "--no-wait", "--data", str(running.folder / "cleo")]
+    screen = CliRunner().invoke(app, words, input="y\n").output
+    assert "No setting changes" in screen
+    assert "run `quorumbook safe write`" in screen
+    bucket_of(running).publish(completed)
+    assert sync(running) == []
+    assert web_settings(running, WEB).site.name != "Regretted"
+
+
+def test_junk_in_the_bucket_hides_no_change(running: Founders) -> None:
+    version = agree(running, changed(running, '[site]\nname = "Behind junk"'))
+    (folder,) = running.folder.glob("bucket/settings/*/applied")
+    junk = [folder / f"{start + n}.json" for start in (version, 9 * 10**18) for n in range(1, 30)]
+    for file in junk:
+        file.write_bytes(b"{}")
+    junk[0].write_bytes(bytes(BYTES_MAX + 1))
+    assert sign(running, "ben") == version
+    assert sync(running, WEBS[0]) == ["settings"]
+    assert web_settings(running, WEBS[0]).site.name == "Behind junk"
+    for file in junk:
+        file.unlink()
 
 
 def test_keys_machines_and_the_vault_cannot_be_changed(running: Founders) -> None:
@@ -98,6 +159,7 @@ def test_keys_machines_and_the_vault_cannot_be_changed(running: Founders) -> Non
         (public_of(running.keys["ben"]), other, "operators.ben"),
         (NODES[0], "127.0.0.14", "hosts.nodes"),
         ("providers = 1", "providers = 1\nthreshold = 3", "vault.threshold"),
+        ("providers = 1", 'providers = 2\ndeposits = "fast"', "vault.deposits"),
     ):
         file.write_text(running.file.read_text().replace(old, new))
         with pytest.raises(DeploymentError, match=rf"line \d+, {name}: `apply` cannot change"):
@@ -150,7 +212,11 @@ def test_leader_cannot_undo_a_change_while_replacing_a_machine(running: Founders
         own.applied.statement, release=launched.settings.hash, signed_ns=version + 1
     )
     alone = SignedSettings(statement, launched.settings).with_signature(running.keys["ana"])
-    for applied, reason in ((None, "lacks the last change"), (alone, "2 operators must sign")):
+    for applied, reason in (
+        (None, "lacks the last change"),
+        (alone, "2 operators must sign"),
+        (replace(own.applied, signatures={}), "lacks signatures"),
+    ):
         proposal = replace(launched, replaced=WEB, applied=applied)
         with pytest.raises(RefusedError, match=reason):
             check_proposal(replace(own.agreement, proposal=proposal), own)
@@ -176,7 +242,8 @@ def test_replaced_web_machine_keeps_applied_settings_and_names_local_ones(
 ) -> None:
     file = web_file(running, WEB)
     file.write_text(f"books = 5\n{file.read_text()}")
-    agree(running, changed(running, BLOCKING))
+    (running.machines[WEB].settings / "tracing.env").write_text("OTEL_TRACES_SAMPLER_ARG=1\n")
+    agree(running, changed(running, f'{BLOCKING}[chain]\nexplorer = "https://scan.example"'))
     assert sync(running) == []
     assert web_settings(running, WEB).books == 5
     write_machine_safe(running.machines[WEB], running.person(WEB))
@@ -184,8 +251,12 @@ def test_replaced_web_machine_keeps_applied_settings_and_names_local_ones(
     running.run_until("to start", (WEB, "cleo"))
     assert running.step(WEB, "ben", "cleo") == ""
     assert web_settings(running, WEB).access.blocked_countries == ("US",)
-    (warning,) = (one for one in running.screens[WEB].splitlines() if "NOT carried over" in one)
+    assert "https://scan.example" in web_file(running, WEB).read_text()
+    warning, tracing = (
+        one for one in running.screens[WEB].splitlines() if "NOT carried over" in one
+    )
     assert "/var/lib/quorumbook/web-2/web.toml: books. " in warning
+    assert "/etc/quorumbook/tracing.env: OTEL_TRACES_SAMPLER_ARG. " in tracing
 
 
 def test_others_replace_a_node_with_the_secrets_in_its_safe(running: Founders) -> None:
@@ -214,7 +285,9 @@ def test_others_replace_a_node_with_the_secrets_in_its_safe(running: Founders) -
 
 
 def test_raised_quorum_is_stored_and_counts_for_changes_and_new_machines(running: Founders) -> None:
-    missed = agree(running, changed(running, '[site]\nname = "Ben has missed this"'))
+    missed = agree(
+        running, changed(running, '[site]\nname = "Ben has missed this"', "late_limit = 9")
+    )
     assert sync(running) == []
     fourth = bytes(SigningKey.generate().verify_key)
     for name in ("ana", "ben"):
@@ -232,6 +305,8 @@ def test_raised_quorum_is_stored_and_counts_for_changes_and_new_machines(running
     with pytest.raises(RefusedError, match="too few of today's operators"):
         sign(running, "ben", file)
     assert sign(running, "ben") == missed
+    assert "your votes on late_limit are waiting" in running.screens["ben"]
+    assert len(clients.read(running.folder / "ben", lambda one: one.queries.votes())) == 1
     for name, missing in (("ana", 2), ("ana", 2), ("ben", 1)):
         with pytest.raises(VotesMissingError, match=f"{missing} more"):
             sign(running, name, file)

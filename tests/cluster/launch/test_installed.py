@@ -14,7 +14,9 @@ from nacl.signing import SigningKey
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.restore_point import RestorePoint
 from quorumbook.cluster.launch import operator_folder, review
+from quorumbook.cluster.launch.approving import approve
 from quorumbook.cluster.launch.joining import join
+from quorumbook.cluster.launch.letters import Letters, Progress
 from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.machine_keys import choose_keys, warn_of_other_signers
 from quorumbook.cluster.launch.messages import (
@@ -28,6 +30,9 @@ from quorumbook.cluster.launch.messages import (
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.safes import Safe, files_in, open_safe, unsealed_files_in
 from quorumbook.cluster.launch.settings import Local, hash_of_key, needs_of, write_folders
+from quorumbook.cluster.launch.signed_settings import ChangeStatement, Settings, SignedSettings
+from quorumbook.cluster.launch.upkeep.catching_up import with_newest
+from quorumbook.cluster.launch.upkeep.delivery import SettingsBucket
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import open_deployment, write_key
 from quorumbook.cluster.local.key_transfer import export_keys, install_keys
@@ -38,6 +43,7 @@ from quorumbook.cluster.releases.quorum import Quorum
 from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.config.sealed_files import is_sealed, read_unsealed
 from quorumbook.node.domain.terms import Role
+from tests.cluster.launch.changes import BLOCKING
 from tests.cluster.launch.founders import HOSTS, NODES, OTHERS, WEBS, Founders
 from tests.support.settlement.development_chain import Development
 from tests.support.terminal import Terminal, settle
@@ -109,7 +115,7 @@ def test_first_operators_secrets_are_encrypted_and_still_usable(
     data, node = tmp_path / "ana", Machine(tmp_path / "node")
     shutil.copytree(installed.folder / "ana", data)
     shutil.copytree(installed.machines[NODE].root, node.root)
-    secrets = files_in(data, "*.key", "authority/*", "history/*")
+    secrets = files_in(data, "*.key", "authority/*", "history/*", "launch.json")
     plain = {name for name in secrets if not is_sealed(data / name)}
     assert plain == {"operator.key", "authority/authorities.pem"}
 
@@ -125,6 +131,95 @@ def test_first_operators_secrets_are_encrypted_and_still_usable(
     (data / "operator.key").unlink()
     with pytest.raises(OSError, match="is encrypted for the operator's key"):
         read_unsealed(data / "backup.key")
+
+
+def test_invitations_are_readable_only_while_launch_runs(installed: Founders) -> None:
+    file = installed.folder / "ana/invitations.txt"
+    installed.kill("ana")
+    assert is_sealed(file)
+    installed.step("ana")
+    assert f"ben: {installed.invitation('ben')}" in file.read_text()
+
+
+def test_rotated_backup_key_can_be_copied_after_the_safe_was_written(
+    installed: Founders, tmp_path: Path
+) -> None:
+    data = Path(shutil.copytree(installed.folder / "ana", tmp_path / "ana"))
+    person = dataclasses.replace(installed.person("ana"), safes=tmp_path)
+    name = Terminal(data)("backup", "key", "--rotate")["name"]
+    operator_folder.write_operator_safe(data, person)
+    copied = backup_key.parse_key((data / "backup.key").read_text(), "the server's copy")
+    assert copied.name == name
+    operator_folder.write_operator_safe(data, person)
+    assert [is_sealed(file) for file in data.glob("backup*.key")] == [True, True]
+    assert Terminal(data)("backup", "key", "--export")["key"] == copied.line
+
+
+def change_of(founders: Founders, quorum: Quorum, *names: str) -> SignedSettings:
+    """Return a change that blocks a country, with the signatures of some operators."""
+    own = operator_folder.own_files(founders.folder / "ben")
+    settings = Settings(own.settings.text + BLOCKING, {}, quorum)
+    statement = ChangeStatement(own.cluster_id, own.file.url, settings.hash, time.time_ns())
+    signed = SignedSettings(statement, settings)
+    for name in names:
+        signed = signed.with_signature(founders.keys[name])
+    return signed
+
+
+def restoring_ben(founders: Founders, data: Path) -> Operator:
+    """Return Ben with an empty folder and his safe."""
+    (safe,) = founders.folder.glob("ben-*.safe")
+    return Operator(data, dataclasses.replace(founders.person("ben"), safe=safe), str)
+
+
+def test_leader_cannot_drop_a_change_by_restoring_from_a_copy_of_the_bucket(
+    installed: Founders, tmp_path: Path
+) -> None:
+    safe, change = safe_of(installed, "ben"), change_of(installed, Quorum(), "ana", "cleo")
+    SettingsBucket(safe.file.backups, safe.cluster_id, {}).publish(change)
+    honest, copy = restore_of(safe), str(tmp_path / "copy")
+    text = honest.proposal.text.replace(safe.file.backups, copy)
+    proposal = replace(honest.proposal, text=text, store=f"{copy}/{honest.proposal.id}")
+    progress = Progress(replace(honest, proposal=proposal), {"ben": bytes(32)}, {})
+    write_key(tmp_path / "operator.key", installed.keys["ana"])
+    ana = Operator(tmp_path, installed.person("ana"), str)
+    letters = Letters(progress, ana, installed.keys["ana"])
+    letters.write()
+    with pytest.raises(RefusedError, match="lacks the last change"):
+        next(approve(letters.invite().read_text(), restoring_ben(installed, tmp_path / "ben")))
+    assert "The settings have no change from `apply`." in review.main_terms(proposal)
+    terms = " ".join(review.main_terms(replace(proposal, applied=change)))
+    assert f"The settings are version {change.statement.signed_ns}, proposed" in terms
+
+
+def test_restore_without_the_bucket_needs_the_operators_consent(
+    installed: Founders, tmp_path: Path
+) -> None:
+    safe, ben = safe_of(installed, "ben"), restoring_ben(installed, tmp_path)
+    for bucket in ("s3://without-key/exchange", str(tmp_path / "lost")):
+        with pytest.raises(RefusedError, match="--allow-older-settings"):
+            with_newest(safe, [bucket], ben)
+        consenting = dataclasses.replace(ben, allows_older_settings=True)
+        assert with_newest(safe, [bucket], consenting).applied is None
+
+
+def test_two_operators_cannot_block_a_restore_where_three_must_agree(
+    installed: Founders, tmp_path: Path
+) -> None:
+    safe = Safe({**safe_of(installed, "ben").files, "quorum.json": encode(Quorum(3))}, tmp_path)
+    ben, places = restoring_ben(installed, tmp_path), [str(tmp_path)]
+    bucket = SettingsBucket(places[0], safe.cluster_id, {})
+    by_three = change_of(installed, Quorum(3), *installed.keys)
+    bucket.publish(change_of(installed, Quorum(3), "ana", "cleo"))
+    assert with_newest(safe, places, ben).applied is None
+
+    bucket.publish(change_of(installed, Quorum(2), "ana", "cleo"))
+    with pytest.raises(RefusedError, match="--allow-older-settings"):
+        with_newest(safe, places, ben)  # It may be from before the quorum was raised.
+    consenting = dataclasses.replace(ben, allows_older_settings=True)
+    assert with_newest(safe, places, consenting).applied is None
+    bucket.publish(by_three)
+    assert with_newest(safe, places, ben).applied == by_three
 
 
 def test_restore_needs_the_quorum_that_the_safes_have_stored(installed: Founders) -> None:

@@ -31,7 +31,7 @@ from tests.cluster.launch.changes import (
     web_settings,
 )
 from tests.cluster.launch.founders import NODES, WEBS, Founders
-from tests.support.paths import ROOT
+from tests.support.releases import unpack_released
 from tests.support.settlement.development_chain import Development
 from tests.support.terminal import settle
 
@@ -50,13 +50,7 @@ with contextlib.ExitStack() as ending:
 
 def launch_with_old_code(founders: Founders, source: Path) -> None:
     """Replace the founders' files by those of an exchange that 0.5.0 has launched and stopped."""
-    pytest.importorskip("coincurve")
-    packed = subprocess.run(
-        ["git", "-C", ROOT, "archive", "5034f98e"], capture_output=True, check=False
-    )
-    if packed.returncode:
-        pytest.skip("this checkout lacks the commit of 0.5.0")
-    subprocess.run(["tar", "-xC", source], input=packed.stdout, check=True)
+    unpack_released("5034f98e", source)
     for name in founders.keys:
         shutil.rmtree(founders.folder / name)
     words = [sys.executable, "-c", _LAUNCH, str(founders.folder), founders.chain.url]

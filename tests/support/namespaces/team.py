@@ -43,7 +43,7 @@ class Team:
         folder.mkdir()
         (folder / "timing.conf").write_text(_PATIENT_NODES)
         (machine.root / "etc/timing.toml").write_text(_TIMING)
-        shutil.copytree(self.outside / "source", self.home(number) / "source")
+        shutil.copytree(self.outside / "source", self.home(number) / "source", symlinks=True)
         home = self.home(number).relative_to(machine.root)
         machine.run(_INSTALL.format(home=home))
         data = "/var/lib/operator/exchange" if number in OPERATORS else "/var/lib/quorumbook"

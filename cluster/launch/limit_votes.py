@@ -1,0 +1,80 @@
+"""Casts and counts the operators' votes on the limits that the public file names."""
+
+import struct
+import time
+from typing import NamedTuple
+
+from quorumbook.client import Client, RejectedError
+from quorumbook.cluster.launch.settings import limits_of
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.node.domain import commands
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.limits import Limit
+
+
+class LimitVote(NamedTuple):
+    """A vote to give one limit a new value."""
+
+    limit: Limit | None
+    """None stands for the late limit, which has its own command, and which no query shows."""
+    value: int
+
+    @property
+    def name(self) -> str:
+        """The limit's name in the public file."""
+        return "late_limit" if self.limit is None else self.limit.name.lower()
+
+    async def cast(self, client: Client) -> bool:
+        """Vote, and return whether that has completed the quorum and changed the limit."""
+        try:
+            if self.limit is None:
+                await client.admin.set_late_limit(self.value)
+            else:
+                await client.admin.configure(self.limit, self.value)
+        except RejectedError as error:
+            if error.code is not Code.VOTES_MISSING:
+                raise
+            return False
+        return True
+
+    async def voters(self, client: Client) -> set[str]:
+        """Return the public keys of the operators who have such a vote waiting in the log."""
+        if self.limit is None:
+            wanted = commands.LATE_LIMIT_SET, struct.pack("<q", self.value)
+        else:
+            wanted = commands.CONFIGURE, struct.pack("<i4xq", self.limit, self.value)
+        numbers = {
+            one.key
+            for one in await client.queries.votes()
+            if (one.command, one.body[: one.length]) == wanted and one.expiry_ns > time.time_ns()
+        }
+        keys = await client.queries.keys() if numbers else []
+        return {one.public_key.hex() for one in keys if one.number in numbers}
+
+
+def late_limit_vote(file: ExchangeFile) -> LimitVote:
+    """Return the vote for a file's late limit."""
+    return LimitVote(None, file.late_limit * 10**6)
+
+
+def votes_for_change(before: ExchangeFile, after: ExchangeFile) -> list[LimitVote]:
+    """Return a vote for each limit that differs between two files."""
+    old, new = limits_of(before), limits_of(after)
+    votes = [LimitVote(limit, new[limit]) for limit in Limit if new[limit] != old[limit]]
+    return votes + [late_limit_vote(after)] * (after.late_limit != before.late_limit)
+
+
+async def cast_votes(client: Client, votes: list[LimitVote], last_voter: str = "") -> list[str]:
+    """Cast the votes that are still needed, and return the limits that are not in force yet.
+
+    `last_voter` is the client's public key if it must complete the quorum. Then it votes only if
+    all other votes are waiting, so that no limit changes without the rest of the file.
+    """
+    now = (await client.queries.status(linearizable=True)).limits
+    votes = [one for one in votes if one.limit is None or now[one.limit] != one.value]
+    if last_voter:
+        others = (await client.queries.protection()).operators - 1
+        short = [one.name for one in votes if len(await one.voters(client) - {last_voter}) < others]
+        if short:
+            return short
+    return [one.name for one in votes if not await one.cast(client)]
