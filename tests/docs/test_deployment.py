@@ -62,7 +62,8 @@ pytestmark = [pytest.mark.soak, pytest.mark.timeout(1_800)]
 
 BY_HAND: Final = blocks_of("deployment.md")
 CREATE, PACK, INSTALL, GRANT_DATABASE, START, GRANT, FILL_SAFE = BY_HAND[:7]
-PREPARE, API_KEY, ORDER, RESTORE, RESTORE_DATABASE = BY_HAND[7:]
+PREPARE, API_KEY, ORDER = BY_HAND[7:]
+RESTORE, RESTORE_DATABASE = blocks_of("../on-call/restore.md")
 STOP_REPLICA, NEW_SETTLER, REPLACE_REPLICA = blocks_of("../on-call/stolen-keys.md")
 READY: Final = (
     *((DATABASE, port) for port in (7406, 7407, 7414, 7424, 7434)),
