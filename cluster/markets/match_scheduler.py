@@ -15,24 +15,20 @@ import structlog
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.client.market_rules import rules_hash
 from quorumbook.cluster.catalogue.tables import Kind, Subjects, own_entry, write_entry
-from quorumbook.cluster.catalogue.team_names import names_digest
 from quorumbook.cluster.markets import listing as steps
-from quorumbook.cluster.markets.changed_markets import changed_terms, shorter_delay
 from quorumbook.cluster.markets.directory import Directory, Listed
-from quorumbook.cluster.markets.false_matches import falsehood, listed_rules
+from quorumbook.cluster.markets.false_matches import listed_rules
 from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.importing import check_terms
 from quorumbook.cluster.markets.listing import Listing
+from quorumbook.cluster.markets.match_listing import CLOSED_EARLY, SETTLED, MatchLister
 from quorumbook.cluster.markets.match_scores import MatchScores
 from quorumbook.cluster.markets.match_times import follow_match
 from quorumbook.cluster.markets.matches.fixture import Fixture, Status
 from quorumbook.cluster.markets.matches.left_out import LeftOut, why_not_coming
-from quorumbook.cluster.markets.matches.payouts import is_without_result
 from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
-from quorumbook.cluster.markets.matches.table import LISTINGS_MAX, Matches
-from quorumbook.cluster.markets.model import EventPlan, Match
+from quorumbook.cluster.markets.matches.table import Matches
+from quorumbook.cluster.markets.model import Match
 from quorumbook.cluster.markets.resolvers.fixture_requests import (
     PastDays,
     coming_fixtures,
@@ -40,7 +36,6 @@ from quorumbook.cluster.markets.resolvers.fixture_requests import (
 )
 from quorumbook.cluster.markets.resolvers.payout_trials import PayoutTrials
 from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError
-from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.cluster.output.error_hints import advised
@@ -52,10 +47,8 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 _RECHECK_SECONDS: Final = 60.0
 _RETRY_SECONDS: Final = 5.0
 _AT_ONCE: Final = 16
-_SETTLED: Final = (MarketState.RESOLVED, MarketState.VOIDED)
 _OVERTAKEN: Final = (Code.MARKET_SWEEPING, Code.MARKET_STATE_INVALID)
 """The engine is busy with other starts, or the market has just closed."""
-_CLOSED: Final = "it is still to be played, but its markets were closed"
 _log = structlog.get_logger()
 
 
@@ -89,13 +82,12 @@ class MatchScheduler:
         self._directory = Directory(replace(file, events=(), series=(), matches=(table,)))
         self._sources = sources
         self._catalogue = catalogue
-        self._describe = describe
         self._known: dict[int, _Known] = {}
         """By the number of the event."""
         self._fixtures: dict[str, Fixture] = {}
         self._answers = BelievedFixtures()
-        self._second = SecondProvider(sources, table) if table.provider.second else None
         self._left_out = LeftOut(table.name)
+        self._lister = MatchLister(table, sources, self._answers, self._left_out, describe)
         self._past_days = PastDays()
         self._trials = PayoutTrials(sources, table)
         self._scores = MatchScores(catalogue, table.poll_ns)
@@ -109,7 +101,11 @@ class MatchScheduler:
         self._source_trouble = ""
         self.trouble = "the scheduler is starting"
         """What was wrong in the last round."""
-        self.created = 0
+
+    @property
+    def created(self) -> int:
+        """The number of markets that this process has created."""
+        return self._lister.created
 
     async def round(self, client: Client) -> None:
         """Do what is due. Raises ClientError."""
@@ -128,7 +124,9 @@ class MatchScheduler:
             await self._publish_scores()
             await self._try_payouts()
         new = [] if self._source_trouble else self._new()
-        await _some_at_once(self._try(one.id, one, partial(self._list, client, one)) for one in new)
+        await _some_at_once(
+            self._try(one.id, one, partial(self._lister.list_match, client, one)) for one in new
+        )
         self._note_trouble()
 
     async def _publish_scores(self) -> None:
@@ -221,7 +219,7 @@ class MatchScheduler:
                 self._left_out.say(one, reason)
         for one in self.table.coming(self._answers.believed.values(), now_ns):
             if one.id in own and own[one.id].is_closed:
-                self._left_out.say(one, _CLOSED, alerts=True)
+                self._left_out.say(one, CLOSED_EARLY, alerts=True)
         new, room = [], self.table.most - len(own)
         for one in self.table.coming(self._fixtures.values(), now_ns):
             if obstacle := self._trials.obstacles.get(one.id):
@@ -258,11 +256,11 @@ class MatchScheduler:
     async def _keep(self, client: Client, known: _Known) -> None:
         """Bring the markets of a match in line with its fixture."""
         records = await client.queries.markets(known.markets[0].event_number)
-        if records[0].state in _SETTLED:  # The others are paid with it, or are false.
+        if records[0].state in SETTLED:  # The others are paid with it, or are false.
             for one in known.markets:
                 self._directory.forget(one.number)
             return
-        known.is_closed = all(one.state in {MarketState.CLOSED, *_SETTLED} for one in records)
+        known.is_closed = all(one.state in {MarketState.CLOSED, *SETTLED} for one in records)
         if known.is_closed:
             return
         match, fixture = _match(known), self._fixture_of(known)
@@ -301,85 +299,6 @@ class MatchScheduler:
                 if entry and entry["game_start"] != start:
                     write_entry(transaction, Kind.MARKET, number, {"game_start": start}, subjects)
         known.shown_start = start
-
-    async def _list(self, client: Client, fixture: Fixture) -> None:
-        """Create the markets of a match. They open once they have their titles."""
-        plan = await self._plan(client, fixture)
-        lack = await self._second.lacks(fixture) if plan and self._second else ""
-        if plan is None or lack:
-            self._left_out.say(fixture, lack or _CLOSED, alerts=True)
-            return
-        self._left_out.listed(fixture.id)
-        one = await steps.survey(client, plan)
-        if missing := one.missing:
-            await check_terms(client, missing, await client.queries.status())
-            await steps.create(client, one)
-            self.created += len(missing)
-        await _require_unchanged(client, one)
-        await asyncio.to_thread(self._describe, one)
-        await steps.finish(client, one)
-        _log.info("match_listed", name=plan.name, title=plan.title)
-        if self.table.has_odds and not fixture.chances:
-            _log.warning("match_without_odds", name=plan.name, effect="the maker stays out")
-
-    async def _plan(self, client: Client, fixture: Fixture) -> EventPlan | None:
-        """Return the event to create or complete; None if the match must not be listed again."""
-        for listing in range(1, LISTINGS_MAX + 1):
-            plan = self.table.event(fixture, listing)
-            event = await client.queries.event_by_key(steps.event_key(plan))
-            records = await client.queries.markets(event.number) if event else []
-            if event is None or not records:
-                return plan
-            if any(one.state not in {MarketState.CLOSED, *_SETTLED} for one in records):
-                return self._begun(fixture, event.name, records[0].name)
-            believed = self._answers.believed.get(fixture.id)
-            if believed is None or believed.status is not Status.UPCOMING:
-                raise NotYetError  # This answer may be from before the cancellation.
-            # What an operator has voided stays so, and a match that has a winner was played.
-            paid = (one.state == MarketState.RESOLVED and one.price for one in records)
-            if not all(map(is_without_result, paid)):
-                break
-        return None
-
-    def _begun(self, fixture: Fixture, event: str, market: str) -> EventPlan:
-        """Return the plan of an event that has markets, if an earlier process may have made it."""
-        named = self.table.event_named(event, market)
-        match = named.markets[0].match if named else None
-        earliest_ns = time.time_ns() + self.table.wait_ns // 2
-        latest_ns = time.time_ns() + self.table.ahead_ns + self.table.wait_ns
-        if (
-            match is None
-            or not fixture.has_teams(match.teams)
-            or not earliest_ns <= match.deadline_ns <= latest_ns
-        ):
-            raise DeploymentError(
-                "it has a market with another name, other teams or another deadline"
-            )
-        names = {one.digest: one.name for one in fixture.teams}
-        if match.names_digest not in {"", names_digest(*(names[one] for one in match.teams))}:
-            raise DeploymentError("it has a market in which a team has another name")
-        return self.table.event_of(match, fixture)
-
-
-async def _require_unchanged(client: Client, one: Listing) -> None:
-    """Raise DeploymentError unless the markets are as planned: somebody else may have made them."""
-    assert one.event is not None
-    for plan in one.plan.markets:
-        record = one.markets[plan.name]
-        listed = Listed(record.number, record.event, plan, one.plan, record, one.event)
-        is_finished = plan.name not in one.unfinished
-        reason = await falsehood(client, listed)
-        reason = reason or await changed_terms(client, record, plan, is_finished=is_finished)
-        if is_finished:
-            reason = reason or await shorter_delay(client, record, plan)
-        terms = await client.queries.market_terms(record.number) if is_finished else None
-        if terms is not None and terms.rules_hash != rules_hash(plan.texts.rules):
-            reason = reason or "it has other rules"
-        times = await client.queries.market_times(record.number) if is_finished else None
-        if is_finished and not (times and 0 < times.closes_at_ns <= plan.closes_ns):
-            reason = reason or "it does not close by its deadline"
-        if reason:
-            raise DeploymentError(f"market {record.number} is not used: {reason}")
 
 
 def _match(known: _Known) -> Match:

@@ -1,0 +1,133 @@
+"""Creates the event and the markets of one match, or completes those of an interrupted run."""
+
+import asyncio
+import time
+from collections.abc import Callable
+from typing import Final
+
+import structlog
+
+from quorumbook.client import Client
+from quorumbook.client.market_rules import rules_hash
+from quorumbook.cluster.catalogue.team_names import names_digest
+from quorumbook.cluster.markets import listing as steps
+from quorumbook.cluster.markets.changed_markets import changed_terms, shorter_delay
+from quorumbook.cluster.markets.directory import Listed
+from quorumbook.cluster.markets.false_matches import falsehood
+from quorumbook.cluster.markets.importing import check_terms
+from quorumbook.cluster.markets.listing import Listing
+from quorumbook.cluster.markets.matches.fixture import Fixture, Status
+from quorumbook.cluster.markets.matches.left_out import LeftOut
+from quorumbook.cluster.markets.matches.payouts import is_without_result
+from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
+from quorumbook.cluster.markets.matches.table import LISTINGS_MAX, Matches
+from quorumbook.cluster.markets.model import EventPlan
+from quorumbook.cluster.markets.resolvers.reading import NotYetError
+from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
+from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.domain.terms import MarketState
+
+SETTLED: Final = (MarketState.RESOLVED, MarketState.VOIDED)
+CLOSED_EARLY: Final = "it is still to be played, but its markets were closed"
+_log = structlog.get_logger()
+
+
+class MatchLister:
+    """Lists the matches that the scheduler of one table has chosen."""
+
+    def __init__(
+        self,
+        table: Matches,
+        sources: Sources,
+        answers: BelievedFixtures,
+        left_out: LeftOut,
+        describe: Callable[[Listing], None],
+    ) -> None:
+        """`describe` writes the texts of new markets; it blocks, and raises DatabaseError."""
+        self._table = table
+        self._second = SecondProvider(sources, table) if table.provider.second else None
+        self._answers = answers
+        self._left_out = left_out
+        self._describe = describe
+        self.created = 0
+        """The number of markets that it has created."""
+
+    async def list_match(self, client: Client, fixture: Fixture) -> None:
+        """Create the markets of a match. They open once they have their titles."""
+        plan = await self._plan(client, fixture)
+        lack = await self._second.lacks(fixture) if plan and self._second else ""
+        if plan is None or lack:
+            self._left_out.say(fixture, lack or CLOSED_EARLY, alerts=True)
+            return
+        self._left_out.listed(fixture.id)
+        one = await steps.survey(client, plan)
+        if missing := one.missing:
+            await check_terms(client, missing, await client.queries.status())
+            await steps.create(client, one)
+            self.created += len(missing)
+        await _require_unchanged(client, one)
+        await asyncio.to_thread(self._describe, one)
+        await steps.finish(client, one)
+        _log.info("match_listed", name=plan.name, title=plan.title)
+        if self._table.has_odds and not fixture.chances:
+            _log.warning("match_without_odds", name=plan.name, effect="the maker stays out")
+
+    async def _plan(self, client: Client, fixture: Fixture) -> EventPlan | None:
+        """Return the event to create or complete; None if the match must not be listed again."""
+        for listing in range(1, LISTINGS_MAX + 1):
+            plan = self._table.event(fixture, listing)
+            event = await client.queries.event_by_key(steps.event_key(plan))
+            records = await client.queries.markets(event.number) if event else []
+            if event is None or not records:
+                return plan
+            if any(one.state not in {MarketState.CLOSED, *SETTLED} for one in records):
+                return self._begun(fixture, event.name, records[0].name)
+            believed = self._answers.believed.get(fixture.id)
+            if believed is None or believed.status is not Status.UPCOMING:
+                raise NotYetError  # This answer may be from before the cancellation.
+            # What an operator has voided stays so, and a match that has a winner was played.
+            paid = (one.state == MarketState.RESOLVED and one.price for one in records)
+            if not all(map(is_without_result, paid)):
+                break
+        return None
+
+    def _begun(self, fixture: Fixture, event: str, market: str) -> EventPlan:
+        """Return the plan of an event that has markets, if an earlier process may have made it."""
+        named = self._table.event_named(event, market)
+        match = named.markets[0].match if named else None
+        earliest_ns = time.time_ns() + self._table.wait_ns // 2
+        latest_ns = time.time_ns() + self._table.ahead_ns + self._table.wait_ns
+        if (
+            match is None
+            or not fixture.has_teams(match.teams)
+            or not earliest_ns <= match.deadline_ns <= latest_ns
+        ):
+            raise DeploymentError(
+                "it has a market with another name, other teams or another deadline"
+            )
+        names = {one.digest: one.name for one in fixture.teams}
+        if match.names_digest not in {"", names_digest(*(names[one] for one in match.teams))}:
+            raise DeploymentError("it has a market in which a team has another name")
+        return self._table.event_of(match, fixture)
+
+
+async def _require_unchanged(client: Client, one: Listing) -> None:
+    """Raise DeploymentError unless the markets are as planned: somebody else may have made them."""
+    assert one.event is not None
+    for plan in one.plan.markets:
+        record = one.markets[plan.name]
+        listed = Listed(record.number, record.event, plan, one.plan, record, one.event)
+        is_finished = plan.name not in one.unfinished
+        reason = await falsehood(client, listed)
+        reason = reason or await changed_terms(client, record, plan, is_finished=is_finished)
+        if is_finished:
+            reason = reason or await shorter_delay(client, record, plan)
+        terms = await client.queries.market_terms(record.number) if is_finished else None
+        if terms is not None and terms.rules_hash != rules_hash(plan.texts.rules):
+            reason = reason or "it has other rules"
+        times = await client.queries.market_times(record.number) if is_finished else None
+        if is_finished and not (times and 0 < times.closes_at_ns <= plan.closes_ns):
+            reason = reason or "it does not close by its deadline"
+        if reason:
+            raise DeploymentError(f"market {record.number} is not used: {reason}")
