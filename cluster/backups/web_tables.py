@@ -25,6 +25,7 @@ from quorumbook.cluster.catalogue import (
     play_tables,
     public_accounts,
     reward_tables,
+    season_boundaries,
 )
 from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
 
@@ -46,6 +47,7 @@ _OTHER_SCHEMAS: Final = (
     key_wallets,
     moderation_tables,
     member_tables,
+    season_boundaries,
 )
 """Modules with tables and migrations of their own, which a database may lack."""
 _ROWS: Final = 200

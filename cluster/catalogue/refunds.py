@@ -1,8 +1,8 @@
 """What members had won or lost in refunded markets. Rankings leave that out.
 
-A row with `saved_at` 0 has a member's whole result. Others have the part that a season's saved
-totals include. A row counts only while the history has the market's decision, so a restore to an
-earlier time undoes it.
+A row with `saved_at` 0 has a member's whole result in the market. If seasons began or ended before
+the refund, further rows have the part that their saved totals include. A row counts only while the
+history has the market's decision, so a restore to an earlier time undoes it.
 """
 
 from collections.abc import Sequence
@@ -13,6 +13,7 @@ from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.catalogue.play_tables import SCHEMA
+from quorumbook.cluster.catalogue.season_boundaries import Boundary
 from quorumbook.cluster.catalogue.store import now_ms
 from quorumbook.node.domain.terms import RESOLVED, VOIDED
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -58,7 +59,10 @@ def note_refund(
     )
     results, cuts = _results(transaction, market, accounts), _cuts(transaction, market.number)
     rows = [(_NOBODY, 0, 0, 0)] if accounts.stop == ALL_ACCOUNTS.stop else []
+    noted = _noted(transaction, market.number, decided_ns, [bytes(row[1]) for row in results])
     for account, address, profit, volume in results:
+        if bytes(address) in noted:
+            continue  # This call is a retry. A season that began since has left the refund out.
         rows.append((bytes(address), 0, profit, volume))
         rows += [
             (bytes(address), at, *_result_at(transaction, account, market.number, at))
@@ -69,6 +73,21 @@ def note_refund(
         [(market.number, decided_ns, *row, request, now_ms()) for row in rows],
     )
     return {account: -profit for account, _, profit, _ in results}
+
+
+def _noted(
+    transaction: Transaction, market: int, decided_ns: int, addresses: Sequence[bytes]
+) -> set[bytes]:
+    """Return those of the addresses whose refund of a market is recorded already."""
+    return {
+        bytes(address)
+        for places, some in in_lists(addresses)
+        for (address,) in transaction.rows(
+            "SELECT address FROM web_member_refunds WHERE market = ? AND decided_ns = ? "  # noqa: S608 - only placeholders
+            f"AND address IN ({places}) AND saved_at = 0",
+            (market, decided_ns, *some),
+        )
+    }
 
 
 def _results(transaction: Transaction, market: MarketRecord, accounts: range) -> list[Row]:
@@ -116,13 +135,25 @@ def _result_at(transaction: Transaction, account: int, market: int, at: int) -> 
     return entries[-1][0] if entries else 0, volume
 
 
-def note_saved_totals(transaction: Transaction, saved_at: int) -> None:
-    """Note that the totals which a season saves now include all refunded results."""
-    transaction.execute(
-        "INSERT INTO web_member_refunds SELECT market, decided_ns, address, CAST(? AS BIGINT), "
-        "profit, volume, request, noted_at FROM web_member_refunds WHERE saved_at = 0",
-        (saved_at,),
-    )
+def refunded_before(
+    transaction: Transaction, addresses: Sequence[bytes], boundary: Boundary
+) -> list[Row]:
+    """Return address, profit and volume of the refunds that were recorded before a boundary.
+
+    A later refund has a row for the boundary, or its market was decided after it.
+    """
+    return [
+        row
+        for places, some in in_lists(addresses)
+        for row in transaction.rows(
+            "SELECT address, SUM(profit), SUM(volume) FROM web_member_refunds r "  # noqa: S608 - only placeholders
+            f"WHERE saved_at = 0 AND decided_ns <= ? AND address IN ({places}) AND {_VALID} "
+            "AND NOT EXISTS (SELECT 1 FROM web_member_refunds b WHERE b.market = r.market "
+            "AND b.decided_ns = r.decided_ns AND b.address = r.address AND b.saved_at = ?) "
+            "GROUP BY address",
+            (boundary.recorded_ns, *some, boundary.saved_at),
+        )
+    ]
 
 
 def refunded_totals(

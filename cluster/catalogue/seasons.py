@@ -1,7 +1,8 @@
 """Seasons of the leaderboard.
 
-Everybody's totals are saved when a season begins or ends. A result in a season is the difference
-of two rows, so its cost does not depend on how much anybody has traded.
+A member's result in a season is the difference between their totals at its end and its beginning.
+Beginning or ending a season records a boundary in the log. The web processes then save everybody's
+totals at that boundary, so that reading a result does not depend on how much anybody has traded.
 """
 
 from collections.abc import Sequence
@@ -10,9 +11,10 @@ from typing import Final, NamedTuple
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.source import require_readable
-from quorumbook.client.history.totals import results_table
 from quorumbook.cluster.catalogue.play_tables import SCHEMA
-from quorumbook.cluster.catalogue.refunds import note_saved_totals, refunded_totals
+from quorumbook.cluster.catalogue.refunds import refunded_totals
+from quorumbook.cluster.catalogue.season_boundaries import add_boundary, unsaved_boundaries
+from quorumbook.cluster.catalogue.season_totals import read_page, save_page, totals_at
 from quorumbook.cluster.catalogue.store import now_ms
 from quorumbook.cluster.parsing.joiners import without_joiners
 
@@ -58,7 +60,7 @@ def end_season(transaction: Transaction) -> Season:
 
 
 def _cut(transaction: Transaction, seasons: Sequence[Season]) -> int:
-    """Save everybody's totals, end the season that runs, and return the time."""
+    """Add a boundary, end the season that runs, and return the time."""
     if not require_readable(transaction).is_current:
         raise ValueError(
             "the history is not up to date, so trades would count in the wrong season: see "
@@ -66,13 +68,9 @@ def _cut(transaction: Transaction, seasons: Sequence[Season]) -> int:
         )
     # The time is the key of the totals, so it rises also if the clock does not.
     now = max([now_ms(), *(max(one.began_at, one.ended_at) + 1 for one in seasons)])
-    transaction.execute(
-        "INSERT INTO web_play_results SELECT CAST(? AS BIGINT), a.address, SUM(t.profit), "  # noqa: S608 - a name from the program
-        f"SUM(t.volume) FROM {results_table(transaction)} t "
-        "JOIN history_accounts a ON a.account = t.account GROUP BY a.address",
-        (now,),
-    )
-    note_saved_totals(transaction, now)
+    # The first page is all that a small community has. The recorder waits while it is read.
+    transaction.lock("history")
+    save_page(transaction, read_page(transaction, add_boundary(transaction, now)))
     transaction.execute("UPDATE web_play_seasons SET ended_at = ? WHERE ended_at = 0", (now,))
     return now
 
@@ -90,6 +88,10 @@ def saved_totals(
             (saved_at, *some),
         )
     }
+    for boundary in unsaved_boundaries(transaction):
+        if boundary.saved_at == saved_at:
+            unsaved = [one for one in addresses if one >= boundary.next_address]
+            totals |= totals_at(transaction, boundary, unsaved)
     for address, (profit, volume) in refunded_totals(transaction, [*totals], saved_at).items():
         totals[address] = totals[address][0] - profit, totals[address][1] - volume
     return totals

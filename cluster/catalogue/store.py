@@ -26,6 +26,7 @@ from quorumbook.cluster.catalogue import (
     public_accounts,
     recent_prices,
     reward_tables,
+    season_boundaries,
 )
 
 _Found = TypeVar("_Found")
@@ -46,6 +47,7 @@ _OTHER_SCHEMAS: Final = (
     member_tables,
     name_skeletons,
     recent_prices,
+    season_boundaries,
 )
 """Modules with tables and migrations of their own, which an older program does not look at."""
 

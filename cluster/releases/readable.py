@@ -27,7 +27,7 @@ WITH_MIGRATIONS: Final = {
     "client.history": "revenue schema source totals",
     "cluster.catalogue": "change_log heartbeats key_wallets live_prices live_scores member_tables "
     "moderation_tables name_skeletons play_tables public_accounts "
-    "recent_prices reward_tables store",
+    "recent_prices reward_tables season_boundaries store",
     "cluster.history": "expiry",
 }
 """Modules by package. A test finds any that is missing."""

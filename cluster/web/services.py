@@ -40,6 +40,7 @@ from quorumbook.cluster.web.login.permissions import open_permissions
 from quorumbook.cluster.web.login.refusals import Refusals
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
 from quorumbook.cluster.web.login.wallet_kinds import keep_forgetting_empty_wallets
+from quorumbook.cluster.web.members.season_saving import keep_saving_season_totals
 from quorumbook.cluster.web.node_metrics import RecentLatency
 from quorumbook.cluster.web.play import Play
 from quorumbook.cluster.web.retries import Retries, follow_orders
@@ -89,6 +90,9 @@ class Counters:
 
 class Services:
     """Everything that operations use. Make it in the event loop in which it runs."""
+
+    is_draining = False
+    """Whether the process is about to stop, and asks its proxy to use the others."""
 
     def __init__(self, settings: WebSettings) -> None:
         """Read keys and open the database. Raises OSError, ClientError."""
@@ -167,6 +171,7 @@ class Services:
             self.keep_running(part.run())
         self.keep_running(self.permissions.keep_removing_old_rows())
         self.keep_running(keep_forgetting_empty_wallets(self.store, self.owners))
+        self.keep_running(keep_saving_season_totals(self.store, self.owners))
 
     def keep_running(self, work: Coroutine[None, None, None]) -> None:
         """Run work that never ends. If it does, the process must end, too: see `interrupted`."""

@@ -20,12 +20,15 @@ from quorumbook.client.history.event_log import pack_frames
 from quorumbook.client.history.queries import History
 from quorumbook.client.history.records import EntryType, StatementEntry
 from quorumbook.client.history.schema import ENTRY_COLUMNS, PARTITIONED
+from quorumbook.client.history.source import update_source
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.catalogue import play_tables
 from quorumbook.cluster.catalogue.name_skeletons import is_look_alike
 from quorumbook.cluster.catalogue.refunds import refunds_of, refunds_since
+from quorumbook.cluster.catalogue.seasons import begin_season
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.history.binding import prepare
+from quorumbook.cluster.history.totals import mark_totaled
 from quorumbook.cluster.moderation.refunding import note_page
 from quorumbook.cluster.moderation.top_up import read_holdings
 from quorumbook.cluster.web.members.bettors import count_bettors
@@ -58,6 +61,7 @@ WORK: dict[str, Callable[[Transaction], Any]] = {
     "own refunds": lambda one: refunds_since(one, b"%020d" % 7, 0, 50),
     "page of a refund": lambda one: note_page(one, [_MARKET], "new", 101),
     "page of a top-up": lambda one: read_holdings(one, 101),
+    "new season": lambda one: begin_season(one, "Spring"),
 }
 
 
@@ -87,8 +91,17 @@ def fill(database: Database, members: int) -> None:
             run("INSERT INTO history_market_states VALUES (?, 1, 1, 1, ?, 0)", (market, RESOLVED))
         for number in range(FILLS):
             _add_fills(transaction, number * members, _EVENTS_A_ROW - 1 if number else members)
+        _mark_recorded(transaction)
         if database.kind == "postgresql":
             run("ANALYZE")
+
+
+def _mark_recorded(transaction: Transaction) -> None:
+    """Note that a recorder has written all these rows, and is up to date."""
+    row = (EXECUTIONS, 2**40, 2**40)
+    transaction.execute("INSERT INTO history_streams VALUES (?, ?, 1, 1, ?, 1)", row)
+    mark_totaled(transaction, 1, 1)
+    update_source(transaction, confirmed_ns=2**62)
 
 
 def _add_fills(transaction: Transaction, after: int, members: int) -> None:
