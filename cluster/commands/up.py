@@ -115,6 +115,12 @@ _LOOK_EVERY_SECONDS = 0.25
 @click.option(
     "--web", is_flag=True, help="Also run the web API and the trading page, with --history."
 )
+@click.option(
+    "--web-processes",
+    type=click.IntRange(1, 8),
+    help="Run this many web processes, at consecutive ports. With two behind a proxy, an upgrade "
+    "does not pause the web API. Implies --web. The cluster keeps this for later starts.",
+)
 @play_option
 @url_option
 @click.option(

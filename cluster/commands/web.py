@@ -46,8 +46,13 @@ def command() -> None:
     required=True,
     help="Settings file, as described in docs/exchange/web-process.md.",
 )
+@click.option(
+    "--port",
+    type=click.IntRange(1, 65_535),
+    help="Replaces the port of `listen`, so that several processes can share one settings file.",
+)
 @json_option
-def run(*, file: Path, as_json: bool) -> None:
+def run(*, file: Path, as_json: bool, port: int | None = None) -> None:
     """Serve the API, the streams and the trading page until stopped.
 
     Several can run at once. One may be killed at any time: no order is lost or runs twice.
@@ -55,6 +60,7 @@ def run(*, file: Path, as_json: bool) -> None:
     Example: quorumbook web run --config web.toml
     """
     import uvloop
+    from msgspec import structs
 
     from quorumbook.cluster.service.log_rotation import reopen_on_signal
     from quorumbook.cluster.service.logs import log_to_output
@@ -64,6 +70,8 @@ def run(*, file: Path, as_json: bool) -> None:
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
         settings = load_settings(file)
+        if port:
+            settings = structs.replace(settings, listen=str(settings.own._replace(port=port)))
         is_restored = True
         while is_restored:  # Nothing that the process knew holds in a restored cluster.
             with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:

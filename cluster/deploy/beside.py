@@ -16,7 +16,7 @@ from quorumbook.cluster.deploy.settlement import settlement_names
 from quorumbook.cluster.deploy.site import read_site_files
 from quorumbook.cluster.deploy.starter import NotStartedError, await_programs
 from quorumbook.cluster.deploy.wanted import FILE, read_wanted
-from quorumbook.cluster.deploy.web import choose_site, choose_url
+from quorumbook.cluster.deploy.web import choose_processes, choose_site, choose_url
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
@@ -70,6 +70,8 @@ class Beside:
             replace(root / CURRENCY_FILE, self.play.encode())
         if self.description.url:
             choose_url(deployment, self.description.url)
+        if self.description.web_processes:
+            choose_processes(root, self.description.web_processes)
         if self.description.backups:
             choose_store(root, self.description.backups)
         if self.site:

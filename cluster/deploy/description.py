@@ -43,6 +43,8 @@ class Description:
     claimer: bool = False
     payer: bool = False
     backups: str = ""
+    web_processes: int | None = None
+    """None keeps the number that the exchange has, which is 1 at first."""
 
     def completed(self, *, is_new: bool = True) -> Self:
         """Add what the kind and the other fields imply. Raises ContradictionError."""
@@ -50,7 +52,7 @@ class Description:
         signed = self.signed_commands or self.kind is Kind.REAL
         protect = self.protect or signed
         play = (self.play or "") if self.kind is Kind.PLAY else self.play
-        web = self.web or self.site is not None or play is not None or bool(self.url)
+        web = play is not None or any((self.web, self.site, self.url, self.web_processes))
         # Users of the page need money to trade with.
         needs_vault = protect or (web and play is None and is_new)
         chain = self.settlement.chain or (DEVELOPMENT if needs_vault else NONE)

@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import CHAIN, MARKETS_FOLDERS, OTHER_FOLDERS
+from quorumbook.cluster.deploy.programs import CHAIN, MARKETS_FOLDERS, OTHER_FOLDERS, WEB
 from quorumbook.cluster.deploy.starter import START_SECONDS_MAX, state_of
 from quorumbook.cluster.deploy.upgrade_record import Earlier, UpgradeRecord
 from quorumbook.cluster.local.changed_code import started_before
@@ -29,6 +29,8 @@ from quorumbook.cluster.local.side_processes import (
 )
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.service.probe import OK
+
+_OTHER_WEB_SECONDS: Final = 60.0
 
 
 class NotMovedError(DeploymentError):
@@ -138,6 +140,7 @@ class SideUpgrade:
                 self._check_markets(self._deployment.root)
             except DeploymentError as error:
                 raise NotMovedError(names, str(error)) from error
+        self._await_other_web(names)
         self._record.stopping(processes)
         self._tell(f"{names}: restarting")
         try:
@@ -155,6 +158,23 @@ class SideUpgrade:
             raise NotMovedError(names, reason_of(error)) from error
         self._record.started()
         self._tell(f"{names}: working")
+
+    def _await_other_web(self, name: str) -> None:
+        """Before one of several web processes stops, wait until another one accepts orders."""
+        root = self._deployment.root
+        web = {one for one, process in found(root, [WEB.pattern]).items() if process}
+
+        def accepts_orders(one: str) -> bool:
+            return state_of(root, one).health.startswith((OK, "degraded"))
+
+        if name not in web or len(web) == 1 or not accepts_orders(name):
+            return
+        deadline = time.monotonic() + _OTHER_WEB_SECONDS
+        while not any(map(accepts_orders, web - {name})):
+            if time.monotonic() > deadline:
+                self._tell(f"warning: only {name} accepts orders, so the web API will pause")
+                return
+            time.sleep(POLL_SECONDS)
 
     def _restart(self, processes: Mapping[str, Earlier], programs: Mapping[str, Program]) -> None:
         root = self._deployment.root

@@ -1,6 +1,6 @@
 """Which programs a cluster on this machine wants beside its nodes.
 
-DATA/programs.json   their names in the table, and where backups go
+DATA/programs.json   their names in the table, where backups go, and how many web processes run
 """
 
 import threading
@@ -23,6 +23,7 @@ class Wanted(msgspec.Struct, omit_defaults=True):
 
     programs: list[str]
     backups: str = ""
+    web_processes: int = 1
 
     def __contains__(self, kind: ProgramKind) -> bool:
         """Return whether the cluster wants a program."""
@@ -50,9 +51,16 @@ def want(root: Path, kind: ProgramKind, backups: str = "") -> None:
     """Note that a cluster wants a program from now on, and perhaps another store for backups."""
     with _changing:
         before = read_wanted(root)
-        after = Wanted(sorted({*before.programs, kind.name}), backups or before.backups)
+        programs = sorted({*before.programs, kind.name})
+        after = Wanted(programs, backups or before.backups, before.web_processes)
         if after != before or not (root / FILE).exists():
             _write(root, after)
+
+
+def want_web_processes(root: Path, count: int) -> None:
+    """Note how many web processes a cluster wants from now on."""
+    with _changing:
+        _write(root, msgspec.structs.replace(read_wanted(root), web_processes=count))
 
 
 def forget(root: Path, kinds: tuple[ProgramKind, ...]) -> None:

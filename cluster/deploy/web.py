@@ -1,7 +1,8 @@
-"""A web process for a cluster on this machine.
+"""The web processes of a cluster on this machine.
 
 DATA/web/server.key   what API secrets are derived from, for all web processes
-DATA/web-N/           web.toml, the broker's key, the site, and the process's log
+DATA/web-1/           web.toml, the broker's key, the site, and the first process's log
+DATA/web-N/           the log of a further process. It uses the files of the first
 """
 
 import re
@@ -14,7 +15,8 @@ from quorumbook.cluster.deploy.claimer import claimed_from
 from quorumbook.cluster.deploy.programs import CLAIMER, WEB
 from quorumbook.cluster.deploy.settings_text import settings_text, toml_lines
 from quorumbook.cluster.deploy.site import keep_site
-from quorumbook.cluster.deploy.starter import await_programs, side_process, start_program
+from quorumbook.cluster.deploy.starter import await_programs, side_process
+from quorumbook.cluster.deploy.wanted import read_wanted, want, want_web_processes
 from quorumbook.cluster.local.addresses import in_use
 from quorumbook.cluster.local.deployment import (
     LOCAL_HOST,
@@ -25,7 +27,9 @@ from quorumbook.cluster.local.deployment import (
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.local.side_processes import (
     SideProcess,
+    lock_file,
     running,
+    start,
     stop_side_processes,
 )
 from quorumbook.cluster.output.failure import DeploymentError
@@ -44,25 +48,49 @@ _OWN_MACHINE: Final = ["127.0.0.1/32", "::1/128"]
 
 
 def start_web(deployment: Deployment) -> str:
-    """Start a web process, unless it runs, and return the address to open. Somebody must lead."""
+    """Start the stopped web processes, and return the address to open. Somebody must lead."""
     if find_spec("uvicorn") is None or find_spec("web3") is None:
         raise DeploymentError(
             "the web API needs more packages: pip install 'quorumbook[settlement,web]'"
         )
-    folder = prepare_web(deployment).folder
+    folder, words = prepare_web(deployment)
     write_node_addresses(deployment)
     key = ensure_key(folder / "broker.key")
     grant_role(deployment.root, Role.BROKER, bytes(key.verify_key))
     _announce_claimer(deployment, folder / FILE)
     settings = load_settings(folder / FILE)
-    if running(folder) is None and (taken := in_use(settings.own)):
-        raise DeploymentError(
-            f"the web API cannot start: its address, {taken}; `listen` in {folder / FILE} can name "
-            "another"
-        )
-    start_program(deployment, WEB)
-    await_programs(deployment.root, [folder.name], seconds=0)
+    names = _names(deployment.root)
+    for port, name in enumerate(names, settings.own.port):
+        own = deployment.root / name
+        if running(own) is None and (taken := in_use(settings.own._replace(port=port))):
+            raise DeploymentError(
+                f"{'the web API' if own == folder else name} cannot start: its address, {taken}; "
+                f"`listen` in {folder / FILE} can name another"
+            )
+        want(deployment.root, WEB)
+        start(SideProcess(own, words if own == folder else (*words, "--port", str(port))))
+    await_programs(deployment.root, names, seconds=0)
     return settings.url
+
+
+def choose_processes(root: Path, count: int) -> None:
+    """Set how many web processes run, and stop those beyond that. Raises DeploymentError."""
+    for number in range(2, count + 1):
+        if (file := root / WEB.folder.format(n=number) / FILE).exists():
+            raise DeploymentError(
+                f"all web processes of `up` use {_FOLDER}/{FILE}, so {file} would have no effect: "
+                "move it, or leave --web-processes out"
+            )
+    surplus = _names(root)[count:]
+    stop_side_processes(root, surplus)
+    for name in surplus:  # Otherwise `status` would report it as stopped.
+        lock_file(root, name).unlink(missing_ok=True)
+    want_web_processes(root, count)
+
+
+def _names(root: Path) -> list[str]:
+    """Return the folders of the web processes that `up` runs."""
+    return [WEB.folder.format(n=one + 1) for one in range(read_wanted(root).web_processes)]
 
 
 def broker_public_key(root: Path) -> bytes:
@@ -94,7 +122,7 @@ def prepare_web(deployment: Deployment) -> SideProcess:
 def choose_site(deployment: Deployment, files: dict[str, bytes]) -> None:
     """Give the web process a founder's site. One that shows another is stopped."""
     if keep_site(prepare_web(deployment).folder / FILE, files):
-        stop_side_processes(deployment.root, [_FOLDER])
+        stop_side_processes(deployment.root, _names(deployment.root))
 
 
 def choose_url(deployment: Deployment, url: str) -> None:
@@ -106,7 +134,7 @@ def choose_url(deployment: Deployment, url: str) -> None:
         old = rf"^[ \t]*({'|'.join(values)})\s*=\s*\[.*?\][ \t]*(#[^\n]*)?$\n?"
         rest = re.sub(old, "", file.read_text(), flags=re.MULTILINE | re.DOTALL)
         replace(file, "\n".join([*toml_lines(values), rest]).encode())
-        stop_side_processes(deployment.root, [_FOLDER])
+        stop_side_processes(deployment.root, _names(deployment.root))
 
 
 def _announce_claimer(deployment: Deployment, file: Path) -> None:
@@ -121,7 +149,7 @@ def _announce_claimer(deployment: Deployment, file: Path) -> None:
         added += f'relayer = "{LOCAL_HOST}:{CLAIMER.port_of(deployment.base_port)}"\n'
     if added:
         replace(file, text.replace("\n[chain]\n", f"\n[chain]\n{added}").encode())
-        stop_side_processes(deployment.root, [_FOLDER])
+        stop_side_processes(deployment.root, _names(deployment.root))
 
 
 def _written(deployment: Deployment) -> str:

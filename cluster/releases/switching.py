@@ -90,10 +90,17 @@ class Switching:
                 )
 
     def restart(self, release: Path, units: Collection[str]) -> None:
-        """Run the units with a release. No program runs while its files are replaced."""
+        """Run the units with a release.
+
+        Of several web processes on this machine, one keeps serving until the others are ready.
+        """
         old = self.releases.link.resolve()
-        if old != release and units:
-            self.services.systemctl("stop", *units)
+        web = [one for one in units if program_of(one)[0] is WEB]
+        web = web if len(web) > 1 else []
+        serving = self._keeps_serving(web, old)
+        # If the link is switched already, an interrupted run may have left an old web process.
+        if stopped := [one for one in (web if old == release else units) if one != serving]:
+            self.services.systemctl("stop", *stopped)
         for file in self.services.write_units(release, [old, *self.releases.folder.glob("*/")]):
             self.tell(f"warning: {file} was edited, and is kept. Compare it with the release's")
         if old != release:
@@ -101,6 +108,18 @@ class Switching:
         self.services.systemctl("daemon-reload")
         if units:
             self.services.systemctl("start", *units)
+        if serving:
+            self.await_ready(units, [one for one in web if one != serving])
+            self.services.systemctl("stop", serving)
+            self.services.systemctl("start", serving)
+
+    def _keeps_serving(self, web: list[str], old: Path) -> str:
+        """Return the web process to restart last, or "" if all must stop together."""
+        # An installation from elsewhere may import through the link, and would mix two releases.
+        if not web or not self.waits_for_others or old.parent != self.releases.folder:
+            return ""
+        unready = self.services.unready(web)
+        return next((one for one in reversed(web) if one not in unready), "")
 
     def await_ready(self, units: Collection[str], checked: Collection[str]) -> None:
         """Wait until the `checked` units stay ready, and a node has the leader's state.

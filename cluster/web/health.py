@@ -160,6 +160,8 @@ def health_routes(services: Services) -> list[Route]:
         checks = checks_of(services)
         is_ready = all(checks[name] for name in _FOR_ORDERS)
         status = "ok" if all(checks.values()) else "degraded" if is_ready else "failing"
+        if services.is_draining:
+            is_ready, status = False, "draining"
         body: dict[str, object] = {"status": status, "checks": checks}
         if not checks["capacity"]:
             body["message"] = "overloaded: some public reads are refused"

@@ -2,9 +2,12 @@
 
 import asyncio
 import gc
+import signal
 import socket
+import time
 from collections.abc import Callable
 from pathlib import Path
+from types import FrameType
 from typing import Final
 
 import structlog
@@ -43,11 +46,29 @@ _log = structlog.get_logger()
 
 
 class _Server(uvicorn.Server):
-    """Also ends the WebSockets. After a signal, uvicorn ends the process as soon as it is done."""
+    """Drains before it stops, and also closes the WebSockets.
+
+    A proxy learns only from its next health check that a process is gone, and Caddy cannot send an
+    order to a second process. So after SIGTERM, /readyz fails for a while before the port closes.
+    """
 
     def __init__(self, config: uvicorn.Config, hub: Hub) -> None:
         super().__init__(config)
         self._hub = hub
+        self._drains_until = 0.0
+
+    def handle_exit(self, sig: int, frame: FrameType | None) -> None:
+        services = self._hub.services
+        if sig != signal.SIGTERM:
+            self._drains_until = 0.0
+        elif services.settings.proxies and not self.should_exit:
+            services.is_draining = True
+            self._drains_until = time.monotonic() + services.settings.drain_seconds
+        super().handle_exit(sig, frame)
+
+    async def on_tick(self, counter: int) -> bool:
+        """Return whether to stop serving."""
+        return await super().on_tick(counter) and time.monotonic() >= self._drains_until
 
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
         await asyncio.gather(super().shutdown(sockets), self._hub.shut_down(_END_SECONDS / 2))

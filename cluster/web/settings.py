@@ -189,6 +189,8 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     site: SiteSettings = field(default_factory=SiteSettings)
     demo_port: Annotated[int, Meta(ge=0, le=65_535)] = 0
     """Set by `quorumbook demo` while it runs: the local port at which it reports on the nodes."""
+    drain_seconds: Annotated[float, Meta(ge=0, le=60)] = 3.0
+    """With `proxies`: for how long it still serves after SIGTERM, while /readyz answers 503."""
 
     @property
     def own(self) -> Endpoint:

@@ -11,11 +11,12 @@ from quorumbook.client import Client, ClientError, NotConnectedError
 from quorumbook.client.event_types.events import iterate_events
 from quorumbook.client.event_types.venue_events import AccountOpened
 from quorumbook.client.queries import Queries
+from quorumbook.client.record_types.records import parse_accounts
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.client.transport.connection import Connection
 from quorumbook.cluster.venue.play_money import MARK_ACCOUNT, currency_in
-from quorumbook.node.protocol.messages import VENUE
+from quorumbook.node.protocol.messages import ACCOUNTS, VENUE
 
 WAIT_SECONDS: Final = 10.0
 _CONNECTED_SECONDS: Final = 6.0
@@ -36,6 +37,8 @@ class Owners:
 
     A restored cluster gives the numbers of lost accounts to new ones. A restore ends every
     connection, so the accounts are read again with each new connection, and callers wait for that.
+    If another node answers too soon for a restore, as during an upgrade, callers do not wait: the
+    list is then compared with that node's in the background.
 
     That list is one node's word. Once commands are signed, two nodes confirm each account when it
     is first used.
@@ -55,6 +58,8 @@ class Owners:
         self._several: dict[bytes, set[int]] = {}
         """All accounts of the owners that have subaccounts."""
         self._connection: Connection | None = None
+        self._compared_up_to = 0
+        """The last account that this comparison has reached; 0 if none is going on."""
         self._log_index = 0
         self._confirmed_at = float("-inf")
         self._confirmed = asyncio.Event()
@@ -64,7 +69,7 @@ class Owners:
         """The name of the play money that the first account marks, once that is known."""
         self.rules_version = 0
         self.readings = 0
-        """How often all accounts were read. The log may be another one after each time."""
+        """How many connections the accounts were read from. Each may have had another log."""
         self.restored: Final = asyncio.Event()
         """Set when the log has lost entries that this process has seen."""
 
@@ -168,14 +173,45 @@ class Owners:
         await self._two_nodes.are_needed(self._log_index)
         stream = await self._reader.subscribe(VENUE, 0)  # First: nobody is missed between the two.
         try:
-            accounts = await self._queries.accounts(linearizable=False)
-            if not connection.is_open:
-                return
-            self._replace(connection, {one.number: one.address for one in accounts})
+            if not await self._resume(connection):
+                accounts = await self._queries.accounts(linearizable=False)
+                if not connection.is_open:
+                    return
+                self._replace(connection, {one.number: one.address for one in accounts})
             while await self._confirm(connection):
                 await self._take_new(connection, stream)
+                if self._compared_up_to:
+                    self._compared_up_to = await self._compare(connection, self._compared_up_to)
         finally:
             stream.close()
+
+    async def _resume(self, connection: Connection) -> bool:
+        """Read only the newest and the oldest accounts; return False if that is not enough."""
+        if not self.is_current or connection.cluster != self.cluster:
+            return False
+        cursor = max(len(self._addresses) - 1, 0)  # Accounts are numbered from 1, without gaps.
+        while cursor := await self._compare(connection, cursor):
+            pass
+        self._compared_up_to = await self._compare(connection, 0)
+        self._connection = connection
+        self.readings += 1
+        return True
+
+    async def _compare(self, connection: Connection, after: int) -> int:
+        """Check one page of accounts, and add new ones. Return the next cursor, or 0 at the end."""
+        answer = await self._reader.ask(ACCOUNTS, linearizable=False, cursor=after)
+        if not connection.is_open:
+            return 0  # Another node has answered. The next `_confirm` fails.
+        self._log_index = max(self._log_index, answer.log_index)
+        accounts = parse_accounts(answer.records)
+        if not answer.cursor and after + len(accounts) < len(self._addresses):
+            self._note_restore()
+        for one in accounts:
+            if one.number not in self._addresses:
+                self._add(one.address, one.number)
+            elif self._addresses[one.number] != one.address:
+                self._note_restore()
+        return answer.cursor
 
     def _replace(self, connection: Connection, addresses: dict[int, bytes]) -> None:
         is_same = self.cluster in {b"", connection.cluster}
@@ -183,6 +219,7 @@ class Owners:
             self._note_restore()
         self.cluster, self._connection = connection.cluster, connection
         self.readings += 1
+        self._compared_up_to = 0
         self._accounts, self._addresses, self._several = {}, {}, {}
         for account, address in addresses.items():
             self._add(address, account)

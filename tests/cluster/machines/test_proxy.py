@@ -1,6 +1,7 @@
 """Caddy with the settings from `quorumbook create`, in front of web processes that fail."""
 
 import os
+import re
 import ssl
 import subprocess
 from collections.abc import Iterator
@@ -14,6 +15,7 @@ import pytest
 
 from tests.support.namespaces.network import isolated_network
 from tests.support.terminal import Terminal, settle
+from tests.support.web.balancing_proxy import documented_caddyfile
 
 pytestmark = pytest.mark.slow
 
@@ -74,3 +76,14 @@ def test_proxy_prefers_a_ready_process_and_otherwise_takes_one_that_runs(tmp_pat
         for port in (7500, 7501):
             with web_process(port, set()):
                 await_answer_of(port)
+
+
+def test_manual_has_the_same_settings_for_two_processes_of_up(tmp_path: Path) -> None:
+    options = "--host a --host b --host c --url trade.example --web 127.0.0.1 --web 127.0.0.1"
+    Terminal(tmp_path / "new")("create", *options.split())
+    written = (tmp_path / "new/machines/127.0.0.1/caddy/Caddyfile").read_text()
+    own, documented = (
+        re.sub(r"#.*|https://", "", text[text.index("(web)") :]).split()
+        for text in (written, documented_caddyfile())
+    )
+    assert own == documented
