@@ -45,7 +45,7 @@ def main() -> None:
             cluster.create("--kind", "real", "--web")
             open_market(cluster)
             key = approved_key(cluster, "alice", "--spend", "100000")
-            cluster.up("--url", f"http://127.0.0.1:{port}")
+            cluster.up("--url", "https://localhost")
             cluster.installed = Installed(work / "new")
             cluster.up("--web-processes", str(options.web_processes))
             first = load_settings(cluster.data / "web-1/web.toml").own.port

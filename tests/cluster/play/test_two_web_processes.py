@@ -12,6 +12,7 @@ import pytest
 from quorumbook.client.history.database import open_database
 from quorumbook.cluster.catalogue import season_totals
 from quorumbook.cluster.catalogue.season_boundaries import unsaved_boundaries
+from quorumbook.cluster.deploy.web import choose_url
 from quorumbook.cluster.local.side_processes import running
 from quorumbook.cluster.web.settings import WebSettings, load_settings
 from tests.released.kinds.member import new_key
@@ -28,7 +29,10 @@ def exchange(tmp_path_factory: pytest.TempPathFactory) -> Iterator[PlayExchange]
     if shutil.which("caddy") is None:
         pytest.skip("needs Caddy")
     folder, (port,) = tmp_path_factory.mktemp("two"), free_ports(1)
-    with play_exchange(folder, "--web-processes", "2", "--url", f"http://127.0.0.1:{port}") as made:
+    with play_exchange(folder, "--web-processes", "2") as made:
+        made.url = f"http://127.0.0.1:{port}"
+        choose_url(made.terminal.deployment, made.url)  # Like --url, which insists on TLS.
+        made.terminal("up", "--detach")
         first = settings_of(made.terminal.data).own.port
         with balancing_proxy(folder, port, [first, first + 1]):
             yield made
