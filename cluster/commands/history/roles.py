@@ -16,9 +16,14 @@ from quorumbook.cluster.output.failure import DeploymentError
 
 @click.command("roles", short_help="write a PostgreSQL role and an address for each program")
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
+@click.option(
+    "--keep-passwords",
+    is_flag=True,
+    help="Write only roles.sql, which updates the rights of existing roles after an upgrade.",
+)
 @data_option
 @prints_result
-def roles(folder: Path, *, data: Path) -> Result:
+def roles(folder: Path, *, data: Path, keep_passwords: bool = False) -> Result:
     """Write roles.sql, and each program's new address of the database, to the new FOLDER.
 
     It changes nothing: a superuser runs the script. The present login keeps working.
@@ -27,7 +32,7 @@ def roles(folder: Path, *, data: Path) -> Result:
     Example: quorumbook history roles new-roles
     """
     with failures_explained():
-        address, passwords = history_address(data), new_passwords()
+        address, passwords = history_address(data), {} if keep_passwords else new_passwords()
         parts = urlsplit(address)
         if not (parts.scheme.startswith("postgres") and parts.username and parts.path.strip("/")):
             raise DeploymentError(
@@ -41,7 +46,8 @@ def roles(folder: Path, *, data: Path) -> Result:
         for program, password in passwords.items():
             line = f"{VARIABLE}={address_of(address, program, password)}\n"
             create(folder / f"{program}.env", line.encode())
+    then = "" if keep_passwords else ", and give each program the address in its file"
     return Result(
         {"directory": str(folder), "programs": [*passwords]},
-        f"{folder}: run roles.sql as a superuser, and give each program the address in its file",
+        f"{folder}: run roles.sql as a superuser{then}",
     )

@@ -1,6 +1,7 @@
 """In a real PostgreSQL, each program can do its work with its role, and nothing else."""
 
 import re
+import time
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
@@ -9,12 +10,14 @@ from typing import Final
 import psycopg
 import pytest
 
-from quorumbook.client.history.database import Row, open_database
+from quorumbook.client.history.database import DatabaseError, Row, open_database
 from quorumbook.client.history.queries import History
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.cluster.backups.contents import Contents
 from quorumbook.cluster.backups.web_tables import load_tables
 from quorumbook.cluster.catalogue import moderation_tables, play_tables, reward_terms, webhook
+from quorumbook.cluster.catalogue.live_scores import LiveScore, read_scores, write_scores
+from quorumbook.cluster.catalogue.recent_prices import note_price
 from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day, statement_of
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.catalogue.tables import Kind, write_entry, write_picture
@@ -75,6 +78,7 @@ class Site:
 
     def __init__(self, server: PostgresqlServer, folder: Path, origin: str) -> None:
         is_older = origin == "older"
+        self.server = server
         self.operator = server.address("quorumbook", "quorumbook")
         self.of = {one: address_of(self.operator, one, "unused") for one in ROLES}
         self.exchange = Exchange(folder)
@@ -121,14 +125,22 @@ def expected_rights(role: str, table: str) -> set[str]:
     assert table.startswith("web_")
     if role == "operator":
         terms = OPERATOR_OF_REWARDS.get(table, set())
-        return expected_rights("backup", table) | expected_rights("scheduler", table) | terms
+        return (
+            expected_rights("backup", table)
+            | (set() if table == "web_live_scores" else expected_rights("scheduler", table))
+            | terms
+        )
     if role == "payer" and table.startswith(("web_reward_", "web_referral")):
         return {"SELECT", *PAYER_WRITES.get(table.removeprefix("web_reward_"), ())}
     if role == "backup":
         return set() if table in {"web_logins", "web_requests"} else {"SELECT"}
     texts = {"web_catalogue": {"SELECT", "INSERT", "UPDATE"}, "web_changes": {"INSERT"}}
     others = {
-        "resolver": {**texts, "web_live_prices": {"SELECT", "INSERT", "UPDATE"}},
+        "resolver": {
+            **texts,
+            "web_live_prices": {"SELECT", "INSERT", "UPDATE"},
+            "web_recent_prices": {"SELECT", "INSERT", "UPDATE"},
+        },
         "scheduler": {
             **texts,
             "web_pictures": {"SELECT", "INSERT"},
@@ -302,3 +314,33 @@ def test_address_keeps_servers_and_options_and_no_other_login() -> None:
     assert address_of(address, "web", "new") == (
         "postgresql://quorumbook_web:new@a:1,b:2/db?sslmode=require"
     )
+
+
+def test_upgrade_adds_the_rights_for_scores_and_prices_and_keeps_the_passwords(
+    site: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    score = LiveScore(1, "match", "playing", "Home", "Away", 1, 0, "12", "1", time.time_ns(), 1)
+
+    def publish() -> None:
+        with closing(open_database(site.of["scheduler"])) as own, own.transaction() as transaction:
+            write_scores(transaction, [score])
+        with closing(open_database(site.of["resolver"])) as own, own.transaction() as transaction:
+            note_price(transaction, "btc", 1, "1")
+
+    def passwords() -> set[Row]:
+        return set(query(site.server.address(), "SELECT rolname, rolpassword FROM pg_authid"))
+
+    roles, before = "quorumbook_scheduler, quorumbook_resolver", passwords()
+    query(site.operator, f"REVOKE ALL ON web_live_scores, web_recent_prices FROM {roles}")
+    with pytest.raises(DatabaseError, match="permission denied"):
+        publish()
+
+    monkeypatch.setenv("QUORUMBOOK_HISTORY", "postgresql://quorumbook@/quorumbook?host=/none")
+    Terminal(tmp_path)("history", "roles", str(tmp_path / "rights"), "--keep-passwords")
+    (script,) = (tmp_path / "rights").iterdir()
+    site.server.script("quorumbook", script)
+
+    publish()
+    assert passwords() == before
+    with closing(open_database(site.of["web"])) as web, web.transaction() as transaction:
+        assert read_scores(transaction) == [score]
