@@ -7,7 +7,6 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.cluster.deploy.programs import NODE, PROGRAMS, SETTLER, WEB, ProgramKind
-from quorumbook.cluster.deploy.units import unit_name
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
     LOCAL_HOST,
@@ -16,6 +15,7 @@ from quorumbook.cluster.local.deployment import (
 )
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.local.status import TIMEOUT_SECONDS
+from quorumbook.cluster.machines.units import unit_name
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import Endpoint
 from quorumbook.config.loading import read

@@ -11,8 +11,8 @@ from typing import Final
 from quorumbook.cluster.deploy.programs import NODE, SETTLER, WEB
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.same_state import await_same_state
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.releases.installing import Releases
 from quorumbook.cluster.releases.services import Services, numbers_of, program_of
 from quorumbook.cluster.releases.turns import Turns

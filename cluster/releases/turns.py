@@ -11,7 +11,7 @@ from typing import Final
 from quorumbook.cluster.deploy.programs import NODE, SETTLER, WEB
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.status import NodeStatus, poll_status
-from quorumbook.cluster.machines.exchange_file import ExchangeFile
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.releases.services import numbers_of, settler_address, why_unready
 from quorumbook.config import Endpoint
 

@@ -11,8 +11,8 @@ import msgspec
 from quorumbook.cluster.deploy.programs import NODE, RECORDER, SETTLER, WEB
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.machines.exchange_file import FILE, ExchangeFile, read_exchange
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.public_file.exchange_file import FILE, ExchangeFile, read_exchange
 from quorumbook.cluster.releases.installed import own_folder
 from quorumbook.cluster.releases.installing import RECEIPT, Releases, commit_of, receipt_in
 from quorumbook.cluster.releases.quorum import Quorum, refresh_quorum, servers_key, stored_quorum
