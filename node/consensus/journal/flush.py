@@ -81,11 +81,11 @@ class Flush:
 
     @property
     def is_short(self) -> bool:
-        """Whether it only overwrites some reserved zeros, so that `write` takes microseconds."""
+        """Whether it only adds a little to the open segment, so that `write` takes microseconds."""
         if self._header is not None or self.removable or self.saves_position:
             return False
         size = sum([HEADER_SIZE + len(record.payload) for record in self._records])
-        return self._disk.has_zeros(size)
+        return self._disk.can_write_quickly(size)
 
     def write(self) -> int:
         """Write the records of a short flush, in place of `run`.

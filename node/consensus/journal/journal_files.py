@@ -21,6 +21,8 @@ RESERVED_BYTES: Final = 256 << 10
 """Zeros written at a time, ahead of short flushes."""
 _SHORT_BYTES: Final = 4 << 10
 """Flushes longer than this gain nothing from reserved zeros."""
+_APPEND_BYTES: Final = 128 << 10
+"""Up to this size, copying a flush into the page cache costs less than waking a thread."""
 _PART_OVER: Final = 16
 """The last flush of a segment may exceed its limit.
 
@@ -107,8 +109,12 @@ class JournalFiles:
         """Return whether a short flush of `size` bytes fits the reserved zeros."""
         return size <= _SHORT_BYTES and self._written + size <= self._reserved
 
+    def can_write_quickly(self, size: int) -> bool:
+        """Return whether `overwrite` can take `size` bytes, with nothing to reserve or allocate."""
+        return self.has_zeros(size) or (self._has_next and _SHORT_BYTES < size <= _APPEND_BYTES)
+
     def overwrite(self, parts: Sequence[bytes]) -> int:
-        """Write `parts` over reserved zeros; return the descriptor that is to be synced."""
+        """Write `parts` after the last record, over any zeros. Return the descriptor to sync."""
         assert self.open_segment is not None
         descriptor = self.open_segment[0]
         self._files.write(descriptor, parts)

@@ -1,6 +1,7 @@
 """The kernel syncs short flushes asynchronously, without the disk thread."""
 
 import asyncio
+import errno
 import os
 import platform
 import time
@@ -12,6 +13,7 @@ import uvloop
 
 from quorumbook.chaos.disks.ext4_disk import Ext4Disk, missing_for_ext4_disk
 from quorumbook.chaos.disks.workplace import workplace
+from quorumbook.node.consensus.journal import kernel_disk
 from quorumbook.node.consensus.journal.disk_thread import Disk, DiskThread
 from quorumbook.node.consensus.journal.file_system import FileSystem
 from quorumbook.node.consensus.journal.journal import Flush, Journal, read_entries
@@ -68,7 +70,7 @@ async def write_all(writer: Writer) -> None:
     """Write many short entries, then a long one, and stop."""
     for number in range(FLUSHES):
         await writer.write(b"entry %d" % number)
-    await writer.write(bytes(100_000))
+    await writer.write(bytes(200_000))
     writer.disk.stop()
     writer.journal.close()
 
@@ -78,9 +80,60 @@ def stored(directory: Path) -> list[bytes]:
     return [entry.payload for entry in read_entries(directory)]
 
 
-EXPECTED = [*(b"entry %d" % number for number in range(FLUSHES)), bytes(100_000)]
+EXPECTED = [*(b"entry %d" % number for number in range(FLUSHES)), bytes(200_000)]
 
 
+@pytest.fixture
+def no_write_is_slow(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Keep a busy test machine from moving all flushes to the disk thread."""
+    monkeypatch.setattr(kernel_disk, "_SLOW_NS", 10**12)
+
+
+@pytest.mark.usefixtures("no_write_is_slow")
+def test_entries_of_many_commands_need_no_thread(tmp_path: Path, synced: list[int]) -> None:
+    """They first overwrite the reserved zeros, then cross their end, and then extend the file."""
+    entries = [bytes([number]) * 30_000 for number in range(1, FLUSHES)]
+
+    async def scenario() -> None:
+        writer = Writer(tmp_path)
+        await writer.write(b"first")
+        await wait_until(lambda: writer.journal.disk._has_next)
+        synced.clear()
+        for entry in entries:
+            await writer.write(entry)
+        assert synced == []
+        await writer.write(b"last")  # Its new zeros must not overwrite those entries.
+        writer.disk.stop()
+        assert stored(tmp_path) == [b"first", *entries, b"last"]  # The journal is not closed yet.
+        writer.journal.close()
+
+    uvloop.run(scenario())
+
+
+class NearlyFullFiles(FileSystem):
+    """A file system without room for another segment."""
+
+    def allocate(self, path: Path, size: int) -> None:
+        """Fail."""
+        raise OSError(errno.ENOSPC, f"{size} bytes are needed", str(path))
+
+
+def test_disk_thread_appends_while_it_must_look_for_room_for_the_next_segment(
+    tmp_path: Path, synced: list[int]
+) -> None:
+    async def scenario() -> None:
+        writer = Writer(tmp_path, NearlyFullFiles())
+        await writer.write(b"first")
+        synced.clear()
+        await writer.write(bytes(30_000))
+        assert len(synced) == 1
+        writer.disk.stop()
+        writer.journal.close()
+
+    uvloop.run(scenario())
+
+
+@pytest.mark.usefixtures("no_write_is_slow")
 def test_short_flushes_are_synced_by_the_kernel(tmp_path: Path, synced: list[int]) -> None:
     """The disk thread handles only long flushes and the first flush of a segment."""
 
@@ -151,7 +204,8 @@ def test_disk_thread_takes_over_after_a_slow_write(tmp_path: Path, synced: list[
 @pytest.mark.skipif(
     bool(missing_for_ext4_disk()), reason=f"no such disk: {missing_for_ext4_disk()}"
 )
-def test_flush_and_kernel_sync_report_disk_errors() -> None:
+@pytest.mark.parametrize("size", [5, 30_000])
+def test_flush_and_kernel_sync_report_disk_errors(size: int) -> None:
     async def scenario(disk: Ext4Disk) -> None:
         writer = Writer(disk.path / "journal")
         await writer.write(b"first")
@@ -166,10 +220,38 @@ def test_flush_and_kernel_sync_report_disk_errors() -> None:
             with pytest.raises(OSError, match="Input/output"):
                 sync.end()
         with pytest.raises(OSError, match="Input/output"):
-            await writer.write(b"third")
+            await writer.write(bytes(size))
 
     with (
         workplace() as folder,
         Ext4Disk(folder / "disk", folder / "image", image_bytes=64 << 20) as disk,
     ):
         uvloop.run(scenario(disk))
+
+
+@pytest.mark.integration
+@pytest.mark.usefixtures("no_write_is_slow")
+@pytest.mark.skipif(
+    bool(missing_for_ext4_disk()), reason=f"no such disk: {missing_for_ext4_disk()}"
+)
+def test_entries_that_the_event_loop_appended_survive_a_power_loss() -> None:
+    entries = [bytes([number]) * 30_000 for number in range(1, FLUSHES)]
+
+    async def scenario(disk: Ext4Disk) -> None:
+        writer = Writer(disk.path / "journal")
+        await writer.write(b"first")
+        await wait_until(lambda: writer.journal.disk._has_next)
+        for entry in entries:
+            await writer.write(entry)
+        disk.lose_power()
+        writer.disk.stop()
+        assert writer.journal.disk.open_segment is not None
+        os.close(writer.journal.disk.open_segment[0])
+
+    with (
+        workplace() as folder,
+        Ext4Disk(folder / "disk", folder / "image", image_bytes=64 << 20) as disk,
+    ):
+        uvloop.run(scenario(disk))
+        disk.restore_power()
+        assert stored(disk.path / "journal") == [b"first", *entries]
