@@ -6,11 +6,13 @@ its memory back afterwards.
 """
 
 import ctypes
+import heapq
 import os
 import struct
 import tempfile
 import weakref
 from collections.abc import Iterable, Iterator
+from itertools import islice
 from typing import Final
 
 from quorumbook.node.storage.work_pacer import WorkPacer
@@ -18,6 +20,8 @@ from quorumbook.node.storage.work_pacer import WorkPacer
 _HEAP_BYTES: Final = 1 << 20
 _READ_BYTES: Final = 1 << 20
 _FREE_BYTES: Final = 4 << 20
+_SORTED_AT_ONCE: Final = 2_048
+"""Sorting all keys in one call would take a core for tenths of a second, without any rest."""
 _SIZES: Final = struct.Struct("<II")
 _URGENT: Final = b"\1"
 _FIRST_PAGE: Final = len(_URGENT)
@@ -90,7 +94,10 @@ class ChangedPages:
         if self.descriptor is None:
             yield from sorted(self._on_heap)
             return
-        for key, offset, size in sorted(self._places(self.descriptor)):
+        places, runs = self._places(self.descriptor), []
+        while run := sorted(islice(places, _SORTED_AT_ONCE)):
+            runs.append(run)
+        for key, offset, size in heapq.merge(*runs):
             yield key, os.pread(self.descriptor, size, offset)
             self.rest()
 

@@ -37,7 +37,7 @@ _RUN: Final = Struct("<qq")
 """The first two of them, which the blake3 covers as well."""
 _FILES: Final = 16
 """Number of files that share the size limit. The oldest one is deleted as a whole."""
-_STEP_BYTES: Final = 2 << 20
+_STEP_BYTES: Final = 512 << 10
 _SCANNED_MOST: Final = 8 << 20
 """Bytes searched for one reader before the next one has its turn."""
 _PAUSE_SECONDS: Final = 0.000_5

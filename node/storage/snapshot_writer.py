@@ -75,7 +75,8 @@ def commit_in_child(
             check=False,
             timeout=_LEAST_SECONDS + changes.size / _BYTES_A_SECOND,
             pass_fds=(changes.descriptor, *locks),
-            env=child_environment(),
+            # Clearing a huge page can take a core for milliseconds, in which the child cannot rest.
+            env={**child_environment(), "GLIBC_TUNABLES": ""},
         )
     except subprocess.TimeoutExpired as error:
         raise WriterFailedError(f"it did not end in {error.timeout:.0f} s") from error

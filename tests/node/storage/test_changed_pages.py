@@ -62,3 +62,9 @@ def test_only_urgent_pages_are_read_without_rests(
 
     assert list(changes) == sorted(MANY)
     assert (rests == []) == is_urgent
+
+
+def test_more_pages_than_are_sorted_at_once_come_in_key_order() -> None:
+    pages = [(b"%05d" % (number * 7_919 % 10_000), bytes(200)) for number in range(10_000)]
+
+    assert list(changes_of(pages)) == sorted(pages)
