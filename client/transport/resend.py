@@ -76,7 +76,7 @@ class ResendQueue:
         return first
 
     def add_sent(self, frames: bytes, count: int) -> None:
-        """Append frames that the caller sends itself. No others may be outstanding."""
+        """Append frames that the caller sends itself. All earlier ones must have been sent."""
         first = self.next_sequence
         chunk = tuple.__new__(Chunk, (first, count, frames))  # Faster than its constructor.
         self.on_their_way.append(chunk)

@@ -327,8 +327,9 @@ class TradeSession:
             is_alone = count == 1 and not self.queue.outstanding
             self._lone_flushes = self._lone_flushes + 1 if is_alone else 0
             self.sends_alone = self._lone_flushes >= _LONE_FLUSHES
-            self.queue.add(self.frames.take(), count)
-        self._send()
+            self._add_and_send(self.frames.take(), count)
+        else:
+            self._send()
 
     def flush_soon(self) -> None:
         """Flush at the end of this step of the loop.
@@ -346,14 +347,25 @@ class TradeSession:
         """
         self.binding.check()
         self._check_not_over()
-        self.flush()
+        if self.frames.count:
+            self.flush()
         first = self.frames.next_sequence
         if int.from_bytes(frames[8:16], "little", signed=True) != first:
             frames = renumber(frames, first)
         self.frames.next_sequence = first + count
-        self.queue.add(frames, count)
-        self._send()
+        self._add_and_send(frames, count)
         return first
+
+    def _add_and_send(self, frames: bytes, count: int) -> None:
+        queue = self.queue
+        fits = 0 < count <= queue.base + queue.window - queue.sent
+        is_usual = fits and not self._given_up and not self._traced.contexts
+        if is_usual and queue.sent == queue.next_sequence and self.connection is not None:
+            queue.add_sent(frames, count)  # Nothing waits before them, so they need not queue.
+            self.connection.write(self.signed(frames))
+        else:
+            queue.add(frames, count)
+            self._send()
 
     def give_up(self, sequence: int) -> None:
         """Note that nobody waits for a command any more. An order is then not sent again."""

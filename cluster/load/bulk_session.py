@@ -6,6 +6,7 @@ per command.
 """
 
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 from random import SystemRandom
 from time import perf_counter_ns
@@ -13,20 +14,20 @@ from typing import Final
 
 from nacl.signing import SigningKey
 
-from quorumbook.client.errors import ClientError, SessionLostError
+from quorumbook.client.errors import SessionLostError
 from quorumbook.client.queries import Queries
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.session import TradeSession
 from quorumbook.cluster.load.delivery import Delivery
+from quorumbook.cluster.load.ticker import call_every_tick
 from quorumbook.config import Endpoint
 from quorumbook.node.domain.replies import REPLY_SEQUENCE, REPLY_SIZE
 
 WINDOW: Final = 8_192
 _SESSION_WINDOW_LEAST: Final = 16
 """Nodes refuse very small windows. `Delivery` keeps to the smaller one."""
-_PACE_SECONDS: Final = 0.001
 _TIMING: Final = ClientTiming()
 
 
@@ -105,7 +106,7 @@ class BulkSession:
         try:
             self._fill()
             if rate:
-                self._pace(delivery)
+                call_every_tick(partial(self._pace, delivery))
             await delivery.done
         finally:
             self.delivery = None
@@ -120,16 +121,15 @@ class BulkSession:
         if frames:
             self._session.send_frames(frames, delivery.sent - sent)
 
-    def _pace(self, delivery: Delivery) -> None:
-        # A plain timer costs less than a sleeping task, and the nodes may share this machine.
-        if delivery.sent == delivery.count or delivery.done.done():
-            return
+    def _pace(self, delivery: Delivery) -> bool:
+        """Send the commands that are due, and return whether more will follow."""
+        if delivery.done.done():
+            return False
         try:
             self._fill()
-        except ClientError as error:
+        except Exception as error:  # noqa: BLE001 - the caller of `send` gets it.
             delivery.fail(error)
-        else:
-            delivery.done.get_loop().call_later(_PACE_SECONDS, self._pace, delivery)
+        return delivery.sent < delivery.count
 
     def _take_replies(self, replies: bytes) -> None:
         delivery = self.delivery

@@ -1,7 +1,9 @@
 """Reads the processor time and the memory of other processes from /proc."""
 
 import os
-import threading
+import select
+import subprocess
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -49,19 +51,25 @@ def _children(process: int) -> Iterator[int]:
 
 @contextmanager
 def watching_memory(process: int) -> Iterator[list[int]]:
-    """Yield a list that gets a sample of `own_memory_mib` four times a second."""
+    """Yield a list that afterwards has four samples of `own_memory_mib` for each second.
+
+    Another process takes them. A thread would make the load generator wait for Python's lock.
+    """
     samples: list[int] = []
-    ended = threading.Event()
-
-    def watch() -> None:
-        while not ended.wait(_SAMPLE_SECONDS):
-            with suppress(FileNotFoundError, ProcessLookupError):  # A thread or file has gone.
-                samples.append(own_memory_mib(process))
-
-    thread = threading.Thread(target=watch)
-    thread.start()
-    try:
+    command = [sys.executable, "-P", __file__, str(process)]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as watcher:
         yield samples
-    finally:
-        ended.set()
-        thread.join()
+        samples.extend(map(int, watcher.communicate()[0].split()))
+
+
+def _print_samples(process: int) -> None:
+    """Take samples until the standard input ends, and print them."""
+    samples = []
+    while not select.select([sys.stdin], [], [], _SAMPLE_SECONDS)[0]:
+        with suppress(FileNotFoundError, ProcessLookupError):  # A thread or file has gone.
+            samples.append(own_memory_mib(process))
+    print(*samples)
+
+
+if __name__ == "__main__":
+    _print_samples(int(sys.argv[1]))

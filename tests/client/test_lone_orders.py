@@ -256,3 +256,15 @@ def test_other_thread_cannot_place_a_lone_order() -> None:
         assert len(trader.wire.written) == 10
 
     asyncio.run(run())
+
+
+def test_new_order_does_not_overtake_one_that_must_be_sent_again() -> None:
+    async def run() -> None:
+        trader = Trader(is_short=False)
+        await trader.do("place")
+        trader.session.queue.rewind()  # As after a refusal with WINDOW_EXCEEDED.
+        await trader.do("place")
+        first, second = (frame for _, frame in trader.session.queue.unanswered())
+        assert trader.wire.written == [first, first + second]
+
+    asyncio.run(run())
