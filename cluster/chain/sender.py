@@ -8,15 +8,23 @@ a transaction is sent again for as long as a caller waits for its receipt.
 """
 
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
 from eth_account.signers.local import LocalAccount
-from eth_typing import ChecksumAddress
 
 from quorumbook.cluster.chain import node_errors
 from quorumbook.cluster.chain.data_fee import data_gas
+from quorumbook.cluster.chain.gas_offers import (
+    Attempt,
+    InsufficientGasFundsError,
+    Reserve,
+    Terms,
+    affordable,
+    outbidding,
+    repriced,
+)
 from quorumbook.cluster.chain.node_errors import TooLargeError, explain_answer
 from quorumbook.cluster.chain.steps import (
     Answer,
@@ -27,14 +35,32 @@ from quorumbook.cluster.chain.steps import (
     number_of,
     result_of,
 )
-from quorumbook.cluster.chain.vault_chain import ChainError, GasTooExpensiveError, RefusedError
+from quorumbook.cluster.chain.transactions import (
+    Receipt,
+    Transaction,
+    call_of,
+    gas_limits,
+    with_spare,
+)
+from quorumbook.cluster.chain.vault_chain import GasTooExpensiveError, RefusedError
 from quorumbook.contracts.gas_price import GasPrice, highest_tip, usual_offer
 from quorumbook.contracts.json_rpc import NodeError
 
+__all__ = [
+    "IN_FLIGHT_MAX",
+    "RESEND_S",
+    "GasPrice",
+    "InsufficientGasFundsError",
+    "Receipt",
+    "Reserve",
+    "Sender",
+    "Transaction",
+    "UnknownOutcomeError",
+    "with_spare",
+]
+
 IN_FLIGHT_MAX: Final = 50
 """Callers send at most so many at once. Ethereum's nodes keep 64 that arrive out of order."""
-_GAS_SPARE: Final = 5
-"""A fifth more than the estimate: other transactions in between may change the cost."""
 _LEAST_GAS: Final = 21_000
 _LAG_TRIES: Final = 20
 _HASHES_KEPT: Final = 10
@@ -43,43 +69,6 @@ _PAUSE_MAX_S: Final = 1.0
 RESEND_S: Final = 2.0
 """A transaction without a receipt is first sent again after this time, which then doubles."""
 _RESEND_MAX_S: Final = 8.0
-
-Reserve = Callable[[Mapping[int, int]], int]
-"""Gets the highest costs in wei by nonce; returns how many may be sent, or raises for none."""
-
-
-class Transaction(NamedTuple):
-    """A call of a contract, a payment, or without `to` the creation of a contract."""
-
-    to: ChecksumAddress | None
-    data: bytes
-    gas: int | None = None
-    """None: the node estimates it. That runs the call, so one that would revert is not sent."""
-    value: int = 0
-
-
-class Receipt(NamedTuple):
-    """A transaction that is in a block."""
-
-    nonce: int
-    transaction: str
-    succeeded: bool
-    cost: int
-    """Wei."""
-    logs: list[dict[str, Any]]
-    block: int
-    contract: str | None
-    """The address of the contract that it has created."""
-
-
-class InsufficientGasFundsError(ChainError):
-    """An account cannot pay for the gas of its transaction."""
-
-    def __init__(self, address: str, balance: int, cost: int) -> None:
-        """Store the account, its balance and the cost; both amounts are in wei."""
-        super().__init__(
-            f"{address} has {_ether(balance)} ETH and the gas may cost {_ether(cost)}: send it some"
-        )
 
 
 class UnknownOutcomeError(NodeError):
@@ -90,29 +79,8 @@ class UnknownOutcomeError(NodeError):
         super().__init__(f"{reason}; it is not known whether transaction {transaction} is executed")
 
 
-class _Attempt(NamedTuple):
-    nonce: int
-    transaction: Transaction
-    gas: int
-    least_gas: int
-    offer: GasPrice
-
-    @property
-    def cost(self) -> int:
-        return self.gas * self.offer.fee
-
-
-class _Terms(NamedTuple):
-    """What limits the transactions of one call of `send`."""
-
-    balance: int
-    fee_max: int
-    tip_max: int
-    reserve: Reserve
-
-
 class _InFlight(NamedTuple):
-    attempt: _Attempt
+    attempt: Attempt
     hashes: tuple[str, ...]
     """Of the last transactions with one nonce. Any of them may be the one that a block takes."""
 
@@ -137,7 +105,7 @@ class Sender:
         """According to the receipts since the last call of `send`."""
         self._chain_id = 0
         self._in_flight: dict[int, _InFlight] = {}
-        self._terms = _Terms(0, 0, 0, len)
+        self._terms = Terms(self.address, 0, 0, 0, len)
         self._signed_at, self._resend_s = 0.0, RESEND_S
 
     @property
@@ -153,7 +121,9 @@ class Sender:
     def try_calls(self, transactions: Sequence[Transaction]) -> Steps[list[bytes | RefusedError]]:
         """Return what each call would return now, or why it would revert. This costs no gas."""
         found: list[bytes | RefusedError] = []
-        for answer in (yield [("eth_call", [self._call(one), "latest"]) for one in transactions]):
+        for answer in (
+            yield [("eth_call", [call_of(self.address, one), "latest"]) for one in transactions]
+        ):
             try:
                 explain_answer(answer)
                 found.append(bytes.fromhex(result_of(answer)[2:]))
@@ -180,19 +150,20 @@ class Sender:
         ]
         first = yield from self._after_lag(number_of(count))
         self._in_flight = {nonce: one for nonce, one in self._in_flight.items() if nonce >= first}
-        gas = yield from self._gas(transactions)
+        gas = yield from gas_limits(self.address, transactions)
         base_fee = int(result_of(block)["baseFeePerGas"], 16)
         limit = yield from self._limit(transactions, sum(least for _, least in gas), base_fee)
         usual, fee_max = usual_offer(base_fee, number_of(tip), limit)
-        terms = self._terms = _Terms(
-            number_of(balance), fee_max, highest_tip(number_of(tip)), reserve
+        terms = self._terms = Terms(
+            self.address, number_of(balance), fee_max, highest_tip(number_of(tip)), reserve
         )
         self._resend_s = RESEND_S
+        earlier = {nonce: one.attempt for nonce, one in self._in_flight.items()}
         attempts = [
-            self._outbidding(_Attempt(nonce, one, *limits, usual), terms)
+            outbidding(Attempt(nonce, one, *limits, usual), earlier.get(nonce), terms)
             for nonce, (one, limits) in enumerate(zip(transactions, gas, strict=True), first)
         ]
-        attempts = self._allowed(attempts, terms)
+        attempts = affordable(attempts, terms)
         sent = yield from self._send_together(attempts)
         for attempt in attempts:
             if attempt.nonce not in sent:
@@ -269,21 +240,8 @@ class Sender:
                 attempt = self._in_flight[nonce].attempt
                 limits = attempt.gas, attempt.least_gas
                 with suppress(NodeError):
-                    (limits,) = yield from self._gas([attempt.transaction])
-                yield [self._sign(self._repriced(attempt, base_fee, *limits))[1]]
-
-    def _repriced(self, last: _Attempt, base_fee: int, gas: int, least_gas: int) -> _Attempt:
-        """Return the same attempt, unless it has become too cheap and the limits allow more."""
-        if base_fee <= last.offer.fee and least_gas <= last.gas:
-            return last
-        usual, _ = usual_offer(base_fee, 0, self._terms.fee_max)
-        offer = GasPrice(*map(max, usual, last.offer.raised()))
-        offer = offer._replace(fee=min(offer.fee, max(base_fee, self._terms.fee_max)))
-        attempt = last._replace(gas=gas, least_gas=least_gas, offer=offer)
-        with suppress(ChainError):
-            if offer.tip <= offer.fee and self._allowed([attempt], self._terms):
-                return attempt
-        return last
+                    (limits,) = yield from gas_limits(self.address, [attempt.transaction])
+                yield [self._sign(repriced(attempt, self._terms, base_fee, *limits))[1]]
 
     def _new_receipts(self, known: set[int]) -> Steps[list[Receipt]]:
         (count,) = yield [("eth_getTransactionCount", [self.address, "latest"])]
@@ -302,19 +260,6 @@ class Sender:
                 place = int(receipt["blockNumber"], 16), receipt.get("contractAddress")
                 found[nonce] = Receipt(nonce, name, succeeded, cost, receipt["logs"], *place)
         return list(found.values())
-
-    def _gas(self, transactions: Sequence[Transaction]) -> Steps[list[tuple[int, int]]]:
-        """Return the gas limit of each transaction, and the least that it needs."""
-        asked = [("eth_estimateGas", [self._call(one)]) for one in transactions if one.gas is None]
-        answers = iter((yield asked))
-        found = []
-        for one in transactions:
-            if one.gas is None:
-                explain_answer(answer := next(answers))
-                found.append((with_spare(number_of(answer)), number_of(answer)))
-            else:
-                found.append((one.gas, one.gas))
-        return found
 
     def _limit(
         self, transactions: Sequence[Transaction], gas: int, base_fee: int
@@ -335,37 +280,7 @@ class Sender:
             )
         return self._fee_max * execution // (execution + data)
 
-    def _outbidding(self, usual: _Attempt, terms: _Terms) -> _Attempt:
-        """Return an attempt that offers more than the last one with its nonce.
-
-        An offer at the limit of fees or of the ETH is repeated, because nodes may have dropped it.
-        """
-        last = self._in_flight.get(usual.nonce)
-        for offer in (last.attempt.offer.raised(), last.attempt.offer) if last else ():
-            attempt = usual._replace(offer=GasPrice(*map(max, usual.offer, offer)))
-            can_pay = attempt.cost + attempt.transaction.value <= terms.balance
-            if offer.fee <= terms.fee_max and can_pay:
-                return attempt
-        return usual
-
-    def _allowed(self, attempts: Sequence[_Attempt], terms: _Terms) -> list[_Attempt]:
-        """Return the first attempts that can be paid for. Raises ChainError if none can."""
-        allowed: list[_Attempt] = []
-        cost = 0
-        for one in attempts:
-            if one.offer.fee > terms.fee_max:
-                raise GasTooExpensiveError(
-                    f"a unit of gas costs {one.offer.fee} wei, and {terms.fee_max} is the most to "
-                    "be offered"
-                )
-            cost += one.cost + one.transaction.value
-            if cost > terms.balance and not allowed:
-                raise InsufficientGasFundsError(self.address, terms.balance, cost)
-            if cost <= terms.balance:
-                allowed.append(one)
-        return allowed[: terms.reserve({one.nonce: one.cost for one in allowed})]
-
-    def _send_together(self, attempts: Sequence[_Attempt]) -> Steps[dict[int, str]]:
+    def _send_together(self, attempts: Sequence[Attempt]) -> Steps[dict[int, str]]:
         """Return the hashes of those that a node accepts at once.
 
         Arbitrum has no pool, and may answer only when a block has the transaction, so one after
@@ -381,7 +296,7 @@ class Sender:
             if node_errors.is_accepted(answer)
         }
 
-    def _send_alone(self, attempt: _Attempt, terms: _Terms) -> Steps[str]:
+    def _send_alone(self, attempt: Attempt, terms: Terms) -> Steps[str]:
         """Send one transaction, with a higher offer or less gas if the node wants that."""
         while True:
             name, call = self._sign(attempt)
@@ -394,7 +309,7 @@ class Sender:
                     return name
             if node_errors.is_too_cheap(answer) and self._replaces:
                 attempt = attempt._replace(offer=attempt.offer.raised())
-                self._allowed([attempt], terms)
+                affordable([attempt], terms)
                 continue
             try:
                 explain_answer(answer)
@@ -411,7 +326,7 @@ class Sender:
                 )
             raise UnknownOutcomeError(reason, name)
 
-    def _sign(self, attempt: _Attempt) -> tuple[str, Call]:
+    def _sign(self, attempt: Attempt) -> tuple[str, Call]:
         """Return a transaction's hash and the call that sends it. It is in flight from now on."""
         nonce, transaction, gas, _, offer = attempt
         signed = self._account.sign_transaction(
@@ -433,17 +348,6 @@ class Sender:
         self._signed_at = time.monotonic()
         return name, ("eth_sendRawTransaction", [signed.raw_transaction.to_0x_hex()])
 
-    def _call(self, transaction: Transaction) -> dict[str, str]:
-        to, data, gas, value = transaction
-        numbers = {name: hex(one) for name, one in (("gas", gas), ("value", value)) if one}
-        recipient = {"to": to} if to else {}
-        return {"from": self.address, **recipient, "data": "0x" + data.hex(), **numbers}
-
-
-def with_spare(gas: int) -> int:
-    """Return the gas limit for a call with this estimate."""
-    return gas + gas // _GAS_SPARE
-
 
 def _ask_twice(call: Call, transaction: str) -> Steps[Answer]:
     """Send the same bytes again if the answer is lost. They can be executed only once."""
@@ -460,7 +364,3 @@ def _ask(call: Call, transaction: str) -> Steps[list[Answer]]:
         return (yield [call])
     except NodeError as error:
         raise UnknownOutcomeError(str(error), transaction) from error
-
-
-def _ether(wei: int) -> str:
-    return f"{wei // 10**18}.{wei % 10**18:018d}"
