@@ -7,12 +7,16 @@ import signal
 import sys
 import time
 from pathlib import Path
+from typing import Final
 
 import pytest
 
 from tests.unattended.events import EVENTS
 from tests.unattended.running import Plan, Run
 from tests.unattended.site import running_site
+
+SKIPPED: Final = 77
+"""The exit code if this computer lacks something that the run needs."""
 
 
 def minutes(text: str) -> float:
@@ -30,8 +34,9 @@ def _options() -> argparse.Namespace:
     )
     add = parser.add_argument
     add("--minutes", type=minutes, default="60", help="of trading, after the launch")
-    add("--interval", type=minutes, default="10", help="minutes from one event to the next")
-    add("--events", nargs="*", choices=EVENTS, default=[*EVENTS], metavar="EVENT", help="in turn")
+    all_in_an_hour = f"{60 / len(EVENTS):.1f}"
+    add("--interval", type=minutes, default=all_in_an_hour, help="minutes between two events")
+    add("--events", nargs="*", choices=EVENTS, default=[*EVENTS], metavar="EVENT", help="in order")
     add("--patience", type=minutes, default="35", help="minutes for the last payments and alerts")
     add("--late-limit", type=int, default=1_000, help="USDC; see signed-commands.md")
     add("--folder", type=Path, default=".soak", help="gets a folder with the report")
@@ -53,12 +58,12 @@ def main() -> int:
     try:
         with running_site(folder / "logs") as site:
             _tell(f"the machines start. Report and logs will be in {folder}")
-            site.launch(site.install(), options.late_limit, _tell)
+            site.launch(site.install(options.late_limit), _tell)
             run = Run(site, plan, _tell)
             run.run(folder)
     except pytest.skip.Exception as lack:
         _tell(f"SKIPPED the unattended run: {lack}")
-        return 0
+        return SKIPPED
     _tell(f"{folder}/report.txt:\n\n{(folder / 'report.txt').read_text()}")
     if any(run.record.failures()):
         return 1

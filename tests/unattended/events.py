@@ -1,26 +1,36 @@
 """The ordinary things that happen to an exchange. Each lasts as long as its block."""
 
+import os
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from typing import Final, NamedTuple
 
+from quorumbook.node.consensus.journal.file_system import FileSystem
+from quorumbook.node.consensus.journal.journal_segment import SEGMENT_HEADER_SIZE, segment_name
+from quorumbook.node.consensus.journal.synced_position import POSITION_FILE, read_position
 from tests.support.namespaces.hosts import DATABASE
 from tests.unattended.site import NODES, SERVERS, Site
 from tests.unattended.watching import leader
 
 
 class Outage(NamedTuple):
-    """A kind of event. It lasts `seconds`, but at most half of the time between events."""
+    """A kind of event. It lasts `seconds`, but at most 3/4 of the time between events."""
 
     during: Callable[[Site], AbstractContextManager[None]]
     seconds: int
+    spares_traders: bool = False
+    """Whether the traders' requests must be served throughout."""
+    logs: str = ""
+    """A program and the warning that it must log, which proves that the event has hit it."""
 
 
 @contextmanager
 def _provider(site: Site, failure: str) -> Iterator[None]:
+    before = site.services.failed_calls
     site.services.first_provider = failure
     yield
     site.services.first_provider = "works"
+    assert site.services.failed_calls > before, "no program has asked the failing provider"
 
 
 @contextmanager
@@ -45,15 +55,45 @@ def _leaders_power(site: Site) -> AbstractContextManager[None]:
     return site.switched_off([leader() or NODES[0]], is_orderly=False)
 
 
+@contextmanager
+def _truncated_journal(site: Site) -> Iterator[None]:
+    """Crash a follower's machine, and cut off half of the synced records in its newest segment."""
+    follower = min(set(NODES) - {leader()})  # The first nodes also have a backup program.
+    folder = site.node_folder(follower)
+    with site.switched_off([follower], is_orderly=False):
+        synced = read_position(FileSystem(), folder / POSITION_FILE)
+        assert synced is not None
+        segment = folder / "journal" / segment_name(synced.segment)
+        os.truncate(segment, (SEGMENT_HEADER_SIZE + synced.offset) // 2)
+        yield
+
+
+@contextmanager
+def _bucket_down(site: Site) -> Iterator[None]:
+    site.bucket.kill()
+    yield
+    site.bucket.start()
+
+
+@contextmanager
+def _flood(site: Site) -> Iterator[None]:
+    site.is_flooded = True
+    yield
+    site.is_flooded = False
+
+
 EVENTS: Final = {
-    "reboot-all": Outage(lambda site: site.switched_off(SERVERS, is_orderly=True), 30),
-    "provider-hangs": Outage(lambda site: _provider(site, "hangs"), 240),
     "crash-leader": Outage(_leaders_power, 90),
-    "sources": Outage(_sources, 240),
-    "database": Outage(_database, 30),
+    "provider-hangs": Outage(lambda site: _provider(site, "hangs"), 220, spares_traders=True),
+    "reboot-all": Outage(lambda site: site.switched_off(SERVERS, is_orderly=True), 30),
+    "sources": Outage(_sources, 220),
     "reboot-leader": Outage(_leaders_machine, 90),
-    "provider-refuses": Outage(lambda site: _provider(site, "refuses"), 240),
-    "bucket": Outage(lambda site: site.bucket.frozen(), 120),
+    "bucket": Outage(lambda site: site.bucket.frozen(), 120, spares_traders=True),
+    "truncated-journal": Outage(_truncated_journal, 30, logs="node: journal_truncated"),
+    "flood": Outage(_flood, 180, spares_traders=True),
+    "provider-refuses": Outage(lambda site: _provider(site, "refuses"), 220, spares_traders=True),
+    "database": Outage(_database, 30),
+    "bucket-down": Outage(_bucket_down, 120, spares_traders=True, logs="backup: backup_failed"),
     "crash-all": Outage(lambda site: site.switched_off(SERVERS, is_orderly=False), 30),
 }
-"""An hour has the first six."""
+"""An hour has all of them. Most restarts come early, because their alert lasts for 30 minutes."""

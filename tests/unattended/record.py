@@ -1,6 +1,7 @@
 """What a run has seen, and the verdict on it. Times are seconds since 1970."""
 
 import json
+import math
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
@@ -58,14 +59,31 @@ class Payment:
     due: Decimal
     paid: Decimal | None = None
     arrived: float | None = None
+    payable_at: float | None = None
+    """For a payout whose correct result is proposed, the end of its challenge window."""
+
+
+class Request(NamedTuple):
+    """A request of an ordinary trader. Its status is 0 if there was no answer."""
+
+    began: float
+    seconds: float
+    status: int
+
+    @property
+    def was_served(self) -> bool:
+        """Whether it was handled. A rejection counts, as when a market has just closed."""
+        return 0 < self.status < 500 and self.status != 429
 
 
 class Event(NamedTuple):
-    """Something that the run did to the exchange."""
+    """Something that the run did to the exchange. `Outage` explains the last two fields."""
 
     name: str
     began: float
     ended: float
+    spares_traders: bool = False
+    logs: str = ""
 
 
 @dataclass
@@ -81,6 +99,12 @@ class Record:
     samples: dict[str, list[Sample]] = field(default_factory=dict)
     refusals: Counter[str] = field(default_factory=Counter)
     """What traders got in place of an answer."""
+    requests: list[Request] = field(default_factory=list)
+    greedy_answers: Counter[str] = field(default_factory=Counter)
+    last_order_index: int = 0
+    """The log index of the traders' last order, which the backups must reach."""
+    payouts_until: float = math.inf
+    """The run does not wait for payouts whose challenge window ends after this time."""
     warnings: Counter[str] = field(default_factory=Counter)
     other_asks: list[str] = field(default_factory=list)
     other_failures: list[str] = field(default_factory=list)
@@ -122,12 +146,30 @@ class Record:
         tried = {one.kind for one in self.payments if one.began >= since}
         return [kind for kind in KINDS if kind not in tried]
 
+    def is_due_later(self, payment: Payment) -> bool:
+        """Return whether a payout has its correct result, and is due only after the run."""
+        return payment.paid is None and (payment.payable_at or 0) > self.payouts_until
+
+    def requests_during(self, event: Event) -> list[Request]:
+        """Return the requests that ordinary traders began during an event."""
+        return [one for one in self.requests if event.began <= one.began < event.ended]
+
+    def _failures_of_events(self) -> Iterator[str]:
+        for event in self.events:
+            failed = sum(not one.was_served for one in self.requests_during(event))
+            if failed and event.spares_traders:
+                yield f"{failed} of the traders' requests failed during {event.name}"
+            if event.logs and not self.warnings[event.logs]:
+                yield f"{event.name} did not lead to the warning `{event.logs}`"
+            if event.name == "flood" and not self.greedy_answers["POST /v1/orders: 200"]:
+                yield "the greedy client placed no order during the flood"
+
     def awaited(self) -> Iterator[str]:
         """Yield what must still happen."""
         for kind in self.untried():
             yield f"no {kind} has begun since the last event"
         for payment in self.payments:
-            if payment.paid is None:
+            if payment.paid is None and not self.is_due_later(payment):
                 yield f"{payment.kind} {payment.name} has not arrived"
         for one in self.firings:
             if one.cleared is None and one.alert.name not in OF_HARDWARE:
@@ -138,6 +180,7 @@ class Record:
         yield from self.other_failures
         yield from (f"a person was asked: {one}" for one in self.asks())
         yield from self.awaited()
+        yield from self._failures_of_events()
         for one in self.payments:
             if one.paid not in {None, one.due}:
                 yield f"{one.kind} {one.name} has paid {one.paid} USDC instead of {one.due}"

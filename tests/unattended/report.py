@@ -1,6 +1,7 @@
 """A run's record as text."""
 
 from collections.abc import Iterator, Sequence
+from statistics import median
 
 from tests.unattended.growth import Sample, levels, lives
 from tests.unattended.record import KINDS, Record
@@ -23,6 +24,9 @@ def report(record: Record) -> str:
             f"{name:24}{_use(samples)}" for name, samples in sorted(record.samples.items())
         ],
         "Failed requests": [f"{n:5} {what}" for what, n in record.refusals.most_common()],
+        "Answers to the greedy client": [
+            f"{n:7} {what}" for what, n in sorted(record.greedy_answers.items())
+        ],
         "Logged warnings": [f"{n:5} {what}" for what, n in sorted(record.warnings.items())],
         "Failures": failures,
     }
@@ -32,10 +36,17 @@ def report(record: Record) -> str:
 
 
 def _events(record: Record) -> Iterator[str]:
-    for name, began, ended in record.events:
+    for event in record.events:
+        name, began, ended = event[:3]
         fill = min((one for one in record.fills if one >= ended), default=None)
         then = "no fill afterwards" if fill is None else f"a fill {fill - ended:.0f} s later"
         yield f"{clock(began - record.began)} to {clock(ended - record.began)} {name}; {then}"
+        if requests := record.requests_during(event):
+            times = [1_000 * one.seconds for one in requests]
+            yield (
+                f"    {sum(one.was_served for one in requests)} of {len(requests)} requests of "
+                f"traders served, median {median(times):.0f} ms, slowest {max(times):.0f} ms"
+            )
 
 
 def _payments(record: Record) -> Iterator[str]:
@@ -47,6 +58,8 @@ def _payments(record: Record) -> Iterator[str]:
             f"{sum(one.paid or 0 for one in payments):.2f} USDC, "
             f"the slowest after {clock(max(waits, default=0))}"
         )
+        if later := sum(map(record.is_due_later, payments)):
+            yield f"    {later} have the correct result, and are still in their challenge window"
 
 
 def _alerts(record: Record) -> Iterator[str]:

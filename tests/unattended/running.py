@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 import msgspec
 
 from tests.unattended.events import EVENTS
+from tests.unattended.greedy import GreedyClient
 from tests.unattended.record import OF_HARDWARE, Event, Record
 from tests.unattended.report import report
 from tests.unattended.site import SERVERS, Site
@@ -20,6 +21,8 @@ from tests.unattended.watching import active_alerts, samples_of
 _TRADERS: Final = 4
 _ROUND_SECONDS: Final = 5
 _PROGRESS_SECONDS: Final = 60
+_PAYOUT_SECONDS: Final = 720
+"""Payouts are awaited if they are due this soon after trading ends. Withdrawals take as long."""
 
 
 class Plan(NamedTuple):
@@ -47,13 +50,16 @@ class Run:
         self._traders = [
             Trader(site, self.record, number, plan.length) for number in range(_TRADERS)
         ]
+        self._greedy = GreedyClient(site, self.record)
         self._ends = threading.Event()
         self._pending: list[str] = []
 
     def run(self, folder: Path) -> None:
         """Run it, and write logs, record and report into a folder, also after Ctrl-C."""
+        jobs: list[tuple[Callable[[], None], float]]
         jobs = [(one.step, _ROUND_SECONDS) for one in self._traders]
         jobs += [(self._watch, _ROUND_SECONDS), (self._show_progress, _PROGRESS_SECONDS)]
+        jobs.append((self._greedy.step, 0.1))
         threads = [threading.Thread(target=self._repeat, args=job) for job in jobs]
         for thread in threads:
             thread.start()
@@ -91,10 +97,12 @@ class Run:
             self._sleep(record.began + at - time.time())
             self._note_failed_units()  # A reboot would start them.
             self._tell(f"event {name} begins")
-            began = time.time()
-            with EVENTS[name].during(self._site):
-                self._ends.wait(min(EVENTS[name].seconds, plan.interval / 2))
-            record.events.append(Event(name, began, time.time()))
+            began, outage = time.time(), EVENTS[name]
+            with outage.during(self._site):
+                self._ends.wait(min(outage.seconds, 0.75 * plan.interval))
+            record.events.append(
+                Event(name, began, time.time(), outage.spares_traders, outage.logs)
+            )
             self._tell(f"event {name} is over")
         self._sleep(record.began + plan.length - time.time())
 
@@ -105,12 +113,18 @@ class Run:
         self._tell("the traders stop, and wait for their payments")
         for trader in self._traders:
             trader.is_active = False
+        self._greedy.is_active = False
+        record.payouts_until = time.time() + _PAYOUT_SECONDS
         while (self._pending or any(record.awaited())) and time.time() < end:
             self._sleep(1)
         record.other_failures += self._pending
         self._note_failed_units()
         if difference := self._site.difference_from_vault():
             record.other_failures.append(difference)
+        if (index := self._site.restorable_index()) < record.last_order_index:
+            record.other_failures.append(
+                f"the backups end at entry {index}, before the order in {record.last_order_index}"
+            )
 
     def _note_failed_units(self) -> None:
         asks = (f"{unit} stays down" for unit in self._site.failed_units())

@@ -24,24 +24,37 @@ SOURCES: Final = "sources.example"
 CHAIN_PORT: Final = 8_545
 _PORTS: Final = (8_546, 8_547, 8_548)
 PROVIDERS: Final = " ".join(f"http://{S3}:{port}" for port in _PORTS)
-PERIOD_SECONDS: Final = 120
-"""Of the series, and from one match to the next."""
+PERIOD_SECONDS: Final = 300
+"""The period of the shipped series, which is also the time from one match to the next."""
 WINNER: Final = "Harbour"
 """The first word of each home team, which always wins."""
-_MATCH_SECONDS: Final = 30
+_MATCH_SECONDS: Final = 90
+_ANNOUNCED_SECONDS: Final = PERIOD_SECONDS + 120
+"""The source lists a match this long before its start, so that one is always open for bets."""
 _TIP: Final = b'"eth_maxPriorityFeePerGas"'
 _BASE_FEE: Final = b'"eth_gasPrice"'.ljust(len(_TIP))
 """Asked instead. Anvil's tip is 50 times Arbitrum's whole price, and would use up the wallets."""
-_BAD_GATEWAY: Final = b"HTTP/1.1 502 Bad Gateway\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+_RPC_ERROR: Final = '{"jsonrpc":"2.0","id":1,"error":{"code":-32005,"message":"quota exceeded"}}'
+_REFUSALS: Final = [
+    f"HTTP/1.1 {head}\r\nContent-Length: {len(body)}\r\nConnection: close\r\n\r\n{body}".encode()
+    for head, body in (
+        ("502 Bad Gateway", ""),
+        ("429 Too Many Requests\r\nRetry-After: 30", ""),
+        ("401 Unauthorized", "invalid key"),
+        ("200 OK", _RPC_ERROR),
+    )
+]
 
 
 def markets_file() -> str:
-    """Return the shipped files for Ether and football, with these sources and shorter times."""
-    series = (sports.EXAMPLES / "crypto.toml").read_text().replace('"5m"', f'"{PERIOD_SECONDS}s"')
+    """Return the shipped files for Ether and football, with these sources.
+
+    The example's short challenge window is removed, so the exchange's default of an hour applies.
+    """
+    series = (sports.EXAMPLES / "crypto.toml").read_text()
     series = re.sub(r"data-\w+\.binance\.vision", SOURCES, series)
-    times = {"ahead": f"{PERIOD_SECONDS}s", "poll": "6s", "challenge": "1m"}
-    matches = sports.settings("football", f"https://{SOURCES}", **times)
-    return re.sub(r"(?m)^picture = .*\n", "", series + matches)
+    matches = sports.settings("football", f"https://{SOURCES}")
+    return re.sub(r"(?m)^(picture|challenge) = .*\n", "", series + matches)
 
 
 class Services:
@@ -57,6 +70,7 @@ class Services:
         self.are_sources_down = False
         self.first_provider = "works"
         """Or it `hangs`, or `refuses`."""
+        self.failed_calls = 0
         self._football = sports.Provider(time.time(), per_minute=1_000)
         self._first_second = int(time.time()) - 86_400
         self._cents, self._random = [300_000], random.Random(0)
@@ -123,7 +137,8 @@ class Services:
 
     async def _matches(self, request: web.Request) -> web.Response:
         football, games = self._football, self._football.games
-        while (starts := (len(games) + 1) * PERIOD_SECONDS) < time.time() - football.begins + 900:
+        horizon = time.time() - football.begins + _ANNOUNCED_SECONDS
+        while (starts := (len(games) + 1) * PERIOD_SECONDS) < horizon:
             number = len(games) + 1
             first = sports.State(starts, teams=(f"{WINNER} {number}", f"Mountain {number}"))
             games.append(sports.Game(number, first).played(starts, starts + _MATCH_SECONDS, (2, 1)))
@@ -149,7 +164,9 @@ class Services:
                 while chunk := await client.read(1 << 16):
                     if port != _PORTS[0] or self.first_provider == "works":
                         to_chain.write(chunk.replace(_TIP, _BASE_FEE))
-                    elif self.first_provider == "refuses":
-                        to_client.write(_BAD_GATEWAY)
+                        continue
+                    self.failed_calls += 1
+                    if self.first_provider == "refuses":
+                        to_client.write(_REFUSALS[self.failed_calls % len(_REFUSALS)])
                         break
             await answering

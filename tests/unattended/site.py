@@ -5,7 +5,7 @@ import shutil
 import subprocess
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, contextmanager, redirect_stdout
+from contextlib import ExitStack, contextmanager, redirect_stdout, suppress
 from dataclasses import dataclass
 from io import StringIO
 from pathlib import Path
@@ -27,7 +27,7 @@ from tests.support.namespaces.hosts import (
     WEB,
     prepare_outside,
 )
-from tests.support.namespaces.network import Network, isolated_network
+from tests.support.namespaces.network import Network, _ip, isolated_network
 from tests.support.namespaces.team import NAMES, Team
 from tests.support.releases import commit_release
 from tests.support.s3_server import S3Server, running_s3
@@ -37,6 +37,8 @@ from tests.unattended.services import PROVIDERS, SOURCES, Services, markets_file
 
 NODES: Final = (11, 12, 13, 14, 15)
 SERVERS: Final = (*NODES, WEB, PROXY, DATABASE)
+GREEDY_ADDRESS: Final = "10.0.0.253"
+"""A second address of the run itself, because quotas count by address."""
 _FIRST, _SECOND, _ = OPERATORS
 _MAKERS_MONEY: Final = 100_000 * 10**6
 _FILE: Final = """\
@@ -44,13 +46,14 @@ url = "{url}"
 release = "{release}"
 backups = "s3://backups/exchange"
 markets = "markets.toml"
+late_limit = {late_limit}
 
 [hosts]
 nodes = ["10.0.0.11", "10.0.0.12", "10.0.0.13", "10.0.0.14", "10.0.0.15"]
 web = ["10.0.0.4"]
 proxy = "10.0.0.6"
 database = "10.0.0.7"
-resolvers = ["10.0.0.13", "10.0.0.14", "10.0.0.15"]
+resolvers = ["10.0.0.4", "10.0.0.6", "10.0.0.7"]
 claimer = "10.0.0.4"
 audit = "10.0.0.6"
 
@@ -59,14 +62,11 @@ chain_id = 31337
 usdc = "{chain.usdc}"
 guardian = "{chain.guardian}"
 fee_owner = "{chain.fee_owner}"
-withdrawal_delay = 30
-
-[limits]
-challenge_seconds = 60
 
 [operators]
 """
-"""Withdrawals and results wait less than by default, so that many arrive within a run."""
+_SLOW_ELECTIONS: Final = "etc/systemd/system/quorumbook-node@.service.d/timing.conf"
+"""Other tests of a launch lengthen the election timeout with this file."""
 _BOOT: Final = "journalctl --flush; systemctl start --no-block multi-user.target timers.target"
 _SHUT_DOWN: Final = "systemctl start shutdown.target"
 
@@ -80,13 +80,16 @@ class Site:
     chain: Chain
     services: Services
     bucket: S3Server
+    is_flooded: bool = False
+    """Whether the greedy client sends without pauses."""
 
-    def install(self) -> str:
+    def install(self, late_limit: int) -> str:
         """Start all machines, and return the exchange's public file."""
         team = self.team
         release = commit_release(team.outside / "source", "1")
         for number in (*OPERATORS, *SERVERS):
             machine = team.add(number)
+            (machine.root / _SLOW_ELECTIONS).unlink()
             (machine.root / "etc/ssl/certs/ca-certificates.crt").write_bytes(
                 self.services.authority
             )
@@ -95,13 +98,13 @@ class Site:
         # Debian's packages do this when they are installed.
         team.machines[PROXY].run("systemctl enable caddy")
         team.machines[DATABASE].run("systemctl enable postgresql prometheus")
-        file = _FILE.format(url=URL, release=release, chain=self.chain)
+        file = _FILE.format(url=URL, release=release, chain=self.chain, late_limit=late_limit)
         for number, name in NAMES.items():
             key = re.findall("[0-9a-f]{64}", team.type(number, "quorumbook keys init operator"))[0]
             file += f'{name} = "{key}"\n'
         return file
 
-    def launch(self, file: str, late_limit: int, tell: Callable[[str], None]) -> None:
+    def launch(self, file: str, tell: Callable[[str], None]) -> None:
         """Launch the exchange, give the maker its money, and send the operators home."""
         team = self.team
         (team.home(_FIRST) / "exchange.toml").write_text(file)
@@ -118,10 +121,23 @@ class Site:
         self.chain.use_vault(team.read(_SECOND, r"vault: (\w+)")[1])
         maker = read_roles(team.home(_FIRST) / "exchange").public("maker-wallet")
         self.chain.deposit(maker, _MAKERS_MONEY)
-        team.type(_FIRST, f"quorumbook config late-limit {late_limit} || [ $? = 3 ]")
-        team.type(_SECOND, f"quorumbook config late-limit {late_limit}")
+        for number in NODES:
+            assert "[timing]" not in (self.node_folder(number) / "node.toml").read_text()
         for number in OPERATORS:
             team.machines[number].switch_off()
+
+    def node_folder(self, number: int) -> Path:
+        """Return the data folder of the node on a machine."""
+        return self.team.machines[number].root / f"var/lib/quorumbook/node-{number - 10}"
+
+    def _freeze(self, numbers: Sequence[int]) -> None:
+        """Halt the programs of all these machines at once, so that none can react to the crash."""
+        cgroups = filter(None, (self.team.machines[number].cgroup for number in numbers))
+        units = [one for cgroup in cgroups for one in cgroup.rglob("quorumbook-*.service")]
+        assert units
+        for unit in sorted(units, key=lambda one: "node@" not in one.name):
+            with suppress(OSError):  # A timer's unit may have just ended.
+                (unit / "cgroup.freeze").write_text("1")
 
     @contextmanager
     def switched_off(self, numbers: Sequence[int], *, is_orderly: bool) -> Iterator[None]:
@@ -134,6 +150,8 @@ class Site:
             machine.disconnect()
             machine.switch_off()
 
+        if not is_orderly:
+            self._freeze(numbers)
         with ThreadPoolExecutor(len(numbers)) as threads:
             list(threads.map(stop, numbers))
         yield
@@ -156,6 +174,12 @@ class Site:
         settings = "/var/lib/quorumbook/settler-1/settler.toml"
         command = f"quorumbook settlement reconcile --config {settings}"
         return self.team.type(NODES[0], f'found=$({command} 2>&1) || echo "reconcile: $found"')
+
+    def restorable_index(self) -> int:
+        """Run the nightly trial restore, which must pass, and return the log index it reaches."""
+        unit = "quorumbook-backup-trial"
+        command = f"systemctl start {unit}; journalctl --sync; journalctl -o cat -u {unit}"
+        return int(re.findall(r'"log_index": ?(\d+)', self.team.type(DATABASE, command))[-1])
 
     def save_logs(self, folder: Path) -> None:
         """Write each machine's journal of all boots, and each node's own log."""
@@ -181,6 +205,7 @@ def running_site(logs: Path) -> Iterator[Site]:
         folder = Path(ending.enter_context(TemporaryDirectory(prefix="unattended-")))
         programs = (*PROGRAMS, "git", "make", "journalctl")
         network = ending.enter_context(isolated_network(folder / "machines", S3, programs))
+        _ip(f"address add {GREEDY_ADDRESS}/24 dev switch")
         network.names |= {"trade.example": f"10.0.0.{PROXY}", SOURCES: S3}
         prepare_outside(folder / "outside")
         site = Site(

@@ -9,7 +9,16 @@ import pytest
 
 from tests.support.paths import ROOT
 from tests.unattended.growth import Sample, growing
-from tests.unattended.record import KINDS, OF_AN_OUTAGE, OF_HARDWARE, Alert, Event, Payment, Record
+from tests.unattended.record import (
+    KINDS,
+    OF_AN_OUTAGE,
+    OF_HARDWARE,
+    Alert,
+    Event,
+    Payment,
+    Record,
+    Request,
+)
 from tests.unattended.report import report
 
 
@@ -87,6 +96,39 @@ def test_missing_double_and_untried_payments_fail_the_run(record: Record) -> Non
         "deposit 7 has not arrived",
         "withdrawal 7 has paid 10 USDC instead of 5",
     ]
+
+
+def test_payout_is_excused_only_while_its_challenge_window_outlasts_the_run(record: Record) -> None:
+    payout = record.payments[1]
+    record.payouts_until, payout.paid, payout.arrived = 4_000, None, None
+    for payable_at in (None, 4_000):
+        payout.payable_at = payable_at
+        assert list(record.failures()) == ["series payout 7 has not arrived"]
+    payout.payable_at = 4_001
+    assert not list(record.failures())
+    assert "1 have the correct result" in report(record)
+
+
+@pytest.mark.parametrize("status", [0, 429, 503])
+def test_failed_request_counts_in_an_event_that_must_spare_traders(
+    record: Record, status: int
+) -> None:
+    record.events.append(Event("bucket", 140, 160, spares_traders=True))
+    record.requests = [Request(110, 1, status), Request(141, 1, 200), Request(142, 1, 422)]
+    assert not list(record.failures())
+    record.requests.append(Request(150, 2, status))
+    assert list(record.failures()) == ["1 of the traders' requests failed during bucket"]
+    assert "2 of 3 requests of traders served, median 1000 ms, slowest 2000 ms" in report(record)
+
+
+def test_event_without_any_effect_fails_the_run(record: Record) -> None:
+    record.events = [Event("cut", 70, 80, logs="node: journal_truncated"), Event("flood", 90, 99)]
+    assert list(record.failures()) == [
+        "cut did not lead to the warning `node: journal_truncated`",
+        "the greedy client placed no order during the flood",
+    ]
+    record.warnings["node: journal_truncated"] = record.greedy_answers["POST /v1/orders: 200"] = 1
+    assert not list(record.failures())
 
 
 def test_alerts_that_the_verdict_names_are_shipped() -> None:

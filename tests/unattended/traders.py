@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from tests.support.namespaces.hosts import PROXY, URL
 from tests.support.web.browser import Answer, Browser, Wallet, approve
-from tests.unattended.record import Payment, Record
+from tests.unattended.record import Payment, Record, Request
 from tests.unattended.services import PERIOD_SECONDS, WINNER
 from tests.unattended.site import Site
 
@@ -25,17 +25,22 @@ _MONEY_SECONDS: Final = 60
 _CHECK_SECONDS: Final = 15
 
 
-class _RefusedError(Exception):
+class RefusedError(Exception):
     """A request has failed. The trader goes on with the next round."""
 
 
-class _ProxiedBrowser(Browser):
-    def __init__(self, site: Site) -> None:
+class ProxiedBrowser(Browser):
+    """A browser that reaches the exchange through its proxy."""
+
+    def __init__(self, site: Site, requests: list[Request] | None = None) -> None:
+        """Trust the certificate of the proxy, and append each request to `requests`."""
         super().__init__(URL)
+        self._requests = [] if requests is None else requests
         self._tls = ssl.create_default_context(cafile=site.team.outside / "authority.pem")
 
     def send(self, method: str, path: str, content: bytes, headers: dict[str, str]) -> Answer:
-        name = URL.removeprefix("https://")
+        """Send a request. Raises RefusedError unless it succeeds."""
+        name, began, status = URL.removeprefix("https://"), time.time(), 0
         try:
             with closing(HTTPConnection(name)) as connection:
                 # Only the machines know the name.
@@ -45,11 +50,14 @@ class _ProxiedBrowser(Browser):
                 response = connection.getresponse()
                 found = {key.lower(): value for key, value in response.getheaders()}
                 answer = Answer(response.status, found, response.read())
+                status = answer.status
         except (OSError, HTTPException) as error:
-            raise _RefusedError(type(error).__name__) from error
+            raise RefusedError(type(error).__name__) from error
+        finally:
+            self._requests.append(Request(began, time.time() - began, status))
         if answer.status >= 400:
             code = answer.json["code"] if answer.content.startswith(b"{") else "from the proxy"
-            raise _RefusedError(f"{method} {path.partition('?')[0]}: {answer.status} {code}")
+            raise RefusedError(f"{method} {path.partition('?')[0]}: {answer.status} {code}")
         return answer
 
 
@@ -63,7 +71,8 @@ class Trader:
         """If not, it only waits for its payments."""
         self._site, self._record, self._number = site, record, number
         self._outcome = ("yes", "no")[number % 2]
-        self._wallet, self._browser = Wallet(secrets.token_bytes(32)), _ProxiedBrowser(site)
+        self._wallet = Wallet(secrets.token_bytes(32))
+        self._browser = ProxiedBrowser(site, record.requests)
         self._is_approved = False
         self._rounds = 0
         self._last: dict[str, float] = defaultdict(float)
@@ -86,13 +95,14 @@ class Trader:
                 self._is_approved = True
             if self._is_due("check", _CHECK_SECONDS):
                 self._check()
+                self._check_proposals()
             if self.is_active:
                 self._buy()
             if self.is_active and self._is_due("withdrawal", self._withdrawal_seconds):
                 amount = self._new_amount(10)
                 self._write("/v1/withdrawals", amount=str(amount))
                 self._payment("withdrawal", amount).due = amount
-        except _RefusedError as error:
+        except RefusedError as error:
             self._record.refusals[str(error)] += 1
 
     def _is_due(self, what: str, seconds: int) -> bool:
@@ -126,19 +136,37 @@ class Trader:
         self._markets[market["id"]] = market
         terms = {"side": "buy", "price": "0.99", "shares": "2", "time_in_force": "ioc"}
         placed = self._write("/v1/orders", market=market["id"], outcome=self._outcome, **terms)
+        self._record.last_order_index = max(self._record.last_order_index, placed["log_index"])
         if shares := Decimal(placed["filled"]):
             self._acknowledged[market["id"]] += shares
             self._payment(*self._payout(market["id"]))
             self._record.fills.append(time.time())
 
-    def _worth(self, market: Any) -> Decimal:
-        """Return what a share must pay by the sources, whatever the exchange says."""
+    def _true_result(self, market: Any) -> Decimal:
+        """Return what a YES share must pay by the sources, whatever the exchange says."""
         if market["series"]:
             end, price = market["series"]["ends_at"] // 1_000, self._site.services.cents_at
-            yes = (Decimal(price(end)).compare(price(end - PERIOD_SECONDS)) + 1) / 2
-        else:
-            yes = Decimal(market["name"].startswith(WINNER))
+            return (Decimal(price(end)).compare(price(end - PERIOD_SECONDS)) + 1) / 2
+        return Decimal(market["name"].startswith(WINNER))
+
+    def _worth(self, market: Any) -> Decimal:
+        yes = self._true_result(market)
         return yes if self._outcome == "yes" else 1 - yes
+
+    def _check_proposals(self) -> None:
+        """Compare newly proposed results with the sources, and note when they will be paid."""
+        for number, market in self._markets.items():
+            payment = self._payments.get(self._payout(number))
+            if payment is None or payment.payable_at is not None:
+                continue
+            if market["series"]:
+                deciding = [self._browser("GET", f"/v1/markets/{number}").json]
+            else:  # Of a match's three markets, only the winner's gets a proposal.
+                deciding = self._browser("GET", f"/v1/events/{market['event']}").json["markets"]
+            for one in deciding:
+                if (proposal := one["proposal"]) and proposal["final_at"]:
+                    assert Decimal(proposal["price"]) == self._true_result(one), one
+                    payment.payable_at = proposal["final_at"] / 1_000
 
     def _activity(self) -> list[Any]:
         path = "/v1/activity?limit=500"
