@@ -47,8 +47,8 @@ GATEWAY: Final = (
         "at-least-index-ignored",
         "a node that lags answers all the same",
         "node/gateway/queries/queries.py",
-        "        if question.at_least_index > self._view.log_index:\n",
-        "        if question.at_least_index < 0:\n",
+        "        if question.at_least_index > self._view.log_index or ",
+        "        if question.at_least_index < 0 or ",
         breaks=("reads are linearizable",),
     ),
     Mutant(
