@@ -122,16 +122,21 @@ class LogTail:
 
     def _apply(self, record: Record, entries: list[JournalEntry]) -> None:
         if record.kind == ENTRY:
+            # A node whose journal was cut short writes an index again, without a TRUNCATE record.
+            self._drop_waiting_from(record.index)
             self._waiting.append((record, self.segment))
         elif record.kind == TRUNCATE:
-            while self._waiting and self._waiting[-1][0].index >= record.index:
-                self._waiting.pop()
+            self._drop_waiting_from(record.index)
         elif record.kind == COMMIT:
             self._commit = max(self._commit, record.index)
         elif record.kind == RESET:
             self._take_committed(entries)
             self._waiting.clear()  # The snapshot may have other entries at their indexes.
             self.reached_index = max(self.reached_index, record.index)
+
+    def _drop_waiting_from(self, index: int) -> None:
+        while self._waiting and self._waiting[-1][0].index >= index:
+            self._waiting.pop()
 
     def _take_committed(self, entries: list[JournalEntry]) -> None:
         while self._waiting and self._waiting[0][0].index <= self._commit:

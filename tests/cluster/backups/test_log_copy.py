@@ -1,5 +1,6 @@
 """A store gets each committed entry of a node once, and never one of another log."""
 
+import os
 import shutil
 from pathlib import Path
 
@@ -42,6 +43,31 @@ def test_entry_that_another_leader_replaces_is_never_copied(
     copy.copy()
 
     assert stored_entries(store) == ENTRIES[:25]
+
+
+@pytest.mark.parametrize("lost_bytes", [1, 300, 600])
+def test_uncommitted_entry_that_a_truncated_journal_has_lost_is_never_copied(
+    node: GrowingNode, store: Store, lost_bytes: int
+) -> None:
+    """The node has forgotten entry 12, so its journal does not say that another replaces it."""
+    copy = node.log_copy(store)
+    node.grow(8)
+    node.restart()  # In a new segment, the next entries fit into one flush.
+    node.grow(10)
+    node.journal.append(*LOG[10])
+    node.journal.append(bytes(200), 12, 1)
+    node.journal.sync()
+    copy.copy()
+
+    end = node.journal.end.offset
+    node.journal.disk.close()  # A crash writes nothing more.
+    os.truncate(max(node.folder.glob("journal/segment-*")), end - lost_bytes)
+    node.journal = Journal(node.folder / "journal")
+    assert node.journal.last_index < 12
+    node.grow(30)
+    copy.copy()
+
+    assert stored_entries(store) == ENTRIES[:30]
 
 
 def test_snapshot_from_another_node_leaves_a_gap_and_commits_no_old_entry(
