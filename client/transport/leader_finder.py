@@ -56,6 +56,11 @@ class LeaderFinder:
 
         In the first round over several nodes, a frozen one holds the client up only half as long.
         """
+        self._failed: set[Address] = set()
+        """Nodes at which the last login failed. Later searches give them the full time.
+
+        A reader's search ends at any follower, so it never has a second round for a slow leader.
+        """
         self._random = random
         self._let_in_at = 0.0
         self._short_stays = 0
@@ -114,19 +119,22 @@ class LeaderFinder:
         try:
             async with asyncio.timeout(seconds):
                 await self._rest()
-                rounds = 0
+                rounds, failed_before = 0, self._failed.copy()
                 while True:
                     self._take_known()
-                    is_hasty = rounds == 0 and self.count > 1
-                    self.timing = self._hasty_timing if is_hasty else self._timing
+                    is_first_round = rounds == 0 and self.count > 1
                     for _ in range(len(self._addresses)):
+                        is_hasty = is_first_round and self.first not in failed_before
+                        self.timing = self._hasty_timing if is_hasty else self._timing
                         try:
                             found = await self._follow(log_in)
                         except LoginFailedError as error:
                             self.trouble = str(error)
+                            self._failed.add(self.first)
                             self.avoid()
                         else:
                             self.trouble = ""
+                            self._failed.discard(self.first)
                             self._let_in_at = asyncio.get_running_loop().time()
                             return found
                     rounds += 1

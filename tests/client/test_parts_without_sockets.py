@@ -308,6 +308,25 @@ def test_leader_finder_retries_all_nodes_until_one_accepts() -> None:
     assert set(tried) == set(NODES)
 
 
+def test_slow_leader_gets_the_full_time_although_followers_accept_each_login() -> None:
+    """A reader logs in at any node, and moves on when that node says that it does not lead."""
+    finder = LeaderFinder(NODES, QUICK, random.Random(1))
+
+    async def log_in(address: Address) -> Address:
+        if address == NODES[0] and finder.timing.connect < QUICK.connect:
+            raise LoginFailedError("the handshake has timed out")
+        return address
+
+    async def visit() -> list[Address]:
+        visited = []
+        for _ in NODES:
+            visited.append(await finder.find(log_in, 5))
+            finder.avoid()
+        return visited
+
+    assert asyncio.run(visit()) == [*NODES[1:], NODES[0]]
+
+
 def test_leader_finder_gives_up_at_its_deadline() -> None:
     async def log_in(address: Address) -> str:
         raise RedirectedError(NODES[1] if address == NODES[0] else NODES[0])
