@@ -28,7 +28,7 @@ from quorumbook.node.telemetry.live_file import settled_size
 
 
 class JournalReplacedError(Exception):
-    """The journal is another one than before, as after `node start --recover`."""
+    """The journal is another one than before, as after `node start --recover` or a truncation."""
 
     def __init__(self) -> None:
         super().__init__("the node has replaced its journal")
@@ -100,7 +100,8 @@ class LogTail:
             rest = file.read(max(0, settled - self._offset)).ljust(size - self._offset, b"\0")
         found = decode_header(path, head)
         header = self._header or found
-        if header.nonce != found.nonce:
+        # If the segment has lost records that were already read, the node may write others.
+        if header.nonce != found.nonce or size < self._offset:
             raise JournalReplacedError
         if self._header is None and header.first_flush != self._last_flush + 1:
             # Segments are missing, or a held one is of the journal before a recovery. Either way,
@@ -122,21 +123,16 @@ class LogTail:
 
     def _apply(self, record: Record, entries: list[JournalEntry]) -> None:
         if record.kind == ENTRY:
-            # A node whose journal was cut short writes an index again, without a TRUNCATE record.
-            self._drop_waiting_from(record.index)
             self._waiting.append((record, self.segment))
         elif record.kind == TRUNCATE:
-            self._drop_waiting_from(record.index)
+            while self._waiting and self._waiting[-1][0].index >= record.index:
+                self._waiting.pop()
         elif record.kind == COMMIT:
             self._commit = max(self._commit, record.index)
         elif record.kind == RESET:
             self._take_committed(entries)
             self._waiting.clear()  # The snapshot may have other entries at their indexes.
             self.reached_index = max(self.reached_index, record.index)
-
-    def _drop_waiting_from(self, index: int) -> None:
-        while self._waiting and self._waiting[-1][0].index >= index:
-            self._waiting.pop()
 
     def _take_committed(self, entries: list[JournalEntry]) -> None:
         while self._waiting and self._waiting[0][0].index <= self._commit:

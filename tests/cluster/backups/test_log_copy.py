@@ -70,6 +70,27 @@ def test_uncommitted_entry_that_a_truncated_journal_has_lost_is_never_copied(
     assert stored_entries(store) == ENTRIES[:30]
 
 
+def test_entry_that_returns_after_a_truncation_is_copied(node: GrowingNode, store: Store) -> None:
+    """The journal loses the records that had replaced entry 11, and then that entry commits."""
+    copy = node.log_copy(store)
+    node.grow(8)
+    node.restart()
+    node.grow(11, commit=10)
+    end = node.journal.end.offset
+    node.journal.truncate_from(11)
+    node.journal.append(bytes(200), 11, 1)
+    node.journal.sync()
+    copy.copy()
+
+    node.journal.disk.close()
+    os.truncate(max(node.folder.glob("journal/segment-*")), end)
+    node.journal = Journal(node.folder / "journal")
+    node.grow(30)
+    copy.copy()
+
+    assert stored_entries(store) == ENTRIES[:30]
+
+
 def test_snapshot_from_another_node_leaves_a_gap_and_commits_no_old_entry(
     node: GrowingNode, store: Store
 ) -> None:
