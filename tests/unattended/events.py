@@ -1,6 +1,7 @@
 """The ordinary things that happen to an exchange. Each lasts as long as its block."""
 
 import os
+import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from typing import Final, NamedTuple
@@ -47,18 +48,26 @@ def _database(site: Site) -> Iterator[None]:
     site.team.machines[DATABASE].run("systemctl start postgresql")
 
 
+def _leader() -> int:
+    for _ in range(60):
+        if number := leader():
+            return number
+        time.sleep(1)
+    raise AssertionError("Prometheus has known no leader for a minute")
+
+
 def _leaders_machine(site: Site) -> AbstractContextManager[None]:
-    return site.switched_off([leader() or NODES[0]], is_orderly=True)
+    return site.switched_off([_leader()], is_orderly=True)
 
 
 def _leaders_power(site: Site) -> AbstractContextManager[None]:
-    return site.switched_off([leader() or NODES[0]], is_orderly=False)
+    return site.switched_off([_leader()], is_orderly=False)
 
 
 @contextmanager
 def _truncated_journal(site: Site) -> Iterator[None]:
     """Crash a follower's machine, and cut off half of the synced records in its newest segment."""
-    follower = min(set(NODES) - {leader()})  # The first nodes also have a backup program.
+    follower = min(set(NODES) - {_leader()})  # The first nodes also have a backup program.
     folder = site.node_folder(follower)
     with site.switched_off([follower], is_orderly=False):
         synced = read_position(FileSystem(), folder / POSITION_FILE)
@@ -86,7 +95,7 @@ EVENTS: Final = {
     "crash-leader": Outage(_leaders_power, 90),
     "provider-hangs": Outage(lambda site: _provider(site, "hangs"), 220, spares_traders=True),
     "reboot-all": Outage(lambda site: site.switched_off(SERVERS, is_orderly=True), 30),
-    "sources": Outage(_sources, 220),
+    "sources": Outage(_sources, 220, logs="resolver: live_price_missing"),
     "reboot-leader": Outage(_leaders_machine, 90),
     "bucket": Outage(lambda site: site.bucket.frozen(), 120, spares_traders=True),
     "truncated-journal": Outage(_truncated_journal, 30, logs="node: journal_truncated"),

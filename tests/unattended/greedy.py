@@ -29,6 +29,15 @@ _ORDER: Final = {"side": "buy", "outcome": "yes", "price": "0.01", "shares": "1"
 _Work = Callable[[Connection], Awaitable[None]]
 
 
+async def _read_chunks(reader: asyncio.StreamReader) -> bytes:
+    """Return a body that the proxy sends with chunked encoding."""
+    content, size = b"", -1
+    while size:
+        size = int(await reader.readuntil(b"\r\n"), 16)
+        content += (await reader.readexactly(size + 2))[:size]
+    return content
+
+
 class GreedyClient:
     """Sends reads, pings and useless cancels as fast as it can, for ten seconds of each minute.
 
@@ -89,7 +98,10 @@ class GreedyClient:
     async def _ask(
         self, connection: Connection, method: str, path: str, body: object = None, **headers: str
     ) -> Answer:
-        answer = await connection.ask(method, path, body, {"Host": _NAME, **headers})
+        headers |= {"Host": _NAME, "Accept-Encoding": "identity"}
+        answer = await connection.ask(method, path, body, headers)
+        if "transfer-encoding" in answer.headers:
+            answer = answer._replace(content=await _read_chunks(connection.reader))
         self._answers[f"{method} {path.partition('?')[0]}: {answer.status}"] += 1
         return answer
 

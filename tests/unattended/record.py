@@ -23,6 +23,8 @@ OF_AN_OUTAGE: Final = frozenset(
 """Critical alerts that only name what the run has switched off."""
 _ALARMS: Final = ("settlement_alarm_raised", "two nodes contradict", "false_owner")
 """Logged errors on which the manual tells somebody to act."""
+_NOTICE_SECONDS: Final = 60
+"""Enough time for a trader to get a fill, or for a program to start and log a warning."""
 _LINE: Final = re.compile(r"(?:\S+ \S+ UTC quorumbook-(\S+)\.service\S+ )?(\{.*)")
 
 
@@ -106,6 +108,7 @@ class Record:
     payouts_until: float = math.inf
     """The run does not wait for payouts whose challenge window ends after this time."""
     warnings: Counter[str] = field(default_factory=Counter)
+    warned_at: dict[str, list[float]] = field(default_factory=dict)
     other_asks: list[str] = field(default_factory=list)
     other_failures: list[str] = field(default_factory=list)
 
@@ -131,7 +134,9 @@ class Record:
             if at < self.began or level in {"debug", "info"}:
                 continue
             program = found[1] or name
-            self.warnings[f"{program.rstrip('@-0123456789')}: {event}"] += 1
+            warning = f"{program.rstrip('@-0123456789')}: {event}"
+            self.warnings[warning] += 1
+            self.warned_at.setdefault(warning, []).append(at)
             if level == "critical" or event.startswith(_ALARMS):
                 self.other_asks.append(f"{program} logs {found[2]}")
 
@@ -146,6 +151,12 @@ class Record:
         tried = {one.kind for one in self.payments if one.began >= since}
         return [kind for kind in KINDS if kind not in tried]
 
+    def await_first_payouts(self) -> None:
+        """Extend the wait, so that at least one payout of each kind must really arrive."""
+        for kind in KINDS:
+            times = (one.payable_at for one in self.payments if one.kind == kind)
+            self.payouts_until = max(self.payouts_until, min(filter(None, times), default=0))
+
     def is_due_later(self, payment: Payment) -> bool:
         """Return whether a payout has its correct result, and is due only after the run."""
         return payment.paid is None and (payment.payable_at or 0) > self.payouts_until
@@ -159,7 +170,12 @@ class Record:
             failed = sum(not one.was_served for one in self.requests_during(event))
             if failed and event.spares_traders:
                 yield f"{failed} of the traders' requests failed during {event.name}"
-            if event.logs and not self.warnings[event.logs]:
+            is_long = event.ended - event.began >= _NOTICE_SECONDS
+            has_fill = any(event.began <= at <= event.ended for at in self.fills)
+            if event.spares_traders and is_long and not has_fill:
+                yield f"no order was filled during {event.name}"
+            times, end = self.warned_at.get(event.logs, []), event.ended + _NOTICE_SECONDS
+            if event.logs and not any(event.began <= at <= end for at in times):
                 yield f"{event.name} did not lead to the warning `{event.logs}`"
             if event.name == "flood" and not self.greedy_answers["POST /v1/orders: 200"]:
                 yield "the greedy client placed no order during the flood"

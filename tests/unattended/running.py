@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 import msgspec
+from quorumbook.cluster.machines.exchange_file import DEFAULT_LIMITS
 
 from tests.unattended.events import EVENTS
 from tests.unattended.greedy import GreedyClient
@@ -115,6 +116,8 @@ class Run:
             trader.is_active = False
         self._greedy.is_active = False
         record.payouts_until = time.time() + _PAYOUT_SECONDS
+        if self._plan.length >= DEFAULT_LIMITS["challenge_seconds"]:
+            record.await_first_payouts()
         while (self._pending or any(record.awaited())) and time.time() < end:
             self._sleep(1)
         record.other_failures += self._pending

@@ -67,6 +67,11 @@ fee_owner = "{chain.fee_owner}"
 """
 _SLOW_ELECTIONS: Final = "etc/systemd/system/quorumbook-node@.service.d/timing.conf"
 """Other tests of a launch lengthen the election timeout with this file."""
+_NODE_PRIORITY: Final = """[Service]
+Nice=-10
+ExecStartPost=-+sh -c 'echo -10 >/proc/$MAINPID/autogroup'
+"""
+"""A real node has its own cores. Where Linux schedules by session, only the last line counts."""
 _BOOT: Final = "journalctl --flush; systemctl start --no-block multi-user.target timers.target"
 _SHUT_DOWN: Final = "systemctl start shutdown.target"
 
@@ -90,6 +95,7 @@ class Site:
         for number in (*OPERATORS, *SERVERS):
             machine = team.add(number)
             (machine.root / _SLOW_ELECTIONS).unlink()
+            (machine.root / _SLOW_ELECTIONS).with_stem("priority").write_text(_NODE_PRIORITY)
             (machine.root / "etc/ssl/certs/ca-certificates.crt").write_bytes(
                 self.services.authority
             )
@@ -176,10 +182,10 @@ class Site:
         return self.team.type(NODES[0], f'found=$({command} 2>&1) || echo "reconcile: $found"')
 
     def restorable_index(self) -> int:
-        """Run the nightly trial restore, which must pass, and return the log index it reaches."""
+        """Run the nightly trial restore, and return up to which entry the nodes confirm it."""
         unit = "quorumbook-backup-trial"
         command = f"systemctl start {unit}; journalctl --sync; journalctl -o cat -u {unit}"
-        return int(re.findall(r'"log_index": ?(\d+)', self.team.type(DATABASE, command))[-1])
+        return int(re.findall(r'"confirmed_index": ?(\d+)', self.team.type(DATABASE, command))[-1])
 
     def save_logs(self, folder: Path) -> None:
         """Write each machine's journal of all boots, and each node's own log."""

@@ -107,6 +107,8 @@ def test_payout_is_excused_only_while_its_challenge_window_outlasts_the_run(reco
     payout.payable_at = 4_001
     assert not list(record.failures())
     assert "1 have the correct result" in report(record)
+    record.await_first_payouts()
+    assert list(record.failures()) == ["series payout 7 has not arrived"]
 
 
 @pytest.mark.parametrize("status", [0, 429, 503])
@@ -121,13 +123,20 @@ def test_failed_request_counts_in_an_event_that_must_spare_traders(
     assert "2 of 3 requests of traders served, median 1000 ms, slowest 2000 ms" in report(record)
 
 
+def test_traders_must_get_a_fill_in_an_event_that_must_spare_them(record: Record) -> None:
+    record.events = [Event("bucket", 70, 140, spares_traders=True)]
+    assert list(record.failures()) == ["no order was filled during bucket"]
+
+
 def test_event_without_any_effect_fails_the_run(record: Record) -> None:
     record.events = [Event("cut", 70, 80, logs="node: journal_truncated"), Event("flood", 90, 99)]
+    record.warned_at["node: journal_truncated"] = [65, 500]
     assert list(record.failures()) == [
         "cut did not lead to the warning `node: journal_truncated`",
         "the greedy client placed no order during the flood",
     ]
-    record.warnings["node: journal_truncated"] = record.greedy_answers["POST /v1/orders: 200"] = 1
+    record.warned_at["node: journal_truncated"].append(85)
+    record.greedy_answers["POST /v1/orders: 200"] = 1
     assert not list(record.failures())
 
 
