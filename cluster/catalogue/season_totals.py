@@ -31,13 +31,14 @@ _CHANGES: Final = """
         (SELECT profit FROM history_entries n WHERE n.account = e.account AND n.market = e.market
          ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC, part DESC LIMIT 1) - COALESCE(
         (SELECT profit FROM history_entries b WHERE b.account = e.account AND b.market = e.market
-         AND (log_index, ordinal) <= (?, ?)
+         AND (stamp_ns, log_index, ordinal) <= (?, ?, ?)
          ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC, part DESC LIMIT 1), 0),
         volume
     FROM (
         SELECT account, market, SUM(CASE WHEN kind = ? THEN price * lots ELSE 0 END) AS volume
         FROM history_entries
-        WHERE stamp_ns >= ? AND (log_index, ordinal) > (?, ?) AND account IN ({places})
+        WHERE stamp_ns >= ? AND (stamp_ns, log_index, ordinal) > (?, ?, ?)
+        AND account IN ({places})
         GROUP BY market, account) e"""
 """An entry has the account's profit in its market so far, so the change is a difference of two."""
 
@@ -88,7 +89,8 @@ def _changes_since(
     transaction: Transaction, boundary: Boundary, accounts: Sequence[int]
 ) -> Iterator[Row]:
     """Yield account, profit and volume for each position that has changed since a boundary."""
-    event = boundary.log_index, boundary.ordinal
+    # The time comes first, because a restored exchange uses lost log indexes again.
+    event = boundary.stamp_ns, boundary.log_index, boundary.ordinal
     values = (*event, int(EntryType.FILL), boundary.stamp_ns, *event)
     for places, some in in_lists(accounts):
         yield from transaction.rows(_CHANGES.format(places=places), (*values, *some))

@@ -160,3 +160,12 @@ def test_restored_backup_continues_once_the_history_is_rebuilt(
         with restored.transaction() as transaction:
             assert not unsaved_boundaries(transaction)
             assert seasons.saved_totals(transaction, began_at, [*expected]) == expected
+
+
+def test_trades_after_a_restore_count_for_the_season_despite_lower_indexes(board: Seasons) -> None:
+    board.trade(7, 0.9)
+    began_at, expected = board.change("Spring").began_at, totals_now(board)
+    board.execute("UPDATE web_season_boundaries SET log_index = log_index + 100")
+    board.trade(7, 0.2)
+    for _ in steps_of_saving(board):
+        assert totals_of(board, began_at) == expected
