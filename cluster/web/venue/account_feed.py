@@ -85,6 +85,8 @@ class AccountFeed:
         """
         if self._catching_up is None:
             self._catching_up = asyncio.create_task(self._catch_up())
+            # If all callers have timed out, asyncio would log the error as never retrieved.
+            self._catching_up.add_done_callback(lambda one: one.cancelled() or one.exception())
         await asyncio.shield(self._catching_up)
 
     async def _catch_up(self) -> None:
