@@ -20,7 +20,8 @@ _WAIT_SECONDS: Final = 360
 """Enough for two runs of a machine's timer, and a web process's turn."""
 _WRITE_SAFES: Final = (
     "Now run `quorumbook safe write`, so that no restore can undo these settings. Each other "
-    "operator first fetches them with `quorumbook apply`, and then does the same."
+    "operator first fetches them with `quorumbook apply`, and then does the same. So does "
+    "root on each web server."
 )
 
 

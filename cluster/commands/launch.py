@@ -15,6 +15,7 @@ from quorumbook.cluster.commands.options.launch_options import (
 )
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.local.signals import end_on_sigterm
 
 
 @click.command("launch", short_help="launch or restore an exchange with real money")
@@ -59,6 +60,7 @@ def command(
         raise click.UsageError("--to-index needs --safe")
     with failures_explained():
         host = "" if replace is None else checked_host(replace)
+    end_on_sigterm()  # A closed terminal must not leave the invitations unencrypted.
     operator = operator_here(data, safe, fingerprint, allows_older=allow_older_settings)
     return operators_result(
         follow(launch(file, operator, replace=host, anew=anew, to_index=to_index))

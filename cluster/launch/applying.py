@@ -129,7 +129,8 @@ class _Applying:
             self._bucket.propose(signed)
             raise VotesMissingError(
                 f"signed by {' and '.join(signers)}. Nothing has changed yet: {missing} more of "
-                "the operators must run `quorumbook apply`"
+                "the operators must run `quorumbook apply`. When they have, run it once more, and "
+                "then `quorumbook safe write`"
             )
         if not_in_force:  # With the last signature, anybody could publish the file without them.
             raise VotesMissingError(
@@ -150,7 +151,7 @@ class _Applying:
                 "the published change names another quorum: add --allow-older-settings"
             )
         self._show(signed)
-        self._person.tell("The bucket lists this as applied. Sign only if you want it in use.")
+        self._person.tell("This change may be in use already. Sign only if you want it in use.")
         confirm()
         # Its first signers have usually voted already, and after a loss there are no nodes. So
         # missing votes must not keep this signature back.

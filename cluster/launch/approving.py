@@ -4,21 +4,23 @@ from typing import Final
 
 from msgspec import Struct
 
-from quorumbook.cluster.launch import messages, operator_folder, review
+from quorumbook.cluster.launch import messages, operator_folder, review, signed_settings
 from quorumbook.cluster.launch.guest import ALL_KEYS, Guest
 from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
-from quorumbook.cluster.launch.messages import Agreement, Answer, Purpose, Secrets
+from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Proposal, Purpose, Secrets
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.proposing import ask_for_bucket_key
 from quorumbook.cluster.launch.quoting import short_errors, shortened
-from quorumbook.cluster.launch.safes import Safe
+from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
 from quorumbook.cluster.launch.settings import markets_of, needs_of
+from quorumbook.cluster.launch.signed_settings import version_of
 from quorumbook.cluster.launch.upkeep.catching_up import with_newest
 from quorumbook.cluster.launch.vault import VaultWork
 from quorumbook.cluster.launch.voting import Voting
 from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, reworded, until_done
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.public_file.exchange_file import merged_text
 
 _FILE: Final = "approval.json"
 
@@ -39,16 +41,17 @@ def approve(invitation: str, operator: Operator) -> Waits[Agreement]:
 
 def _approve(invitation: str, operator: Operator) -> Waits[Agreement]:
     guest = Guest(invitation)
-    proposed = (yield from guest.letter()).agreement
-    if guest.name not in proposed.proposal.file.operators:
+    first = yield from guest.letter()
+    if guest.name not in first.agreement.proposal.file.operators:
         raise RefusedError(f"this invitation is for the machine {guest.name}: use `join` there")
     with locked(operator.data):
-        agreement = yield from _take_part(guest, proposed, operator)
+        agreement = yield from _take_part(guest, first, operator)
     yield from guest.letter("the programs to start", lambda one: one.is_done)
     return agreement
 
 
-def _take_part(guest: Guest, proposed: Agreement, operator: Operator) -> Waits[Agreement]:
+def _take_part(guest: Guest, first: Letter, operator: Operator) -> Waits[Agreement]:
+    proposed = first.agreement
     data, file, saved = operator.data, proposed.proposal.file, operator.data / _FILE
     old = operator_folder.old_safe(operator)
     name, key = operator_folder.own_key(data, file)
@@ -56,7 +59,7 @@ def _take_part(guest: Guest, proposed: Agreement, operator: Operator) -> Waits[A
         raise RefusedError(f"this invitation is for {guest.name}, and your key is that of {name}")
     found = messages.decode(saved.read_bytes(), _Progress, saved) if saved.exists() else None
     if found is None or found.agreement.proposal != proposed.proposal:
-        found = _Progress((yield from _check(guest, proposed, operator, old)), ["approved"])
+        found = _Progress((yield from _check(guest, first, operator, old)), ["approved"])
     progress, agreement = found, found.agreement
 
     def answer() -> Waits[None]:
@@ -84,18 +87,19 @@ def _take_part(guest: Guest, proposed: Agreement, operator: Operator) -> Waits[A
     return agreement
 
 
-def _check(
-    guest: Guest, proposed: Agreement, operator: Operator, old: Safe | None
-) -> Waits[Agreement]:
+def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) -> Waits[Agreement]:
     """Return the whole agreement, once the person and the chain have confirmed it."""
+    proposed = first.agreement
     data, person, proposal = operator.data, operator.person, proposed.proposal
     person.check_release(proposal.file.release)
     if proposal.replaced:
         old = operator_folder.current_files(data)
     else:
         operator_folder.require_no_exchange(data)
-    last_seen = old
-    if old is not None and not proposal.is_new:
+    last_seen, is_late = old, old is not None and _is_finished(first, old)
+    if old is not None and is_late:
+        old = _as_of(old, proposal)
+    elif old is not None and not proposal.is_new:
         if proposal.restore:
             ask_for_bucket_key(old.file.backups, operator)
         # The leader may name a copy of the bucket that lacks the last change.
@@ -103,13 +107,17 @@ def _check(
     review.check_proposal(proposed, old)
     needs, vault = needs_of(proposal, data), VaultWork(proposal.file, person)
     person.passphrase()
-    for line in review.describe(proposal, last_seen):
+    for line in review.describe(proposal, old if is_late else last_seen):
         person.tell(line)
     if markets := markets_of(proposal, data / "proposed"):
         person.tell(f"Read {markets.file.path} too: resolvers believe the sources that it names.")
     if proposal.is_new:
         yield from retried("the chain", vault.check_terms)
     listed = (yield from guest.letter(ALL_KEYS, lambda one: one.agreement.machines)).agreement
+    if is_late:
+        if listed != proposed:
+            raise RefusedError("the first operator has changed a key or the vault meanwhile")
+        person.tell("A quorum has finished this already, so your signature undoes no later change.")
     check_keys(listed, needs)
     note_old_keys(listed, old, operator)
     compare_fingerprint(listed, operator, review.main_terms(proposal))
@@ -121,3 +129,20 @@ def _check(
         review.check_other_machines(agreement, old.agreement, data)
     yield from retried("the chain", lambda: vault.check(agreement))
     return agreement
+
+
+def _is_finished(letter: Letter, old: Safe) -> bool:
+    """Return whether a quorum has completed the procedure while this operator was away."""
+    quorum = letter.agreement.proposal.quorum
+    operators = set(old.file.operators.values()) - old.quorum.revoked - quorum.revoked
+    signers = letter.agreement.signed_by("checked", letter.signatures.get("checked", {}), operators)
+    return len(signers) >= max(old.quorum.size, quorum.size)
+
+
+def _as_of(old: Safe, proposal: Proposal) -> Safe:
+    """Return an operator's files without the changes that were applied after a proposal."""
+    if version_of(old.applied) <= version_of(proposal.applied):
+        return old
+    files = {name: one for name, one in old.files.items() if name != signed_settings.FILE}
+    files[PUBLIC_FILE] = merged_text(old.read(PUBLIC_FILE).decode(), proposal.text).encode()
+    return Safe(files, old.origin).with_applied(proposal.applied)

@@ -31,7 +31,7 @@ from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, unti
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.public_file.exchange_file import merged_text, parse_exchange
+from quorumbook.cluster.public_file.exchange_file import merged_text, parse_exchange, with_settings
 from quorumbook.cluster.public_file.named_files import read_named_files
 from quorumbook.cluster.settlement.signers.key_signers import make_key, read_key
 from quorumbook.config.text_files import read_text
@@ -98,7 +98,8 @@ class _Leading:
             files = read_named_files(path.parent, self._file, {})
             warnings = checking.check_new_file(path, text)
         else:
-            self._old = old = with_newest(self._old, [self._file.backups], self._operator)
+            buckets = [self._old.file.backups, self._file.backups]
+            self._old = old = with_newest(self._old, buckets, self._operator)
             files = read_named_files(path.parent, self._file, old.settings.files_by_path)
             if host or old.applied:
                 current = merged_text(text, old.settings.text), old.settings.files
@@ -119,18 +120,16 @@ class _Leading:
             return None
         was = saved.agreement.proposal
         to_index = was.restore.to_index if was.restore else None
-        if (was.settings.files, was.text, was.markets, was.replaced, was.is_new, to_index) == (
-            self._files,
-            text,
-            markets,
-            host,
-            not self._old,
-            self._to_index,
-        ):
+        has_same_file = (was.settings.files, was.text) == (self._files, text)
+        if saved.is_done and not was.is_new:  # Settings may have been applied since.
+            has_same_file = with_settings(self._file, was.file) == was.file
+        options = (markets, host, not self._old, self._to_index)
+        if has_same_file and (was.markets, was.replaced, was.is_new, to_index) == options:
             if was.restore and self._old:  # It may be the safe of this restore, for the next.
                 if self._old.agreement.proposal.store == was.store:
                     operator_folder.require_no_exchange(self._data)
-                review.check_proposal(saved.agreement, self._old)
+                known = self._last_seen if saved.is_done else self._old
+                review.check_proposal(saved.agreement, known)
             return saved
         if not saved.is_done:
             raise RefusedError(

@@ -134,6 +134,9 @@ def write_folder(data: Path, agreement: Agreement, secrets: Secrets) -> None:
     files |= {PUBLIC_FILE: proposal.text.encode(), AGREEMENT: encode(agreement)}
     if proposal.applied:
         files[signed_settings.FILE] = proposal.applied.content
+    known = Safe(safes.files_in(data, signed_settings.FILE), data).applied
+    if signed_settings.version_of(known) > signed_settings.version_of(proposal.applied):
+        files |= Safe(files, data).with_applied(known).files  # This operator approves late.
     make_folder(data / "keys")
     safes.write_files(data, files)
     quorum.store_quorum(data, proposal.quorum)

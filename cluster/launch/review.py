@@ -26,6 +26,7 @@ from quorumbook.cluster.public_file.named_files import mistakes_in_files
 from quorumbook.cluster.public_file.web_tables import TEXT_FILES
 from quorumbook.cluster.releases.installing import hash_of
 from quorumbook.cluster.releases.quorum import Quorum
+from quorumbook.cluster.releases.signing import signers_of
 from quorumbook.config.fast_deposits import RISK
 from quorumbook.config.text_files import decode
 from quorumbook.node.confirmation import replica_keys
@@ -94,8 +95,12 @@ def _check_applied(proposal: Proposal, old: Safe) -> None:
             raise RefusedError(f"{error}. If it is in use, first run `quorumbook apply`") from None
     elif applied and old.applied:
         # Machines and safes store this copy, and others must be able to verify it there.
-        needed = min(old.quorum.size, len(old.signers_of(old.applied)))
-        if len(old.signers_of(applied)) < needed:
+        # Its statement is not checked again, because a restore may have changed the url since.
+        kept, known = (
+            signers_of(one.statement.message, one.signatures, old.file, old.quorum.revoked)
+            for one in (applied, old.applied)
+        )
+        if len(kept) < min(old.quorum.size, len(known)):
             raise RefusedError(
                 "the proposal lacks signatures of the last applied change. Lead this step yourself"
             )

@@ -95,7 +95,10 @@ def warnings_of(file: ExchangeFile) -> Iterator[Mistake]:
     if hosts.recorder != hosts.database:
         yield "hosts.recorder", "the database is dumped only if the recorder runs on its machine"
     if header := file.access.get("country_header"):
-        reason = f"visitors can forge {header}, unless only your CDN can reach the proxy"
+        reason = (
+            f"visitors can forge {header}, unless only your CDN can reach the proxy. Without a "
+            "CDN, every honest visitor's country is unknown, which is blocked by default"
+        )
         yield "access.country_header", reason
 
 

@@ -6,6 +6,7 @@ from typing import Final
 
 from quorumbook.cluster.backups.files import is_address
 from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE
+from quorumbook.cluster.launch.messages import is_signed
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.quoting import shortened
 from quorumbook.cluster.launch.safes import Safe
@@ -18,12 +19,16 @@ from quorumbook.cluster.launch.upkeep.delivery import (
 )
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.releases.quorum import Quorum
 
 SIGN_AGAIN: Final = (
     "too few of today's operators have signed the newest settings, perhaps because a key was "
     "revoked since. First read and sign them with `quorumbook apply`. After a loss, `quorumbook "
     "safe open` gives you the folder for that command. If they were never agreed on, add "
+    "--allow-older-settings"
+)
+_UNSEARCHED: Final = "the bucket cannot be searched for applied settings, such as a blocked country"
+_ADVICE: Final = (
+    "If you cannot repair that, ask the other operators for the date of the last change, and add "
     "--allow-older-settings"
 )
 
@@ -41,21 +46,21 @@ def catch_up(
 ) -> tuple[Safe, SignedSettings | None]:
     """Return an operator's files with the changes that others have applied since.
 
-    Also return a still newer change that some of today's operators have signed, but too few. It may
+    Also return a still newer change that too few of today's operators have signed. It may
     be in use, if a key was revoked or the quorum was raised after it.
     """
     person = operator.person
     stored = [one for bucket in dict.fromkeys(buckets) for one in _offers(bucket, own, operator)]
     # In a restore, the old addresses may belong to strangers.
-    offers = stored + ([] if person.safe else machines_offers(own.file, ""))
+    peers = [] if person.safe else machines_offers(own.file, "")
     known = version_of(own.applied)
-    newest, refusals = newest_of(offers, own.file, own.cluster_id, own.quorum, known)
+    newest, refusals = newest_of(peers + stored, own.file, own.cluster_id, own.quorum, known)
     for refusal in refusals:
         person.warn(f"newer settings were {refusal}")
     own = own.with_applied(newest)
     if operator.allows_older_settings:
         return own, None
-    for signed in _changes_since(stored, version_of(own.applied)):
+    for signed in _changes_since(stored, peers, version_of(own.applied)):
         with suppress(DeploymentError):
             if own.applied and signed.statement == own.applied.statement:
                 if len(own.signers_of(signed)) > len(own.signers_of(own.applied)):
@@ -75,35 +80,46 @@ def _offers(bucket: str, own: Safe, operator: Operator) -> list[Offer]:
             reason = reason_of(error)
     elif not person.safe:  # The exchange runs, and its machines have the settings too.
         return []
-    text = "the bucket cannot be searched for applied settings, such as a blocked country"
     if not operator.allows_older_settings:
-        raise RefusedError(
-            f"{text}. If it is lost, ask the other operators for the date of the last change, and "
-            f"add --allow-older-settings. {bucket}: {reason}"
-        )
-    person.warn(shortened(f"{text}. {bucket}: {reason}"))
+        raise RefusedError(f"{_UNSEARCHED}. {_ADVICE}. {bucket}: {reason}")
+    person.warn(shortened(f"{_UNSEARCHED}. {bucket}: {reason}"))
     return []
 
 
-def _changes_since(offers: list[Offer], version: int) -> Iterator[SignedSettings]:
+def _changes_since(
+    stored: list[Offer], peers: list[Offer], version: int
+) -> Iterator[SignedSettings]:
     """Yield the readable changes from a version on, the newest first. None is verified."""
-    for offer in sorted(offers, key=lambda one: -one.version):
-        if offer.version >= version and not offer.is_from_the_future:
-            content = offer.download()  # If the bucket fails, nobody goes on with older settings.
-            with suppress(DeploymentError):
-                yield parse_signed(content)
+    for offer in sorted(stored + peers, key=lambda one: -one.version):
+        if offer.version < max(version, 1) or offer.is_from_the_future:
+            continue
+        try:
+            content = offer.download()
+        except (DeploymentError, OSError) as error:
+            if offer in peers:
+                continue
+            raise RefusedError(f"{_UNSEARCHED}. {_ADVICE}. {reason_of(error)}") from error
+        with suppress(DeploymentError):
+            yield parse_signed(content)
 
 
 def _may_be_in_use(signed: SignedSettings, own: Safe) -> bool:
     """Return whether a change is newer, and may have had a quorum when it was signed.
 
-    Its signers could understate that quorum, so the one of the previous change counts too.
+    Its signers could understate that quorum, so the one of the previous change counts too. Raises
+    DeploymentError if it was altered, or is for another exchange.
     """
+    own.signers_of(signed)
     claimed, previous = signed.settings.quorum, own.settings.quorum
-    size = max(claimed.size, min(previous.size, own.quorum.size))
-    then = Quorum(size, claimed.revoked | previous.revoked)
-    return (
-        version_of(signed) > version_of(own.applied)
-        and len(signed.signers(own.file, own.cluster_id, then)) >= size
-        and bool(own.signers_of(signed))
+    # A key that was replaced since is no longer in the public file.
+    keys = {
+        *own.file.operators.values(),
+        *own.settings.file.operators.values(),
+        *own.quorum.revoked,
+    }
+    count = sum(
+        is_signed(signed.statement.message, signed.signatures.get(key, b""), key)
+        for key in keys - claimed.revoked - previous.revoked
     )
+    needed = max(claimed.size, min(previous.size, own.quorum.size))
+    return version_of(signed) > version_of(own.applied) and count >= needed

@@ -33,6 +33,8 @@ from quorumbook.config.outgoing.blocking import fetch_internal
 
 _STATUS_SECONDS: Final = 5.0
 _DOWNLOAD_SECONDS: Final = 30.0
+_SEARCH_SECONDS: Final = 120.0
+"""For all downloads from a bucket, so that junk cannot keep a sync from its other steps."""
 _HOUR_NS: Final = 3_600 * 10**9
 _REFUSALS_SHOWN: Final = 5
 
@@ -55,11 +57,12 @@ class SettingsBucket:
 
     def __init__(self, backups: str, cluster_id: str, variables: Mapping[str, str]) -> None:
         self._files, self._folder = open_files(backups, variables), f"settings/{cluster_id}"
+        self._seconds_left = _SEARCH_SECONDS
 
     def offers(self) -> list[Offer]:
         """Return all changes without downloading them. Any number of the newest may be junk."""
         return [
-            Offer(int(named[1]), f"{one.name} in the bucket", partial(self._read, one.name))
+            Offer(int(named[1]), f"{one.name} in the bucket", partial(self._download, one.name))
             for one in self._files.below(f"{self._folder}/applied")
             if (named := re.search(r"/applied/([0-9]{19})\.json$", one.name))
         ]
@@ -78,6 +81,18 @@ class SettingsBucket:
     def publish(self, signed: SignedSettings) -> None:
         """Offer a change to the machines."""
         self._files.write(f"{self._folder}/applied/{version_of(signed):019}.json", signed.content)
+
+    def _download(self, name: str) -> bytes:
+        if self._seconds_left <= 0:
+            raise DeploymentError(
+                f"reading {self._folder}/applied takes too long. If it is full of junk, replace "
+                "the bucket's keys, and delete the junk"
+            )
+        began = time.monotonic()
+        try:
+            return self._read(name)
+        finally:
+            self._seconds_left -= time.monotonic() - began
 
     def _read(self, name: str) -> bytes:
         content = b""
@@ -133,5 +148,5 @@ def newest_of(
         else:  # It may be older than its source claims, so the others still count.
             newest, version = signed, version_of(signed)
     if (more := len(refusals) - _REFUSALS_SHOWN) > 0:
-        refusals[-more:] = [f"refused from {more:,} more files"]
+        refusals[-more - 1 : -1] = [f"refused from {more:,} more files"]
     return newest, refusals

@@ -12,12 +12,15 @@ from nacl.signing import SigningKey
 
 from quorumbook.cluster.app import app
 from quorumbook.cluster.launch.applying import machines_behind
+from quorumbook.cluster.launch.approving import approve
 from quorumbook.cluster.launch.joining import Options, join
+from quorumbook.cluster.launch.leading import launch
 from quorumbook.cluster.launch.machine_keys import write_machine_safe
 from quorumbook.cluster.launch.messages import public_of
 from quorumbook.cluster.launch.operator_folder import own_files
 from quorumbook.cluster.launch.review import check_proposal
 from quorumbook.cluster.launch.signed_settings import BYTES_MAX, SignedSettings, parse_signed
+from quorumbook.cluster.launch.upkeep import delivery
 from quorumbook.cluster.launch.upkeep.delivery import SettingsBucket
 from quorumbook.cluster.launch.upkeep.reporter import Reporter, read_status
 from quorumbook.cluster.launch.waiting import RefusedError
@@ -149,6 +152,13 @@ def test_junk_in_the_bucket_hides_no_change(running: Founders) -> None:
     assert sign(running, "ben") == version
     assert sync(running, WEBS[0]) == ["settings"]
     assert web_settings(running, WEBS[0]).site.name == "Behind junk"
+    assert sync(running, NODES[0]) == ["settings"]
+    with pytest.MonkeyPatch.context() as patch:  # As if the junk had used up the time.
+        patch.setattr(delivery, "_SEARCH_SECONDS", 0)
+        assert sync(running, NODES[1]) == ["settings"]
+        assert read_status(running.machines[NODES[1]].reported).version == version
+        with pytest.raises(RefusedError, match=r"--allow-older-settings.*full of junk"):
+            sign(running, "ben")
     for file in junk:
         file.unlink()
 
@@ -258,6 +268,15 @@ def test_replaced_web_machine_keeps_applied_settings_and_names_local_ones(
     assert "/var/lib/quorumbook/web-2/web.toml: books. " in warning
     assert "/etc/quorumbook/tracing.env: OTEL_TRACES_SAMPLER_ARG. " in tracing
 
+    # Ana was away, and approves only after she has signed a later change.
+    version = agree(running, changed(running, '[site]\nname = "Later"'))
+    assert sign(running, "ana") == version
+    assert next(launch(running.file, running.operator("ben"), replace=WEB), "") == ""
+    assert f"ana: {running.invitation('ana')}" in running.screens["ben"]
+    assert next(approve(running.invitation("ana"), running.operator("ana")), "") == ""
+    own = own_files(running.folder / "ana")
+    assert (own.agreement.proposal.replaced, own.file.site["name"]) == (WEB, "Later")
+
 
 def test_others_replace_a_node_with_the_secrets_in_its_safe(running: Founders) -> None:
     host, machine, data = NODES[1], running.machines[NODES[1]], running.folder / "ben"
@@ -301,6 +320,7 @@ def test_raised_quorum_is_stored_and_counts_for_changes_and_new_machines(running
     settle(
         lambda: not sync(running, WEB) and stored_quorum(running.machines[WEB].settings).size == 3
     )
+    next(running.folder.glob(f"bucket/settings/*/applied/{missed}.json")).unlink()  # Nodes have it.
     file = changed(running, '[site]\nname = "Three"')
     with pytest.raises(RefusedError, match="too few of today's operators"):
         sign(running, "ben", file)

@@ -222,6 +222,31 @@ def test_two_operators_cannot_block_a_restore_where_three_must_agree(
     assert with_newest(safe, places, ben).applied == by_three
 
 
+def test_change_that_a_replaced_key_has_signed_is_not_forgotten(
+    installed: Founders, tmp_path: Path
+) -> None:
+    files, stolen = dict(safe_of(installed, "ben").files), public_of(installed.keys["ana"])
+    new = public_of(SigningKey.generate())
+    files["exchange.toml"] = files["exchange.toml"].replace(stolen.encode(), new.encode())
+    safe = Safe(files | {"quorum.json": encode(Quorum(2, frozenset({stolen})))}, tmp_path)
+    change = change_of(installed, Quorum(), "ana", "cleo")
+    SettingsBucket(str(tmp_path), safe.cluster_id, {}).publish(change)
+    with pytest.raises(RefusedError, match="too few of today's operators"):
+        with_newest(safe, [str(tmp_path)], restoring_ben(installed, tmp_path))
+
+
+def test_applied_change_survives_a_restore_to_another_url(installed: Founders) -> None:
+    change = change_of(installed, Quorum(), "ana", "cleo")
+    safe = safe_of(installed, "ben").with_applied(change)
+    text = safe.read("exchange.toml").replace(b"trade.example", b"moved.example")
+    moved, again = Safe({**safe.files, "exchange.toml": text}, safe.origin), restore_of(safe)
+    proposal = replace(again.proposal, text=text.decode(), applied=change)
+    review.check_proposal(replace(again, proposal=proposal), moved)
+    stripped = replace(proposal, applied=replace(change, signatures={}))
+    with pytest.raises(RefusedError, match="lacks signatures"):
+        review.check_proposal(replace(again, proposal=stripped), moved)
+
+
 def test_restore_needs_the_quorum_that_the_safes_have_stored(installed: Founders) -> None:
     ben, node = (
         Safe({**safe_of(installed, name).files, "quorum.json": encode(Quorum(3))}, Path(name))
