@@ -34,6 +34,7 @@ from tests.support.namespaces.launching import (
     wait,
     withdraw,
 )
+from tests.support.paths import ROOT
 from tests.support.releases import commit_released
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
@@ -79,6 +80,10 @@ def upgrade_all(world: World) -> None:
 def take_steps_after_upgrade(world: World) -> None:
     """Follow steps 1 to 5 of "After an upgrade from 0.5.0"."""
     team = world.team
+    page = (ROOT / "docs/exchange/upgrades.md").read_text().partition("from 0.5.0\n")[2]
+    rights = re.findall(r"(?s)```sh\n(.*?)```", page)[0]
+    # These machines have no PAM, which runuser needs.
+    team.type(SERVER, rights.replace("runuser -u postgres", "setpriv --reuid postgres"))
     team.type(SERVER, "cp /opt/quorumbook/config/monitoring/alerts.yml /etc/prometheus")
     for number in world.servers:
         team.type(number, "quorumbook machine setup")
