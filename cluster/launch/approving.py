@@ -23,6 +23,10 @@ from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.public_file.exchange_file import merged_text
 
 _FILE: Final = "approval.json"
+_UNDONE: Final = (
+    "THIS RESTORE HAS UNDONE SETTINGS that your safe has: see the difference above. Tell all "
+    "operators, and apply them again. `quorumbook safe open` gives you that exchange.toml"
+)
 
 
 class _Progress(Struct):
@@ -97,6 +101,7 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
     else:
         operator_folder.require_no_exchange(data)
     last_seen, is_late = old, old is not None and _is_finished(first, old)
+    known = version_of(old.applied) if old else 0
     if old is not None and is_late:
         old = _as_of(old, proposal)
     elif old is not None and not proposal.is_new:
@@ -107,7 +112,7 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
     review.check_proposal(proposed, old)
     needs, vault = needs_of(proposal, data), VaultWork(proposal.file, person)
     person.passphrase()
-    for line in review.describe(proposal, old if is_late else last_seen):
+    for line in review.describe(proposal, old if is_late and proposal.replaced else last_seen):
         person.tell(line)
     if markets := markets_of(proposal, data / "proposed"):
         person.tell(f"Read {markets.file.path} too: resolvers believe the sources that it names.")
@@ -117,7 +122,11 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
     if is_late:
         if listed != proposed:
             raise RefusedError("the first operator has changed a key or the vault meanwhile")
-        person.tell("A quorum has finished this already, so your signature undoes no later change.")
+        person.tell(
+            "A quorum has finished this already. Your approval only updates your own files."
+        )
+        if proposal.restore and known > version_of(proposal.applied):
+            person.warn(_UNDONE)
     check_keys(listed, needs)
     note_old_keys(listed, old, operator)
     compare_fingerprint(listed, operator, review.main_terms(proposal))

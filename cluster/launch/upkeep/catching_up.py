@@ -98,7 +98,8 @@ def _changes_since(
         except (DeploymentError, OSError) as error:
             if offer in peers:
                 continue
-            raise RefusedError(f"{_UNSEARCHED}. {_ADVICE}. {reason_of(error)}") from error
+            # The bucket exists, so going on without it could lose a change needlessly.
+            raise RefusedError(f"{_UNSEARCHED}: {reason_of(error)}") from error
         with suppress(DeploymentError):
             yield parse_signed(content)
 
@@ -111,15 +112,14 @@ def _may_be_in_use(signed: SignedSettings, own: Safe) -> bool:
     """
     own.signers_of(signed)
     claimed, previous = signed.settings.quorum, own.settings.quorum
-    # A key that was replaced since is no longer in the public file.
-    keys = {
-        *own.file.operators.values(),
-        *own.settings.file.operators.values(),
-        *own.quorum.revoked,
+    # A replaced key is no longer in the public file. With its successor, it counts only once.
+    holders = {key: key for key in own.quorum.revoked} | {
+        key: name for file in (own.settings.file, own.file) for name, key in file.operators.items()
     }
-    count = sum(
-        is_signed(signed.statement.message, signed.signatures.get(key, b""), key)
-        for key in keys - claimed.revoked - previous.revoked
-    )
+    signers = {
+        holders[key]
+        for key in holders.keys() - claimed.revoked - previous.revoked
+        if is_signed(signed.statement.message, signed.signatures.get(key, b""), key)
+    }
     needed = max(claimed.size, min(previous.size, own.quorum.size))
-    return version_of(signed) > version_of(own.applied) and count >= needed
+    return version_of(signed) > version_of(own.applied) and len(signers) >= needed

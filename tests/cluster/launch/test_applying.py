@@ -157,7 +157,7 @@ def test_junk_in_the_bucket_hides_no_change(running: Founders) -> None:
         patch.setattr(delivery, "_SEARCH_SECONDS", 0)
         assert sync(running, NODES[1]) == ["settings"]
         assert read_status(running.machines[NODES[1]].reported).version == version
-        with pytest.raises(RefusedError, match=r"--allow-older-settings.*full of junk"):
+        with pytest.raises(RefusedError, match="full of junk"):
             sign(running, "ben")
     for file in junk:
         file.unlink()

@@ -28,7 +28,13 @@ from quorumbook.cluster.launch.messages import (
     public_of,
 )
 from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.safes import Safe, files_in, open_safe, unsealed_files_in
+from quorumbook.cluster.launch.safes import (
+    Safe,
+    files_in,
+    open_safe,
+    unsealed_files_in,
+    write_files,
+)
 from quorumbook.cluster.launch.settings import Local, hash_of_key, needs_of, write_folders
 from quorumbook.cluster.launch.signed_settings import ChangeStatement, Settings, SignedSettings
 from quorumbook.cluster.launch.upkeep.catching_up import with_newest
@@ -172,6 +178,33 @@ def restoring_ben(founders: Founders, data: Path) -> Operator:
     return Operator(data, dataclasses.replace(founders.person("ben"), safe=safe), str)
 
 
+def invite_ben(founders: Founders, progress: Progress, data: Path) -> str:
+    """Let Ana write a letter from a new folder, and return Ben's invitation."""
+    write_key(data / "operator.key", founders.keys["ana"])
+    letters = Letters(progress, Operator(data, founders.person("ana"), str), founders.keys["ana"])
+    letters.write()
+    return letters.invite().read_text()
+
+
+def test_operator_who_approves_late_learns_that_the_restore_has_undone_a_change(
+    installed: Founders, tmp_path: Path
+) -> None:
+    safe = safe_of(installed, "ben")
+    finished = restore_of(safe)
+    store = review.store_of(safe.file.backups, "00000000")
+    finished = replace(finished, proposal=replace(finished.proposal, id="00000000", store=store))
+    keys = installed.keys["ana"], installed.keys["cleo"]
+    checked = {public_of(key): finished.sign("checked", key) for key in keys}
+    progress = Progress(finished, {"ben": bytes(32)}, {}, signatures={"checked": checked})
+    newer = safe.with_applied(change_of(installed, Quorum(), "ana", "ben"))
+    write_files(tmp_path / "safe", newer.files)
+    person = dataclasses.replace(installed.person("late"), safe=tmp_path / "safe")
+    ben = Operator(tmp_path / "ben", person, str)
+    next(approve(invite_ben(installed, progress, tmp_path), ben))
+    assert "| - access.blocked_countries: US" in installed.screens["late"]
+    assert "THIS RESTORE HAS UNDONE SETTINGS" in installed.screens["late"]
+
+
 def test_leader_cannot_drop_a_change_by_restoring_from_a_copy_of_the_bucket(
     installed: Founders, tmp_path: Path
 ) -> None:
@@ -181,12 +214,9 @@ def test_leader_cannot_drop_a_change_by_restoring_from_a_copy_of_the_bucket(
     text = honest.proposal.text.replace(safe.file.backups, copy)
     proposal = replace(honest.proposal, text=text, store=f"{copy}/{honest.proposal.id}")
     progress = Progress(replace(honest, proposal=proposal), {"ben": bytes(32)}, {})
-    write_key(tmp_path / "operator.key", installed.keys["ana"])
-    ana = Operator(tmp_path, installed.person("ana"), str)
-    letters = Letters(progress, ana, installed.keys["ana"])
-    letters.write()
+    invitation = invite_ben(installed, progress, tmp_path)
     with pytest.raises(RefusedError, match="lacks the last change"):
-        next(approve(letters.invite().read_text(), restoring_ben(installed, tmp_path / "ben")))
+        next(approve(invitation, restoring_ben(installed, tmp_path / "ben")))
     assert "The settings have no change from `apply`." in review.main_terms(proposal)
     terms = " ".join(review.main_terms(replace(proposal, applied=change)))
     assert f"The settings are version {change.statement.signed_ns}, proposed" in terms
@@ -226,11 +256,14 @@ def test_change_that_a_replaced_key_has_signed_is_not_forgotten(
     installed: Founders, tmp_path: Path
 ) -> None:
     files, stolen = dict(safe_of(installed, "ben").files), public_of(installed.keys["ana"])
-    new = public_of(SigningKey.generate())
+    successor = SigningKey.generate()
+    new = public_of(successor)
     files["exchange.toml"] = files["exchange.toml"].replace(stolen.encode(), new.encode())
     safe = Safe(files | {"quorum.json": encode(Quorum(2, frozenset({stolen})))}, tmp_path)
-    change = change_of(installed, Quorum(), "ana", "cleo")
-    SettingsBucket(str(tmp_path), safe.cluster_id, {}).publish(change)
+    bucket = SettingsBucket(str(tmp_path), safe.cluster_id, {})
+    bucket.publish(change_of(installed, Quorum(), "ana").with_signature(successor))
+    assert with_newest(safe, [str(tmp_path)], restoring_ben(installed, tmp_path)).applied is None
+    bucket.publish(change_of(installed, Quorum(), "ana", "cleo"))
     with pytest.raises(RefusedError, match="too few of today's operators"):
         with_newest(safe, [str(tmp_path)], restoring_ben(installed, tmp_path))
 
