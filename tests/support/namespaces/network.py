@@ -118,7 +118,8 @@ class Machine:
         """Kill all its processes, and delete its files."""
         self.switch_off()
         if self.root.exists():
-            for log in sorted(self.root.glob("var/log/*")):
+            of_nodes = self.root.glob("var/lib/quorumbook/node-*/**/node.jsonl")
+            for log in sorted([*self.root.glob("var/log/*"), *of_nodes]):
                 if log.is_file():  # pytest shows this if the test fails.
                     lines = log.read_text().splitlines()[-12:]
                     sys.stdout.write("\n".join([f"--- {self.root.name}: {log.name}", *lines, ""]))
