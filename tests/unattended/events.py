@@ -87,8 +87,10 @@ def _bucket_down(site: Site) -> Iterator[None]:
 @contextmanager
 def _flood(site: Site) -> Iterator[None]:
     site.is_flooded = True
-    yield
-    site.is_flooded = False
+    try:
+        yield
+    finally:
+        site.is_flooded = False
 
 
 EVENTS: Final = {

@@ -73,11 +73,13 @@ class GreedyClient:
 
     async def _burst(self) -> None:
         kinds: list[_Work] = [self._read, self._ping, self._cancel_missing_orders]
-        if self._site.is_flooded:
+        if is_flood := self._site.is_flooded:
             kinds.append(self._place_and_cancel)
         async with asyncio.TaskGroup() as group:
             tasks = [group.create_task(self._connect(one)) for one in kinds * _CONNECTIONS]
             await asyncio.sleep(_BURST_SECONDS)
+            while is_flood and self._site.is_flooded:  # noqa: ASYNC110 - another thread sets it
+                await asyncio.sleep(0.5)
             for task in tasks:
                 task.cancel()
 

@@ -22,6 +22,8 @@ from tests.unattended.watching import active_alerts, samples_of
 _TRADERS: Final = 4
 _ROUND_SECONDS: Final = 5
 _PROGRESS_SECONDS: Final = 60
+_RETRIED_UNITS: Final = ("quorumbook-sync.service",)
+"""A timer starts these again each minute, so their failure counts only at the end of the run."""
 _PAYOUT_SECONDS: Final = 720
 """Payouts are awaited if they are due this soon after trading ends. Withdrawals take as long."""
 
@@ -96,7 +98,7 @@ class Run:
         plan, record = self._plan, self.record
         for at, name in plan.schedule():
             self._sleep(record.began + at - time.time())
-            self._note_failed_units()  # A reboot would start them.
+            self._note_failed_units(but=_RETRIED_UNITS)  # A reboot would start them.
             self._tell(f"event {name} begins")
             began, outage = time.time(), EVENTS[name]
             with outage.during(self._site):
@@ -129,8 +131,8 @@ class Run:
                 f"the backups end at entry {index}, before the order in {record.last_order_index}"
             )
 
-    def _note_failed_units(self) -> None:
-        asks = (f"{unit} stays down" for unit in self._site.failed_units())
+    def _note_failed_units(self, but: tuple[str, ...] = ()) -> None:
+        asks = (f"{unit} stays down" for unit in self._site.failed_units() if not unit.endswith(but))
         self.record.other_asks += [one for one in asks if one not in self.record.other_asks]
 
     def _watch(self) -> None:

@@ -20,6 +20,7 @@ from tests.unattended.record import (
     Request,
 )
 from tests.unattended.report import report
+from tests.unattended.traders import withdrawals_in
 
 
 def samples(use: Callable[[int], float], life: int = 3_600) -> list[Sample]:
@@ -138,6 +139,13 @@ def test_event_without_any_effect_fails_the_run(record: Record) -> None:
     record.warned_at["node: journal_truncated"].append(85)
     record.greedy_answers["POST /v1/orders: 200"] = 1
     assert not list(record.failures())
+
+
+def test_transfer_pays_several_withdrawals_only_with_their_exact_sum() -> None:
+    requested = [Decimal(one) for one in ("10.01", "10.15", "10.21", "10.23")]
+    assert withdrawals_in(Decimal("10.01"), requested) == requested[:1]
+    assert withdrawals_in(Decimal("30.59"), requested) == requested[1:]
+    assert withdrawals_in(Decimal("30.60"), requested) == [Decimal("30.60")]
 
 
 def test_alerts_that_the_verdict_names_are_shipped() -> None:

@@ -9,6 +9,7 @@ from collections import defaultdict
 from contextlib import closing
 from decimal import Decimal
 from http.client import HTTPConnection, HTTPException
+from itertools import combinations
 from typing import Any, Final
 
 from tests.support.namespaces.hosts import PROXY, URL
@@ -23,6 +24,15 @@ _WITHDRAWALS: Final = 20
 _MONEY_SECONDS: Final = 60
 """From one deposit or withdrawal to the next."""
 _CHECK_SECONDS: Final = 15
+
+
+def withdrawals_in(transfer: Decimal, requested: list[Decimal]) -> list[Decimal]:
+    """Return the consecutive withdrawals that add up to a transfer, or else the transfer itself.
+
+    An account's withdrawals within one batch are paid together, as happens after an outage.
+    """
+    runs = (requested[start:end] for start, end in combinations(range(len(requested) + 1), 2))
+    return next((run for run in runs if sum(run) == transfer), [transfer])
 
 
 class RefusedError(Exception):
@@ -179,8 +189,7 @@ class Trader:
         """Add up what has arrived, so that a second or an unexpected payment shows too."""
         paid: dict[tuple[str, object], Decimal] = defaultdict(Decimal)
         shares: dict[int, Decimal] = defaultdict(Decimal)
-        for micro in self._site.chain.paid_to(self._wallet.address):
-            paid["withdrawal", Decimal(micro) / _MICRO] += Decimal(micro) / _MICRO
+        transfers = self._site.chain.paid_to(self._wallet.address)
         for entry in self._activity():
             amount, market = Decimal(entry["amount"]), entry["market"]
             match entry["kind"]:
@@ -192,6 +201,10 @@ class Trader:
                     shares[market] += Decimal(entry["shares"])
                 case "redeem":
                     paid[self._payout(market)] += amount
+        requested = sorted(one.due for one in self._payments.values() if one.kind == "withdrawal")
+        for micro in transfers:
+            for amount in withdrawals_in(Decimal(micro) / _MICRO, requested):
+                paid["withdrawal", amount] += amount
         for market, recorded in shares.items():
             payment = self._payment(*self._payout(market))
             held = max(recorded, self._acknowledged[market])
