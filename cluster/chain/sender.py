@@ -16,7 +16,8 @@ from eth_account.signers.local import LocalAccount
 
 from quorumbook.cluster.chain import node_errors
 from quorumbook.cluster.chain.data_fee import data_gas
-from quorumbook.cluster.chain.gas_offers import (
+from quorumbook.cluster.chain.node_errors import TooLargeError, explain_answer
+from quorumbook.cluster.chain.sending.gas_offers import (
     Attempt,
     InsufficientGasFundsError,
     Reserve,
@@ -25,7 +26,13 @@ from quorumbook.cluster.chain.gas_offers import (
     outbidding,
     repriced,
 )
-from quorumbook.cluster.chain.node_errors import TooLargeError, explain_answer
+from quorumbook.cluster.chain.sending.transactions import (
+    Receipt,
+    Transaction,
+    call_of,
+    gas_limits,
+    with_spare,
+)
 from quorumbook.cluster.chain.steps import (
     Answer,
     Call,
@@ -34,13 +41,6 @@ from quorumbook.cluster.chain.steps import (
     Steps,
     number_of,
     result_of,
-)
-from quorumbook.cluster.chain.transactions import (
-    Receipt,
-    Transaction,
-    call_of,
-    gas_limits,
-    with_spare,
 )
 from quorumbook.cluster.chain.vault_chain import GasTooExpensiveError, RefusedError
 from quorumbook.contracts.gas_price import GasPrice, highest_tip, usual_offer

@@ -78,7 +78,7 @@ class GreedyClient:
         async with asyncio.TaskGroup() as group:
             tasks = [group.create_task(self._connect(one)) for one in kinds * _CONNECTIONS]
             await asyncio.sleep(_BURST_SECONDS)
-            while is_flood and self._site.is_flooded:  # noqa: ASYNC110 - another thread sets it
+            while is_flood and self._site.is_flooded:
                 await asyncio.sleep(0.5)
             for task in tasks:
                 task.cancel()

@@ -132,7 +132,9 @@ class Run:
             )
 
     def _note_failed_units(self, but: tuple[str, ...] = ()) -> None:
-        asks = (f"{unit} stays down" for unit in self._site.failed_units() if not unit.endswith(but))
+        asks = (
+            f"{unit} stays down" for unit in self._site.failed_units() if not unit.endswith(but)
+        )
         self.record.other_asks += [one for one in asks if one not in self.record.other_asks]
 
     def _watch(self) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
-from quorumbook.cluster.chain.transactions import Transaction
+from quorumbook.cluster.chain.sending.transactions import Transaction
 from quorumbook.cluster.chain.vault_chain import ChainError, GasTooExpensiveError
 from quorumbook.contracts.gas_price import GasPrice, usual_offer
 
