@@ -130,3 +130,15 @@ def test_snapshot_with_a_dangling_allocation_is_refused(kind: int) -> None:
     kept = [page for page in driver.checkpoint().values.items() if split_key(page[0])[0] != kind]
     with pytest.raises(SnapshotError, match="waiting order"):
         restore(driver.genesis, kept)
+
+
+def test_order_that_waits_in_a_snapshot_keeps_its_allocation() -> None:
+    market = waiting()
+    market.offer(3, 4_000)  # This better offer came too late to get a part.
+    original, loaded = market.driver, market.driver.restored()
+    group = c.group([], original.venue.stamp_ns + 2 * SECOND_NS)
+
+    for driver in (original, loaded):
+        driver.apply_group(group)
+        assert driver.venue.state.treasury.fills == 1
+    assert loaded.venue.digest == original.venue.digest

@@ -87,6 +87,7 @@ def test_snapshot_is_the_same_without_it(monkeypatch: pytest.MonkeyPatch) -> Non
         assert session is not None
         venue.apply(2, random_group(Random(8), session.next_sequence))
         checkpoint = venue.freeze()
+        venue.apply(3, random_group(Random(9), session.next_sequence))  # It changes frozen pages.
         assert checkpoint.step(10_000)
         return checkpoint.changes
 
