@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 import msgspec
-from quorumbook.cluster.machines.exchange_file import DEFAULT_LIMITS
 
+from quorumbook.cluster.public_file.exchange_file import DEFAULT_LIMITS
 from tests.unattended.events import EVENTS
 from tests.unattended.greedy import GreedyClient
 from tests.unattended.record import OF_HARDWARE, Event, Record
