@@ -45,6 +45,7 @@ def crash_and_restart(exchange: PlayExchange, *phones: Phone) -> None:
 
 def join(founder: Phone, phone: Phone, name: str) -> Phone:
     founder.page.goto("/members")
+    expect(founder.page.locator("table.members")).to_be_visible()  # It moves the button below it.
     founder.tap("Invite one person")
     phone.page.goto(founder.page.get_by_label("Link to copy").input_value())
     phone.tap(phone.page.locator(".top").get_by_role("button", name="Join"))
