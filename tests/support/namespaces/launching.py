@@ -310,6 +310,7 @@ def withdraw(world: World) -> None:
     """Pay a part of Alice's cash to her wallet."""
     wallet, balance = "--wallet /media/safe/alice.key", world.chain.usdc.functions.balanceOf
     world.ask(f"keys register alice {wallet} --rights withdraw")
+    await_settled(world)  # Otherwise the next batch may have only earlier trades.
     before = world.ask("settlement status")["vault"]["sequence"]
     world.ask("account withdraw alice 1234.567891")
     wait(lambda: world.ask("settlement status")["vault"]["final"] > before)
