@@ -169,6 +169,8 @@ class _Feed:
             return False
         messages = [message_of(self._name, event) for event in iterate_events(frames)]
         skipped = self._place.later
+        if skipped:  # These were published before, but others may wait behind them.
+            self._progress.wait(self._name, messages[-1].stamp_ns)
         for at in range(skipped, len(messages), BATCH):
             batch = messages[at : at + BATCH]
             self._progress.wait(self._name, batch[0].stamp_ns)

@@ -129,7 +129,9 @@ def test_publisher_continues_after_retention_deleted_its_messages(
     assert first + history.publish(server) == history.events()
 
 
-def test_publisher_resumes_from_an_outdated_bookmark(history: Recorded, server: str) -> None:
+def test_publisher_resumes_from_an_outdated_bookmark(
+    history: Recorded, server: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """The publisher was killed before saving its bookmark, and the messages have expired."""
     subject = "quorumbook-bookmarks.markets"
     count = history.publish(server)
@@ -139,6 +141,14 @@ def test_publisher_resumes_from_an_outdated_bookmark(history: Recorded, server: 
     administer(server, lambda js: js.publish(subject, old.data))
     administer(server, lambda js: js.purge_stream(MARKETS))
     history.trade()
+    step = publisher._Feed.step
+
+    async def step_slowly(feed: publisher._Feed) -> bool:
+        """Let the other feeds end first. The lag must not be 0 while this one skips old events."""
+        await asyncio.sleep(0.3 if feed._name == "markets" else 0)
+        return await step(feed)
+
+    monkeypatch.setattr(publisher._Feed, "step", step_slowly)
     assert count + history.publish(server) == history.events()
 
 
