@@ -47,6 +47,8 @@ class _Course:
     moved_ns: int = 0
     """When the chances last changed; 0 if the maker has not seen them change."""
     jumped_ns: int = 0
+    answered_ns: int = 0
+    """When the last answer was asked for that had usable chances, and was not an old copy."""
     updated_ns: int = 0
     """The latest time that the source has given them."""
 
@@ -98,7 +100,7 @@ class OddsBoard:
                 course.chances_before = course.chances
                 moves = (abs(new - old) for new, old in zip(chances, course.chances, strict=True))
                 course.jumped_ns = self.lines_ns if max(moves) > _JUMP else course.jumped_ns
-            course.chances = chances
+            course.chances, course.answered_ns = chances, self.lines_ns
 
     def fair_value(self, match: Match, now_ns: int) -> FairValue | None:
         """Return what a market is worth; None if the maker must not quote in it now."""
@@ -107,7 +109,8 @@ class OddsBoard:
             return None
         fixture, course = pairing.fixture, self._courses[match.id]
         # After a jump, a second answer must agree, however long that takes.
-        has_jumped = self.lines_ns == course.jumped_ns or now_ns < course.jumped_ns + odds.pause_ns
+        is_unconfirmed = course.answered_ns == course.jumped_ns
+        has_jumped = is_unconfirmed or now_ns < course.jumped_ns + odds.pause_ns
         if fixture.starts_ns >= match.deadline_ns or has_jumped:
             return None
         is_live = fixture.status is Status.PLAYING

@@ -123,6 +123,15 @@ def test_odds_that_jump_count_only_after_a_pause_and_a_second_answer() -> None:
     assert board.at(7, games, swapped) == [(2_500, 400)]
 
 
+def test_old_copy_of_the_odds_does_not_confirm_a_jump() -> None:
+    board, games = Board(SOURCE + ODDS + 'updated = "/time"'), [game(1, 100)]
+    before = [game(1, 100, odds=FAVOURITE, time=at(0))]
+    board.at(0, games, before)
+    board.at(1, games, [game(1, 100, odds=FAVOURITE[::-1], time=at(1))])
+    assert board.at(7, games, before) == []
+    assert board.at(8, games, [game(1, 100, odds=FAVOURITE[::-1], time=at(8))]) == [(2_500, 400)]
+
+
 def test_quotes_end_at_the_earlier_of_the_two_sources_starts() -> None:
     board, answers = Board(), ([game(1, 100)], [game(1, 50, odds=FAVOURITE)])
     assert [bool(board.at(one, *answers)) for one in (49, 50)] == [True, False]
