@@ -39,15 +39,21 @@ Raise it with any change of these. After an upgrade in place, a node that still 
 code as its child.
 """
 _PROGRAM: Final = """\
-import ctypes, signal, sys
+import ctypes, os, signal, sys
 ctypes.CDLL(None).prctl(1, signal.SIGKILL)
 signal.signal(signal.SIGTERM, signal.SIG_IGN)
 signal.signal(signal.SIGINT, signal.SIG_IGN)
+from quorumbook.node.storage.changed_pages import ChangedPages
+rest, node = ChangedPages(os.dup(int(sys.argv[3]))).rest, int(sys.argv[5])
+sys.addaudithook(lambda event, _: event == "import" and os.getppid() == node and rest())
 from quorumbook.node.storage.snapshot_writer import main
 sys.exit(main(sys.argv[1], *map(int, sys.argv[2:])))
 """
 """The child is killed when the node ends (PR_SET_PDEATHSIG), and not by the signals that ask the
-node to stop. That is set before the slow imports, because the child has the folder's lock."""
+node to stop. That is set before the slow imports, because the child has the folder's lock.
+
+The child also rests between its imports, as long as the node lives. All nodes start their children
+at about the same moment, and orders would wait for those imports where cores are scarce."""
 _LEAST_SECONDS: Final = 120
 _BYTES_A_SECOND: Final = 1 << 20
 """A child that is slower than this counts as hung."""

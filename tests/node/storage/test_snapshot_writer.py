@@ -136,6 +136,20 @@ def test_node_commits_by_itself_if_the_child_is_of_no_use(
     assert dict(store.pages()) == NEW
 
 
+@pytest.mark.parametrize("is_urgent", [False, True])
+def test_child_rests_between_its_imports_unless_the_snapshot_is_urgent(
+    store: SnapshotStore, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, *, is_urgent: bool
+) -> None:
+    rested = tmp_path / "rested"
+    note_rests = f"import time; time.sleep = lambda _: open({str(rested)!r}, 'w').close()\n"
+    monkeypatch.setattr(snapshot_writer, "_PROGRAM", note_rests + snapshot_writer._PROGRAM)
+    monkeypatch.setattr(snapshot_writer, "_VERSION", 0)  # So the child ends after its imports.
+
+    store.commit(large_changes(is_urgent=is_urgent), meta_for(2, NEW))
+
+    assert rested.exists() != is_urgent
+
+
 def test_child_reports_a_contradiction_and_changes_nothing(store: SnapshotStore) -> None:
     with pytest.raises(SnapshotContradictionError, match="says 10 pages"):
         store.commit(large_changes(), meta_for(2, OLD))
