@@ -100,7 +100,7 @@ class Queries:
     async def account_at(
         self, address: bytes, *, linearizable: bool = True
     ) -> records.AccountRecord | None:
-        """Return the account of a wallet's address, or None. For brokers and operators."""
+        """Return the account of a wallet, or None. For brokers, operators and readers."""
         ending = int.from_bytes(address[-8:], "little", signed=True)
         answer = await self._reader.ask_all(messages.ACCOUNTS, 0, ending, linearizable=linearizable)
         # Nodes of version 0.3.0 and older answer with all accounts.

@@ -187,7 +187,7 @@ class MarketData:
         )
 
     async def venue(self) -> Subscription:
-        """Follow the events of the exchange as a whole. For brokers and operators."""
+        """Follow the events of the exchange as a whole. For brokers, operators and readers."""
         return await self._reader.subscribe(messages.VENUE, 0)
 
     async def book(self, market: MarketId) -> BookFeed:
