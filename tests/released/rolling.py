@@ -56,9 +56,11 @@ def runnable_sources(commit: str, folder: Path) -> Path:
 
 
 @contextmanager
-def trading(cluster: Cluster, installed: Installed, account: str, rate: int) -> Iterator[Any]:
+def trading(
+    cluster: Cluster, installed: Installed, account: str, rate: int, lots: int = 1
+) -> Iterator[Any]:
     """Place orders with the client of an installed version; return a list for its report."""
-    words = [str(cluster.data), account, str(_MARKET), _SIDES[account], str(rate)]
+    words = [str(cluster.data), account, str(_MARKET), _SIDES[account], str(rate), str(lots)]
     report: list[dict[str, Any]] = []
     with subprocess.Popen(
         [installed.commands / "python", _TRADER, *words],

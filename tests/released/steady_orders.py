@@ -1,8 +1,8 @@
 """Places orders at a steady rate, with the client of whatever version runs this file.
 
-`steady_orders.py DATA ACCOUNT MARKET INTENT RATE` buys one lot an order at 0.50 until its standard
-input is closed. Then it prints one JSON object. If this machine cannot carry the rate, it sends
-fewer orders, and says how many.
+`steady_orders.py DATA ACCOUNT MARKET INTENT RATE LOTS` buys LOTS an order at 0.50 until its
+standard input is closed. Then it prints one JSON object. If this machine cannot carry the rate, it
+sends fewer orders, and says how many.
 """
 
 import asyncio
@@ -62,14 +62,14 @@ class Orders:
                 self.accepted += 1
 
 
-async def main(data: Path, account: str, market: int, intent: str, rate: int) -> None:
+async def main(data: Path, account: str, market: int, intent: str, rate: int, lots: int) -> None:
     """Trade until standard input is closed."""
     package = import_module("client")  # Version 0.1.0 has no other name for it.
     terms = import_module("node.domain.terms")
     ended = asyncio.get_running_loop().run_in_executor(None, sys.stdin.read)
     key = package.load_key(data / "keys" / f"{account}.key")
     async with package.Client.local(data, key) as client:
-        order = {"market": market, "intent": terms.Intent[intent], "price": _HALF, "lots": 1}
+        order = {"market": market, "intent": terms.Intent[intent], "price": _HALF, "lots": lots}
         orders = Orders(client, order)
         running = set()
         began = last = time.monotonic()
@@ -107,5 +107,5 @@ async def main(data: Path, account: str, market: int, intent: str, rate: int) ->
 
 
 if __name__ == "__main__":
-    folder, name, number, side, orders_a_second = sys.argv[1:]
-    asyncio.run(main(Path(folder), name, int(number), side, int(orders_a_second)))
+    folder, name, number, side, orders_a_second, size = sys.argv[1:]
+    asyncio.run(main(Path(folder), name, int(number), side, int(orders_a_second), int(size)))

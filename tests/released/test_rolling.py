@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 
@@ -34,3 +35,37 @@ def test_upgrades_are_skipped_on_a_python_without_coincurve(
     printed = capsys.readouterr().out
     assert "skipped" in printed
     assert "needs coincurve" in printed
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        (["--release", "5034f98e"], ["real-5034f98e", "play-5034f98e"]),
+        (["--kind", "play"], ["play-5034f98e", "play-9f14ec79"]),
+        (["--release", "9f14ec79", "--kind", "real"], ["real-9f14ec79"]),
+    ],
+)
+def test_options_select_whole_upgrades_and_each_has_its_own_folder(
+    words: list[str], expected: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    folders = []
+
+    def note_and_skip(commit: str, folder: Path) -> Path:
+        folders.append(folder.parent.name)
+        raise rolling.UnavailableError(commit)
+
+    monkeypatch.setattr(sys, "argv", ["program", *words])
+    monkeypatch.setattr(whole_upgrade, "runnable_sources", note_and_skip)
+    whole_upgrade.main()
+
+    assert folders == expected
+
+
+def test_options_that_select_no_whole_upgrade_are_refused(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(sys, "argv", ["program", "--release", "5034f98e", "--kind", "trial"])
+    with pytest.raises(SystemExit):
+        whole_upgrade.main()
+
+    assert "no upgrade of a trial exchange from 5034f98e" in capsys.readouterr().err

@@ -9,17 +9,21 @@ import argparse
 import sys
 import tempfile
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import Final
 
 from tests.released.installed import BrokenError, Installed
 from tests.released.report import StepFailedError, StepReport
 from tests.released.rolling import UnavailableError, runnable_sources
-from tests.released.whole_upgrade import from_0_2, from_0_3, play_from_0_4, real_from_0_4
+from tests.released.whole_upgrade import from_0_2, from_0_3, play, real
+from tests.released.whole_upgrade.versions import VERSION_0_4, VERSION_0_5
 
 _UPGRADES: Final = (
-    ("9f14ec79", "real", real_from_0_4.run),
-    ("9f14ec79", "play", play_from_0_4.run),
+    (VERSION_0_5.commit, "real", partial(real.run, VERSION_0_5)),
+    (VERSION_0_5.commit, "play", partial(play.run, VERSION_0_5)),
+    (VERSION_0_4.commit, "real", partial(real.run, VERSION_0_4)),
+    (VERSION_0_4.commit, "play", partial(play.run, VERSION_0_4)),
     ("4a616d81", "protected", from_0_3.run),
     ("12dd9f1", "trial", from_0_2.run),
 )
@@ -32,18 +36,22 @@ def main() -> int:
     parser = argparse.ArgumentParser(
         prog="python -m tests.released.whole_upgrade", description=__doc__.partition("\n")[0]
     )
-    only = parser.add_mutually_exclusive_group()
-    only.add_argument("--release", choices=sorted({one[0] for one in _UPGRADES}))
-    only.add_argument("--kind", choices=[one[1] for one in _UPGRADES])
+    parser.add_argument("--release", choices=sorted({one[0] for one in _UPGRADES}))
+    parser.add_argument("--kind", choices=sorted({one[1] for one in _UPGRADES}))
     parser.add_argument("--rate", type=int, default=_RATE, help="orders a second")
     parser.add_argument("--keep", type=Path, help="a new folder that keeps data and logs")
     given = parser.parse_args()
+    chosen = [
+        (release, kind, run)
+        for release, kind, run in _UPGRADES
+        if given.release in {None, release} and given.kind in {None, kind}
+    ]
+    if not chosen:
+        parser.error(f"there is no upgrade of a {given.kind} exchange from {given.release}")
     report = StepReport()
     with tempfile.TemporaryDirectory(prefix="upgrade-") as scratch:
-        for release, kind, run in _UPGRADES:
-            if given.release not in {None, release} or given.kind not in {None, kind}:
-                continue
-            work = (given.keep or Path(scratch)).absolute() / kind
+        for release, kind, run in chosen:
+            work = (given.keep or Path(scratch)).absolute() / f"{kind}-{release}"
             try:
                 sources = runnable_sources(release, work / "sources")
             except UnavailableError as reason:

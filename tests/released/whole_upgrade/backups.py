@@ -6,13 +6,13 @@ import tomllib
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 from tests.released import comparison
 from tests.released.exchange import stored
 from tests.released.installed import Cluster, Installed, await_end
 from tests.released.report import Report
-from tests.released.whole_upgrade import steps
+from tests.released.whole_upgrade import steps, tiny_orders
 from tests.released.whole_upgrade.balances import Balances
 from tests.released.whole_upgrade.traders import Traders
 
@@ -75,6 +75,7 @@ class OldBackup:
         self._key = traders.web.key
         self._lots = traders.accepted_lots()
         self._balances = Balances(cluster)
+        self._orders = self._open_orders(cluster)
         cluster.quorumbook("down")
         cluster.quorumbook("backup", "run", "1", cluster.data / stored.STORE, "--once")
         shutil.copytree(cluster.data, self._safe)
@@ -93,6 +94,10 @@ class OldBackup:
             check("the restored exchange starts", lambda: self._start(cluster, *options))
             check("it has every balance", lambda: self._balances.require_same(cluster))
             check("it has each order once", lambda: steps.executed_once(cluster, self._lots))
+            check(
+                "its open orders are the same",
+                lambda: comparison.state(self._orders, self._open_orders(cluster)),
+            )
             if has_vault := steps.has_vault(cluster):
                 check("it has the vault's batches, and resumes", lambda: _resume(cluster))
             traders.web.key = self._key
@@ -104,6 +109,11 @@ class OldBackup:
             check("no order fails there", traders.errors)
             if has_vault:
                 check("it agrees with the vault", lambda: steps.reconciled(cluster))
+
+    def _open_orders(self, cluster: Cluster) -> dict[str, Any]:
+        """Leave out the market maker, which replaces its orders at each start."""
+        names = (*self._lots, tiny_orders.OWNER)
+        return {name: cluster.ask("order", "list", name) for name in names}
 
     def _restore(self, cluster: Cluster) -> Iterator[str]:
         settings = tomllib.loads((self._safe / "node-1" / "node.toml").read_text())

@@ -51,6 +51,12 @@ def vote(cluster: Cluster, *words: str) -> None:
         raise BrokenError(f"one operator was enough for `{' '.join(words)}`")
 
 
+def name_proxy(cluster: Cluster) -> None:
+    """List a proxy, as the changelog of 0.6 says. A new web process then drains before it stops."""
+    file = cluster.data / "web-1" / "web.toml"
+    file.write_text(f'proxies = ["127.0.0.1/32"]\n{file.read_text()}')
+
+
 def open_accounts(cluster: Cluster) -> None:
     """Create the accounts and the market of `Traders`, and dave, who does not trade."""
     cluster.quorumbook("account", "create", "carol", "--deposit", "100000")

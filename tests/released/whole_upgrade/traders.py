@@ -12,8 +12,9 @@ from tests.released.rolling import trading
 from tests.released.web.callers import KeyCaller
 from tests.released.web.databases import web_address
 
-ORDER: Final = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.5", "shares": "0.01"}
-"""One lot."""
+ORDER: Final = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.5", "shares": "1"}
+_LOTS: Final = 100
+"""One share. Many orders rest, and from rules 6 on an owner may have only 100 smaller ones."""
 
 
 class WebTrader:
@@ -78,8 +79,8 @@ class Traders:
     def running(self, of_alice: Installed, of_bob: Installed) -> Iterator[None]:
         """Trade during a block, with the clients of these versions."""
         with (
-            trading(self._cluster, of_alice, "alice", self._rate // 2) as alice,
-            trading(self._cluster, of_bob, "bob", self._rate // 2) as bob,
+            trading(self._cluster, of_alice, "alice", self._rate // 2, _LOTS) as alice,
+            trading(self._cluster, of_bob, "bob", self._rate // 2, _LOTS) as bob,
             self.web.running(),
         ):
             yield
@@ -94,14 +95,17 @@ class Traders:
 
     def accepted_lots(self) -> dict[str, int]:
         """Return the lots of each account, without those of clients that still run."""
-        lots = {name: sum(one["accepted"] for one in sent) for name, sent in self._sent.items()}
-        return {**lots, "carol": self.web.accepted}
+        return {name: orders * _LOTS for name, orders in self._accepted_orders().items()}
+
+    def _accepted_orders(self) -> dict[str, int]:
+        orders = {name: sum(one["accepted"] for one in sent) for name, sent in self._sent.items()}
+        return {**orders, "carol": self.web.accepted}
 
     def __str__(self) -> str:
         """Return a line with the figures of each trader."""
-        lots = self.accepted_lots()
+        accepted = self._accepted_orders()
         figures = [
-            (name, lots[name], max(one["pause_ms"] for one in sent))
+            (name, accepted[name], max(one["pause_ms"] for one in sent))
             for name, sent in self._sent.items()
         ]
         figures.append(("web API", self.web.accepted, round(self.web.pause * 1_000)))

@@ -1,4 +1,4 @@
-"""The upgrade of a play exchange of 9f14ec79, in its one checkout, with bets on a match."""
+"""The upgrade of a play exchange, in its one checkout, with bets on a match."""
 
 import shutil
 import time
@@ -14,24 +14,26 @@ from tests.released.kinds.member import buy, log_in, new_key, until_answered, wi
 from tests.released.report import Report
 from tests.released.web.callers import Caller, login
 from tests.released.web.databases import web_address
-from tests.released.whole_upgrade import backups, markets, steps
+from tests.released.whole_upgrade import backups, markets, steps, tiny_orders
 from tests.released.whole_upgrade.balances import Balances
 from tests.released.whole_upgrade.traders import Traders
+from tests.released.whole_upgrade.versions import VERSION_0_4, Version
 from tests.support.installations import write_version
 from tests.support.web.browser import Wallet
 from tests.support.web.play_exchange import CURRENCY, await_grant
 
-_RULES: Final = 4
 _PROCESSES: Final = markets.PROCESSES | {
     *("node-1", "node-2", "node-3", "history", "web-1", "granter", "payer", "backup")
 }
 _OPTIONS: Final = ("--play", CURRENCY, "--payer")
 _WINNER, _LOSER, _GUEST = (Wallet(bytes([number]) * 32) for number in (1, 2, 3))
-_HOME, _QUESTION = markets.QUOTED + 1, markets.QUOTED + 4
+_HOME, _FIRST_QUESTION = markets.QUOTED + 1, markets.QUOTED + 4
 """The first of the match's three markets, and the market after them."""
 
 
-def run(old: Installed, new: Installed, work: Path, rate: int, report: Report) -> None:
+def run(
+    version: Version, old: Installed, new: Installed, work: Path, rate: int, report: Report
+) -> None:
     """Upgrade, restore an old backup, and print each promise with its result."""
     check, file, match = report.check, work / FILE, Match(int(time.time()) + 3_600)
     file.write_text(markets.QUOTED_ROW + shipped_settings(old.sources))
@@ -41,17 +43,19 @@ def run(old: Installed, new: Installed, work: Path, rate: int, report: Report) -
         with Cluster(Installed(work / "server", checkout), work / "cluster") as cluster:
             cluster.create(*_OPTIONS, "--backups", str(cluster.data / STORE))
             steps.open_accounts(cluster)
+            tiny_orders.place(cluster)
             cluster.up("--markets", str(file))
-            community, traders = _Community(cluster, match), Traders(cluster, rate)
+            community, traders = _Community(version, cluster, match), Traders(cluster, rate)
             with traders.running(old, old):
                 check("the old version trades", lambda: steps.key_trades(traders))
             backup = backups.OldBackup(cluster, traders, work)
             cluster.up()
             balances = Balances(cluster, at_cost=True)
             with traders.running(old, new):
+                steps.name_proxy(cluster)
                 _pull(checkout, new.sources)
                 write_version(work / "server", new.sources)
-                _upgrade(cluster, report)
+                _upgrade(version, cluster, report)
                 check("the old API key trades", lambda: steps.key_trades(traders))
             check("every account has what it had", lambda: balances.require_same(cluster))
             check("a member is still logged in", community.use_login)
@@ -67,7 +71,7 @@ def run(old: Installed, new: Installed, work: Path, rate: int, report: Report) -
         match.starts, match.is_finished = int(time.time()) + 3_600, False
         with backup.restored(new, report, *_OPTIONS, "--markets", str(file)) as copy:
             community.check(copy, report)
-            check("it switches its rules", lambda: steps.switch_rules(copy, copy.quorumbook))
+            _switch_rules(copy, report)
 
 
 def _pull(checkout: Path, sources: Path) -> None:
@@ -87,11 +91,22 @@ def _pull(checkout: Path, sources: Path) -> None:
         module.touch()
 
 
-def _upgrade(cluster: Cluster, report: Report) -> None:
+def _upgrade(version: Version, cluster: Cluster, report: Report) -> None:
     check = report.check
-    check("`upgrade` restarts every process", lambda: steps.upgrade(cluster, _PROCESSES, _RULES))
+    check(
+        "`upgrade` restarts every process",
+        lambda: steps.upgrade(cluster, _PROCESSES, version.rules),
+    )
     check("commands name the play money", lambda: _names_currency(cluster))
+    _switch_rules(cluster, report)
+
+
+def _switch_rules(cluster: Cluster, report: Report) -> None:
+    check = report.check
     check("the newest rules apply", lambda: steps.switch_rules(cluster, cluster.quorumbook))
+    check(
+        "old tiny orders stay, and no more are accepted", lambda: tiny_orders.are_limited(cluster)
+    )
 
 
 def _names_currency(cluster: Cluster) -> Iterator[str]:
@@ -101,7 +116,7 @@ def _names_currency(cluster: Cluster) -> Iterator[str]:
 
 
 def _mistype(cluster: Cluster, file: Path) -> Iterator[str]:
-    """The old version kept no copy of the accepted file, so `upgrade` must have made one."""
+    """The copy of the accepted file must serve. 0.4.0 kept none, so `upgrade` makes one."""
     text = file.read_text()
     file.write_text(f"{text}\n[[markets")
     cluster.quorumbook("down")
@@ -113,7 +128,7 @@ def _mistype(cluster: Cluster, file: Path) -> Iterator[str]:
 class _Community:
     """Two members who have bet on a match with the old version, an invitation and a season."""
 
-    def __init__(self, cluster: Cluster, match: Match) -> None:
+    def __init__(self, version: Version, cluster: Cluster, match: Match) -> None:
         self._match = match
         self._browser, other = (log_in(cluster, one) for one in (_WINNER, _LOSER))
         for browser in (self._browser, other):
@@ -126,6 +141,10 @@ class _Community:
         buy(loser, "no", "0.6", _HOME)
         markets.await_quotes(cluster)
         buy(loser, "yes", "0.9", markets.QUOTED)
+        self._has_founder = version != VERSION_0_4  # That version has no moderators.
+        if self._has_founder:
+            _ask(_become_founder(cluster), "Will it rain on Thursday?")
+            markets.await_quotes(cluster, _FIRST_QUESTION)
         self._shown = cluster.ask("play", "show")
 
     def use_login(self) -> Iterator[str]:
@@ -142,18 +161,32 @@ class _Community:
             "an old invitation admits a member",
             lambda: await_grant(log_in(cluster, _GUEST), self._invitation),
         )
-        report.check("an old member becomes the founder, and asks", lambda: _ask(cluster))
+        report.check("an old member asks a question as the founder", lambda: self._ask(cluster))
         report.check("the old football settings pay the winner", self._finish_match)
+
+    def _ask(self, cluster: Cluster) -> None:
+        """A founder of the old version must keep that role without a new link."""
+        founder = _log_in_loser(cluster) if self._has_founder else _become_founder(cluster)
+        _ask(founder, "Will it rain on Friday?")
+        markets.await_quotes(cluster, _FIRST_QUESTION)
+        if self._has_founder:
+            markets.await_quotes(cluster, _FIRST_QUESTION + 1)
 
     def _finish_match(self) -> None:
         self._match.starts, self._match.is_finished = int(time.time()), True
         until_answered(self._winner, {"/v1/balances": {"cash": "1006"}})
 
 
-def _ask(cluster: Cluster) -> None:
-    address, link = web_address(cluster.data), cluster.ask("play", "founder")["link"]
+def _become_founder(cluster: Cluster) -> Caller:
+    return _log_in_loser(cluster, link=cluster.ask("play", "founder")["link"].partition("#")[2])
+
+
+def _log_in_loser(cluster: Cluster, **more: str) -> Caller:
+    address = web_address(cluster.data)
     text = Caller(address)("POST", "/v1/login/challenge", {"address": _LOSER.address})["message"]
-    body = {"message": text, "signature": _LOSER.sign(text), "link": link.partition("#")[2]}
-    founder = Caller(address, login(address, "/v1/login", body))
-    founder("POST", "/v1/moderation/questions", {"title": "Will it rain on Friday?"})
-    markets.await_quotes(cluster, _QUESTION)
+    body = {"message": text, "signature": _LOSER.sign(text), **more}
+    return Caller(address, login(address, "/v1/login", body))
+
+
+def _ask(founder: Caller, title: str) -> None:
+    founder("POST", "/v1/moderation/questions", {"title": title})
