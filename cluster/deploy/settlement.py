@@ -103,7 +103,7 @@ def begin(deployment: Deployment, wish: SettlementOptions) -> None:
     if known is not None and wish.deposits not in {"", known.deposits}:
         raise DeploymentError(
             f"this exchange began with {known.deposits} deposits. To change that, see "
-            "docs/exchange/fast-deposits.md, and leave --deposits out"
+            "docs/exchange/settlement.md, and leave --deposits out"
         )
     if kind and running(deployment.root / "chain") is None:
         if kind == ANVIL:
