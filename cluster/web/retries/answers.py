@@ -1,4 +1,4 @@
-"""Requests that arrive more than once run once. This is the part in one process's memory."""
+"""The in-memory idempotency cache of a web process: a repeated request gets the first answer."""
 
 import asyncio
 import time
@@ -11,9 +11,9 @@ from quorumbook.cluster.web.http.problems import REJECTED, Problem
 WINDOW_SECONDS: Final = 130.0
 """How long a request is remembered at least. The longest-lived signature is valid for 120 s."""
 KEPT: Final = 100_000
-"""Older requests are remembered too, while there are no more than this."""
+"""Older requests with an idempotency key are remembered too, up to this total."""
 KEPT_BYTES: Final = 32 << 20
-"""The same for the size of their answers: that to a batch has up to 20 kB."""
+"""The limit on the total size of those answers. The answer to a batch has up to 20 kB."""
 Name = tuple[int, str]
 """An account, and an idempotency key that it has chosen."""
 _UNKNOWN: Final = b'"status":"unknown"'
@@ -83,6 +83,7 @@ class Idempotency:
         """Remember all requests of the window, and older ones up to a total of `kept`."""
         self._running: dict[Name, _Running] = {}
         self._outcomes: _Recent[Name, _Outcome] = _Recent(kept, clock)
+        self._keyless_outcomes: _Recent[Name, _Outcome] = _Recent(0, clock)
         self._first_keys: _Recent[str, str] = _Recent(0, clock)
         self._rejections: _Recent[str, Problem] = _Recent(0, clock)
 
@@ -125,7 +126,9 @@ class Idempotency:
         Await it at once. Without one, return None: run the request and call `end`. Raises Problem.
         """
         fingerprint = hash(request)
-        known = self._outcomes.get(name) or self._running.get(name)
+        known = (
+            self._outcomes.get(name) or self._keyless_outcomes.get(name) or self._running.get(name)
+        )
         if known is None:
             self._running[name] = fingerprint, []
             return None
@@ -136,12 +139,16 @@ class Idempotency:
     def end(self, name: Name, outcome: bytes | BaseException) -> None:
         """Give repeats the outcome. It is kept if it is final; else the next request runs."""
         fingerprint, repeats = self._running.pop(name)
+        # A request without a key is named by its signature, so it cannot be repeated after that
+        # has expired. Keeping its answer longer would only evict answers that clients can ask for.
+        is_keyless = self._first_keys.get(name[1]) == name[1]
+        outcomes = self._keyless_outcomes if is_keyless else self._outcomes
         if isinstance(outcome, bytes):
             if _UNKNOWN not in outcome and _REFUSED not in outcome:
-                self._outcomes.add(name, (fingerprint, outcome), len(outcome))
+                outcomes.add(name, (fingerprint, outcome), len(outcome))
         elif isinstance(outcome, Problem) and outcome.status == REJECTED:
             # The traceback of the original holds the whole request.
-            self._outcomes.add(name, (fingerprint, outcome.copy()), len(outcome.message))
+            outcomes.add(name, (fingerprint, outcome.copy()), len(outcome.message))
         elif not isinstance(outcome, Exception):
             outcome = ConnectionAbortedError()
         for one in repeats:

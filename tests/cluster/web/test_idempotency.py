@@ -251,6 +251,32 @@ def test_responses_are_cached_for_the_whole_window_unless_a_status_is_unknown() 
     assert "".join(runs) == "abcuuda"
 
 
+def test_answers_without_a_key_expire_with_their_signature_and_evict_no_others() -> None:
+    now = [0.0]
+    idempotency = Idempotency(kept=3, clock=lambda: now[0])
+
+    async def runs(signature: str, key: str = "") -> bool:
+        async def work() -> bytes:
+            return b'{"repeated":false}'
+
+        name = (1, idempotency.first_key(signature, key))
+        return b"false" in await idempotency.run(name, (), work)
+
+    async def scenario() -> None:
+        assert await runs("first", "chosen key")
+        for signature in "abc":
+            assert await runs(signature)
+        now[0] = WINDOW_SECONDS
+        assert await runs("d")
+        assert not await runs("c")
+        now[0] += 1
+        assert await runs("e")
+        assert not await runs("retry", "chosen key")
+        assert idempotency.begin((1, "c"), ()) is None
+
+    asyncio.run(scenario())
+
+
 @pytest.mark.parametrize("outcome", [b'{"repeated":false}', refused("busy", "try again")])
 def test_repeats_of_a_request_in_flight_get_its_outcome(outcome: bytes | Problem) -> None:
     """A repeat that gives up does not disturb the others."""
