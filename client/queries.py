@@ -276,7 +276,7 @@ class Queries:
     ) -> list[records.MarketRecord]:
         """Return the markets of an event, or all markets.
 
-        `archived=False` leaves out those that are paid out for good, which may be very many.
+        `archived=False` leaves out those that are completely paid out, which may be very many.
         """
         event = await self._reader.names.event(event)
         which = 0 if archived else messages.NOT_ARCHIVED

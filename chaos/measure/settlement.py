@@ -40,7 +40,7 @@ def soak(measurement: Measurement, flow: Flow, kills: int, chain: str) -> None:
             start_all(deployment)
             complete(deployment, vault_options)
             result = uvloop.run(_trade(measurement, deployment, flow, kills))
-            measurement.say("trade has ended; waiting until the chain has the last batch for good")
+            measurement.say("trade has ended; waiting until the last batch is final on the chain")
             await_settled(deployment.root)
             await_agreement(deployment)
             found = compare_accounts(deployment)

@@ -141,7 +141,7 @@ class Cluster(World):
         return host
 
     def destroy(self, host: Host) -> None:
-        """Cut a machine's power for good."""
+        """Cut a machine's power permanently."""
         if host.alive:
             host.lose_power()
         host.is_destroyed = True

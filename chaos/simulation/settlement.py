@@ -111,7 +111,7 @@ class Settlement:
         self._go_on()
 
     def lose_settler(self, number: int) -> None:
-        """End the settler beside a node for good."""
+        """End the settler beside a node permanently."""
         (lost,) = (settler for settler in self.settlers if settler.number == number)
         lost.stop()
         self.settlers.remove(lost)

@@ -85,7 +85,7 @@ class Accounts:
         )
 
     async def revoke_agent(self, public_key: bytes, *, account: int | None = None) -> Reply:
-        """Revoke an agent's key for good. Its orders stay open."""
+        """Revoke an agent's key permanently. Its orders stay open."""
         owner = self._sender.owner(account)
         return await self._sender.execute(lambda frames: frames.agent_revoke(owner, public_key))
 

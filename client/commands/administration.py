@@ -155,7 +155,7 @@ class Administration:
         return await self._lifecycle(commands.MARKET_HALT, market)
 
     async def close_market(self, market: MarketId) -> Reply:
-        """Close a market for good and cancel its orders."""
+        """Close a market permanently and cancel its orders."""
         return await self._lifecycle(commands.MARKET_CLOSE, market)
 
     async def resolve_market(self, market: MarketId, price: Price) -> Reply:
@@ -351,7 +351,7 @@ class Administration:
         return await self._sender.execute(lambda f: f.rules_set(version))
 
     async def protect(self, operators: int = 2) -> Reply:
-        """Protect the exchange for good, or change its quorum. That many operators must call this.
+        """Protect the exchange permanently, or change its quorum. That many operators must vote.
 
         From then on, a command that needs them all is rejected with VOTES_MISSING until the last
         one has sent it.
@@ -359,7 +359,7 @@ class Administration:
         return await self._sender.execute(lambda f: f.protect(operators))
 
     async def require_signatures(self) -> Reply:
-        """Vote to require a signature on every write, for good. The exchange must be protected.
+        """Vote to require a signature on every write permanently. The exchange must be protected.
 
         It is rejected with VOTES_MISSING until the last operator has sent it. Afterwards, clients
         that cannot sign can only read.

@@ -133,7 +133,7 @@ def _kept_currency(kept: KeptKeys, kind: Kind | None, play: str | None) -> str |
     """Return the play money of the lost exchange. Raises DeploymentError if options differ."""
     own = kept.roles.play
     if own and (kind not in {None, Kind.PLAY} or play not in {None, "", own}):
-        raise DeploymentError(f"the exchange in --secrets has the play money {own}, for good")
+        raise DeploymentError(f"the exchange in --secrets has the play money {own} permanently")
     if not own and (kind is Kind.PLAY or play is not None):
         raise DeploymentError("the exchange in --secrets has no play money")
     return own or None

@@ -53,13 +53,13 @@ class Decision(NamedTuple):
         return lines
 
 
-@click.command("close", short_help="close all markets of an event for good")
+@click.command("close", short_help="close all markets of an event permanently")
 @click.argument("event", type=EVENT)
 @yes_option
 @data_option
 @prints_result
 def close(event: int, *, yes: bool, data: Path) -> Result:
-    """Close all markets of EVENT for good. Their orders are cancelled.
+    """Close all markets of EVENT permanently. Their orders are cancelled.
 
     Example: quorumbook event close 1
     """

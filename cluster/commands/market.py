@@ -167,13 +167,13 @@ def halt(market: int, *, data: Path) -> Result:
     return _advance(data, market, "halted", lambda client: client.admin.halt_market(market))
 
 
-@command.command("close", short_help="close a market for good and cancel its orders")
+@command.command("close", short_help="close a market permanently and cancel its orders")
 @click.argument("market", type=MARKET)
 @yes_option
 @data_option
 @prints_result
 def close(market: int, *, yes: bool, data: Path) -> Result:
-    """Close MARKET for good. Its orders are cancelled.
+    """Close MARKET permanently. Its orders are cancelled.
 
     Example: quorumbook market close 1
     """

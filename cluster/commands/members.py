@@ -139,7 +139,7 @@ def promote(numbers: tuple[int, ...], *, data: Path) -> Result:
     return _change(data, Change.PROMOTE, numbers)
 
 
-@command.command("remove", short_help="remove nodes for good")
+@command.command("remove", short_help="remove nodes permanently")
 @click.argument("numbers", type=_NUMBER, nargs=-1, required=True)
 @data_option
 @prints_result

@@ -185,7 +185,7 @@ def take_back(member: str, *, data: Path) -> Result:
     return Result({"account": target.account, "state": state}, text)
 
 
-@click.command("forget", short_help="delete a member's name and logins for good")
+@click.command("forget", short_help="delete a member's name and logins permanently")
 @click.argument("member")
 @yes_option
 @web_settings_option

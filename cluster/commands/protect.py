@@ -38,7 +38,7 @@ _AGAIN: Final = (
 @click.option(
     "--signed-commands",
     is_flag=True,
-    help="Also require signed commands, for good. It is implied after `create --signed-commands`.",
+    help="Also require signed commands permanently. `create --signed-commands` implies it.",
 )
 @data_option
 @prints_result

@@ -79,13 +79,13 @@ def set_agent(account: str, key: str, *, data: Path, **chosen: Any) -> Result:  
     return Result({"key": number, **budget._asdict()}, f"key {number} may trade for {account}")
 
 
-@click.command("revoke", short_help="revoke an agent for good")
+@click.command("revoke", short_help="revoke an agent permanently")
 @click.argument("account")
 @click.argument("key")
 @data_option
 @prints_result
 def revoke_agent(account: str, key: str, *, data: Path) -> Result:
-    """Revoke an agent of ACCOUNT for good. Its open orders stay.
+    """Revoke an agent of ACCOUNT permanently. Its open orders stay.
 
     KEY is the name of a key in the cluster's folder, or the 64 hexadecimal digits of a public key.
 

@@ -165,13 +165,13 @@ _LOOK_EVERY_SECONDS = 0.25
 @click.option(
     "--protect",
     is_flag=True,
-    help="Protect the exchange for good, with two of three operators whose keys are all in this "
+    help="Protect the exchange permanently, with two of three operators whose keys are all in this "
     "folder. Implies --chain dev.",
 )
 @click.option(
     "--signed-commands",
     is_flag=True,
-    help="Also require signed commands and confirmed batches, for good. Implies --protect.",
+    help="Also require signed commands and confirmed batches permanently. Implies --protect.",
 )
 @click.option(
     "--detach",

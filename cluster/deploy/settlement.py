@@ -360,7 +360,7 @@ async def _require_unfunded(client: Client, wish: SettlementOptions) -> None:
     """Raise DeploymentError if the venue would refuse a vault, or has another."""
     state = await client.vault.state(linearizable=True)
     if state is not None and "0x" + state.address.hex() != wish.vault.lower():
-        raise DeploymentError(f"the venue is bound to the vault 0x{state.address.hex()}, for good")
+        raise DeploymentError(f"the venue is already bound to the vault 0x{state.address.hex()}")
     await require_no_play_money(client)
     if state is None and (await client.queries.treasury()).deposits:
         raise DeploymentError(

@@ -160,7 +160,7 @@ def _check_replaceable(data: Path, host: str) -> None:
     if cluster.members_version or any(one.members.version for one in running):
         raise RefusedError("the members have changed since the launch: see `quorumbook members`")
     if any(cluster.member(one.node).host == host for one in running):
-        raise RefusedError(f"the node on {host} still runs. Switch that machine off for good")
+        raise RefusedError(f"the node on {host} still runs. Switch that machine off permanently")
     if not any(one.leader for one in running):
         raise RefusedError("no node leads. If most nodes are lost, restore with --safe")
 

@@ -108,12 +108,12 @@ class Certificates:
             if self._others and (self._folder / AUTHORITIES).exists():
                 raise DeploymentError(
                     f"nodes believe an authority whose key is not here: put {self._folder / _OWN} "
-                    f"back. If it is lost for good, remove {self._folder / AUTHORITIES}"
+                    f"back. If you have no copy, remove {self._folder / AUTHORITIES}"
                 )
             if any((self._of(member) / AUTHORITIES).exists() for member in self._members):
                 raise DeploymentError(
                     f"nodes believe an authority whose key is not here: put {self._folder / _OWN} "
-                    "back. If it is lost for good, remove every node-N/tls: all get new ones then"
+                    "back. If you have no copy, remove every node-N/tls: all get new ones then"
                 )
             make_folder(self._folder)
             signer = make_authority()

@@ -133,7 +133,7 @@ def _write_texts(transaction: Transaction, question: Question, asked: QuestionEd
 async def _move_close(job: Job, question: Question, closes_ns: int) -> None:
     _require_future(closes_ns)
     if not question.trading:
-        raise RequestError("betting has ended for good: ask the question again")
+        raise RequestError("betting has ended permanently: ask the question again")
     entries = map(question.entry_of, question.markets)
     if any(one.get("series") or one.get("resolver_rule") for one in entries):
         raise RequestError("the markets file decides when this question closes")

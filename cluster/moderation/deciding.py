@@ -42,7 +42,7 @@ _PASSING: Final = frozenset(
 
 
 async def close(job: Job) -> None:
-    """End betting for good."""
+    """End betting permanently."""
     question = await question_of(job)
     stake = await _close_with_stake(job, question)
     await job.save(summary=f'closed "{question.title}"{stake}')

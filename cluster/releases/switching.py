@@ -124,7 +124,7 @@ class Switching:
     def await_ready(self, units: Collection[str], checked: Collection[str]) -> None:
         """Wait until the `checked` units stay ready, and a node has the leader's state.
 
-        Raises DeploymentError if any unit ends for good, or the time is over.
+        Raises DeploymentError if any unit ends permanently, or the time is over.
         """
         since = self.now()
         deadline, passed = since + self.wait_seconds, set[str]()

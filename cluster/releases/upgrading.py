@@ -212,7 +212,7 @@ class MachineUpgrade:
         if not (reason := self.steps.why_unreadable(old, must_know=self.steps.waits_for_others)):
             if not (failure := self._run(record, "back", is_begun=is_begun)):
                 return f"This machine runs {old} again"
-            # A node ends for good, and changes nothing, if its files have a newer format.
+            # A node ends permanently, and changes nothing, if its files have a newer format.
             nodes = numbers_of(NODE, record.units)
             has_ended = nodes and not numbers_of(NODE, self.steps.services.active())
             if not (reason := failure if has_ended else self.steps.why_unreadable(old)):

@@ -31,7 +31,7 @@ class Due(NamedTuple):
 
 
 class Pending(NamedTuple):
-    """A transaction that may pay an owner. Until its nonce is used for good, no other may."""
+    """A transaction that may pay an owner. Until its nonce is used permanently, no other may."""
 
     wallet: bytes
     nonce: int

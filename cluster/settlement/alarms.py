@@ -357,7 +357,7 @@ class FrozenAlarm(Alarm):
 
     def __init__(self) -> None:
         super().__init__(
-            "the vault is frozen, for good: close the venue; owners take their cash from the vault"
+            "the vault is frozen permanently: close the venue; owners withdraw from the vault"
         )
 
 

@@ -78,7 +78,7 @@ async def mark(client: Client, currency: str) -> bool:
         )
     if currency not in {"", found}:
         raise DeploymentError(
-            f"the currency of this exchange is {found}, for good: leave the name out, or make a "
+            f"the currency of this exchange is {found} permanently: leave the name out, or make a "
             "new cluster"
         )
     is_new = not (await client.queries.treasury()).deposits

@@ -14,7 +14,7 @@ from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.members.partners import Partner, find_partners
 
 ALL_UNINVITED_AN_HOUR: Final = 5_000
-"""From all addresses together: one person can have many, and each account is kept for good."""
+"""From all addresses together: one person can have many, and each account is kept permanently."""
 _PARTNERS_AT_ONCE: Final = 10
 _Found = TypeVar("_Found")
 

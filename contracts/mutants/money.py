@@ -173,7 +173,7 @@ MONEY: Final = (
         "if (cap < leastCap) cap = leastCap;", "", "Withdrawals",
     ),
     Mutant(
-        "cap-never-refills", "the cap is used up for good", "Withdrawals.sol",
+        "cap-never-refills", "the cap is used up permanently", "Withdrawals.sol",
         "used = _used > refilled ? _used - refilled : 0;", "used = _used;", "Withdrawals",
     ),
     Mutant(

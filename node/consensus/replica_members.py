@@ -147,7 +147,7 @@ class ReplicaMembers:
     def _doubts_removal(self) -> bool:
         """Return whether the peers must tell the removal again after each start.
 
-        A recovering voter can repeat a lie. So a voter stops for good only if its log agrees.
+        A recovering voter can repeat a lie. So a voter stops permanently only if its log agrees.
         """
         own = self.history.newest.member(self._node)
         return self._doubts_peers() and own is not None and own.votes and own.wanted is Wanted.STAY

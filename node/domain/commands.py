@@ -283,7 +283,7 @@ MARKET_HALT: Final = 37
 # As in MARKET_OPEN: market, price.
 
 MARKET_CLOSE: Final = 38
-"""Ends trading in a market for good and cancels its orders."""
+"""Ends trading in a market permanently and cancels its orders."""
 # As in MARKET_OPEN: market, price.
 
 MARKET_RESOLVE: Final = 39
@@ -463,7 +463,7 @@ KEY_PUBLIC_KEY: Final = 24  # bytes 32
 KEY_SIZE: Final = 56
 
 KEY_REVOKE: Final = 42
-"""Ends a key for good."""
+"""Ends a key permanently."""
 # As in KEY_GRANT: role, account, public_key.
 
 CONFIGURE: Final = 43
@@ -517,7 +517,7 @@ GUARDS_SET_PAUSE: Final = 40  # i64
 GUARDS_SET_SIZE: Final = 48
 
 PROTECT: Final = 84
-"""Protects the exchange for good, or changes its quorum of operators.
+"""Protects the exchange permanently, or changes its quorum of operators.
 
 That many operators must send it.
 """
@@ -544,7 +544,7 @@ LATE_LIMIT_SET_AMOUNT: Final = 16  # i64
 LATE_LIMIT_SET_SIZE: Final = 24
 
 SIGNATURES_REQUIRE: Final = 106
-"""Requires a signature on every write, for good, from the next log entry on.
+"""Requires a signature on every write permanently, from the next log entry on.
 
 The exchange must be protected.
 """

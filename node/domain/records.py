@@ -492,7 +492,7 @@ ARCHIVED_EVENT_NAME: Final = 24  # text 64
 ARCHIVED_EVENT_SIZE: Final = 88
 
 ARCHIVED_MARKET: Final = 48
-"""A market that is paid out for good. The fields are those of MARKET, RULES and TERMS."""
+"""A market that is completely paid out. The fields are those of MARKET, RULES and TERMS."""
 ARCHIVED_MARKET_NUMBER: Final = 0  # i32
 ARCHIVED_MARKET_EVENT: Final = 4  # i32
 ARCHIVED_MARKET_SCHEDULE: Final = 8  # i32

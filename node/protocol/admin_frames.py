@@ -163,7 +163,7 @@ class AdminFrames(OwnerFrames):
     def key_revoke(self, public_key: bytes) -> None:
         """Write the command KEY_REVOKE.
 
-        Ends a key for good.
+        Ends a key permanently.
 
         - `public_key`: Ed25519 key
         """
@@ -305,8 +305,8 @@ class AdminFrames(OwnerFrames):
     def protect(self, operators: i64) -> None:
         """Write the command PROTECT.
 
-        Protects the exchange for good, or changes its quorum of operators. That many operators must
-        send it.
+        Protects the exchange permanently, or changes its quorum of operators. That many operators
+        must send it.
 
         - `operators`: how many operators must agree: at least 2, and fewer than there are
         """
@@ -350,7 +350,7 @@ class AdminFrames(OwnerFrames):
     def signatures_require(self) -> None:
         """Write the command SIGNATURES_REQUIRE.
 
-        Requires a signature on every write, for good, from the next log entry on. The exchange must
-        be protected.
+        Requires a signature on every write permanently, from the next log entry on. The exchange
+        must be protected.
         """
         self._begin(commands.SIGNATURES_REQUIRE_SIZE, commands.SIGNATURES_REQUIRE)

@@ -19,7 +19,7 @@ class LifecycleFrames(VaultFrames):
 
         - MARKET_OPEN: Opens a market for trading.
         - MARKET_HALT: Halts a market until it is opened again.
-        - MARKET_CLOSE: Ends trading in a market for good and cancels its orders.
+        - MARKET_CLOSE: Ends trading in a market permanently and cancels its orders.
         - MARKET_RESOLVE: Settles a closed market at a price.
         - MARKET_VOID: Settles a market whose question has no answer.
 

@@ -41,7 +41,7 @@ class NodeStream:
 
     Call `feed` with each chunk. Afterwards, `replies` and `events` are complete frames,
     concatenated in the order of arrival, and `messages` has the session-layer frames. `failed` is
-    set for good if the bytes are not this protocol; then close the connection.
+    set permanently if the bytes are not this protocol; then close the connection.
     """
 
     def __init__(self) -> None:

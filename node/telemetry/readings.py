@@ -43,7 +43,7 @@ class CheckpointReading:
 
 @dataclass(frozen=True, slots=True)
 class SetupReading:
-    """The choices that an exchange makes for good. They tell its kind."""
+    """The choices that an exchange cannot undo. They determine its kind."""
 
     chain_id: int = 0
     vault_version: int = 0

@@ -190,7 +190,7 @@ async def late_snapshot(liar: Liar, injection: Injection) -> None:
 
 
 async def begin_fork(liar: Liar, side: Collection[int], random: Random, reached: Action) -> None:
-    """Give `side` another version of one of the next groups, for good.
+    """Give `side` another version of one of the next groups permanently.
 
     It lacks the commands, or it is the group that seals a batch, and a nanosecond later.
     """

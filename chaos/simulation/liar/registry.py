@@ -61,5 +61,5 @@ LAST_LIES: Final[dict[str, FaultKind]] = {
     "rewritten-log": _lie(2, false_histories.rewritten_log),
     "false-answers": _lie(1, false_histories.false_answers),
 }
-"""These may stop settlement for good, so a run ends with one of them."""
+"""These may stop settlement permanently, so a run ends with one of them."""
 LIES: Final = REFUSED_LIES | LAST_LIES

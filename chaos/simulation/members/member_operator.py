@@ -77,7 +77,7 @@ class MemberOperator:
     ) -> Membership:
         """Return the list that a request has made, once it is committed.
 
-        Raises ChangeRefusedError if it is refused for good.
+        Raises ChangeRefusedError if it is refused permanently.
         """
         lists = self._world.lists
         appended: list[Membership] = []

@@ -5,7 +5,7 @@ from quorumbook.node.membership.requests import Change
 
 
 class UnawareVoter(MemberScript):
-    """The leader is lost for good after one follower has got a promotion.
+    """The leader is lost permanently after one follower has got a promotion.
 
     Only that follower can win an election, and only with the vote of the learner.
     """

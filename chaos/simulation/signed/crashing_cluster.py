@@ -33,7 +33,7 @@ class CrashingCluster(SignedCluster):
             host.was_far_off = True  # So none will be: it would need an administrator.
 
     def finish(self) -> None:
-        """End all faults, perhaps lose a machine for good, and require that everything settles."""
+        """End all faults, perhaps lose a machine permanently, and require full settlement."""
         if any(host.has_lost_disk for host in self.hosts.values()):
             self.heal()
             self._accept_without_witnesses()

@@ -36,7 +36,7 @@ _before = click.option(
 @data_option
 @json_option
 def remove(*, before_ns: int, with_orders: bool, detach: bool, data: Path, as_json: bool) -> None:
-    """Remove the events before a month, for good. Balances, positions and candles stay.
+    """Remove the events before a month permanently. Balances, positions and candles stay.
 
     Export them first if somebody may need them.
 

@@ -29,7 +29,7 @@ play_option: Final = click.option(
     flag_value="",
     metavar="[CURRENCY]",
     callback=_currency,
-    help="For a new cluster: use play money with this name, and no chain, for good. Each new user "
+    help="For a new cluster: permanently use play money with this name and no chain. Each new user "
     f"gets a grant. With `up`, it implies --web.  [default: {DEFAULT_CURRENCY}]",
 )
 url_option: Final = click.option(

@@ -139,7 +139,7 @@ def leave(*, access: Access, is_printed: bool = False, owner: str | None = None)
 @access_options
 @prints_result
 def freeze(*, owner: str | None, access: Access) -> Result:
-    """Freeze the vault for good, because an exit was not served within three days.
+    """Freeze the vault permanently, because an exit was not served within three days.
 
     No more batches settle, and all owners can withdraw everything. Anybody may do this.
     Within three days of a batch, version 3 first stops the batches: run the command again then.

@@ -258,7 +258,7 @@ def printed_calls(calls: Sequence[Call]) -> Result:
 def _shown(watch: "GuardianStatus") -> Result:
     text: list[str | Table] = [f"guardian {watch.guardian}"]
     if watch.frozen:
-        text.append("the vault is frozen for good")
+        text.append("the vault is frozen permanently")
         text.append(_proposed_prices(watch) if watch.prices else "no prices wait to become final")
         return Result(watch.as_dict(), *text, *pending_keys(watch.rotation))
     pauses = f"the next pause may begin at {chain_time(watch.pause_from)}"

@@ -143,7 +143,7 @@ def cancel(*, vault: "VaultReader") -> list[Call]:
 def begin(
     *, vault: "VaultReader", with_positions: bool, now: bool, last_batch: int | None
 ) -> list[Call]:
-    """End the vault, for good, two weeks after the announcement. The guardian sends this.
+    """End the vault permanently, two weeks after the announcement. The guardian sends this.
 
     No batch settles any more. Before that, stop trading (`quorumbook pause halted`), and wait until
     `settlement status` shows the last batch as posted.

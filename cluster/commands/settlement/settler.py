@@ -106,7 +106,7 @@ def _check_binding(data: Path, rpc: str | None, chain_id: int, vault: str, fee_o
     if not (urls := rpc or own):
         print_lines("warning: without --rpc or QUORUMBOOK_RPC, the vault is not checked", err=True)
         if sys.stdin.isatty():
-            require_yes("A binding is for good. Bind it unchecked?")
+            require_yes("A binding is permanent. Bind it unchecked?")
         return
     from quorumbook.cluster.settlement.procedures.lasting_terms import check_binding
 

@@ -146,7 +146,7 @@ def open_exit(vault: VaultReader, owner: bytes | None) -> Exit | None:
 
 
 def freeze(own: VaultWallet, owner: bytes) -> None:
-    """Stop all batches for good, because an owner's exit was not served in time."""
+    """Stop all batches permanently, because an owner's exit was not served in time."""
     own.transact("freeze", account_of(own, owner))
 
 

@@ -1,4 +1,4 @@
-"""Checks the terms that a vault or a binding keeps for good, before they are made."""
+"""Checks the terms that a vault or a binding keeps permanently, before they are made."""
 
 from collections.abc import Iterator
 from typing import Final

@@ -68,7 +68,7 @@ async def edit_question(call: Call, body: QuestionEdit) -> ModerationRequest:
 
 @operations.post(f"{_ONE}/close")
 async def close_question(call: Call, body: QuestionPart) -> ModerationRequest:
-    """End betting for good."""
+    """End betting permanently."""
     return await _submit(call, "close", body)
 
 

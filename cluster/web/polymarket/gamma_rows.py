@@ -107,7 +107,7 @@ class Row:
 
     @property
     def is_closed(self) -> bool:
-        """Return whether trading has ended for good."""
+        """Return whether trading has ended permanently."""
         return bool(self.states) and all(one in OVER for one in self.states)
 
     @property

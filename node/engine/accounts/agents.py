@@ -243,7 +243,7 @@ def change(state: State, key: Key, wanted: Agent) -> None:
 def revoke_agent(
     state: State, sender: Key, frame: bytes, offset: i64, result: CommandResult
 ) -> Code:
-    """Revoke an agent's key for good. Its orders stay. An agent may revoke itself."""
+    """Revoke an agent's key permanently. Its orders stay. An agent may revoke itself."""
     number = read_i64_le(frame, offset + layout.ACCOUNT) & 0xFFFFFFFF
     start = offset + layout.AGENT_REVOKE_PUBLIC_KEY
     key = state.keys_by_public.get(frame[start : start + PUBLIC_KEY_SIZE])

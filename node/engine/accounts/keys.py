@@ -66,7 +66,7 @@ def grant(state: State, role: i64, account: i64, public_key: bytes) -> i64:
 
 
 def revoke_key(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
-    """Revoke a key for good. The last operator's key cannot be revoked."""
+    """Revoke a key permanently. The last operator's key cannot be revoked."""
     start = offset + layout.KEY_PUBLIC_KEY
     key = state.keys_by_public.get(frame[start : start + PUBLIC_KEY_SIZE])
     if key is None:

@@ -1,4 +1,4 @@
-"""Protects an exchange for good, and keeps its quorums from falling to one key.
+"""Protects an exchange permanently, and keeps its quorums from falling to one key.
 
 See `quorumbook.node.domain.role_table` for what changes with it.
 """

@@ -44,7 +44,7 @@ def halt_market(state: State, frame: bytes, offset: i64) -> Code:
 
 
 def close_market(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
-    """End trading for good and queue a job that cancels the open orders."""
+    """End trading permanently and queue a job that cancels the open orders."""
     number = read_i64_le(frame, offset + layout.LIFECYCLE_MARKET) & 0xFFFFFFFF
     market = state.market(number)
     if market is None:

@@ -1,6 +1,6 @@
 """Limits what one owner may cost all others.
 
-Some commands cost their owner nothing but use up venue resources for good. Keys that are replaced
+Some commands cost their owner nothing but use up venue resources permanently. Replaced keys
 use up numbers, which are never given again. A conversion changes hundreds of positions, which the
 vault has to be told about. An owner may send them once a second.
 
@@ -47,7 +47,7 @@ DAY_NS: Final = 86_400_000_000_000
 def charge_key_replacement(state: State, number: i64) -> i64:
     """Charge an owner for a key that replaces an ended one; return 0, or the time to wait in ns.
 
-    Each key uses up a number of 31 bits for good. Since rules 6, a replacement costs the whole
+    Each key uses up a number of 31 bits permanently. Since rules 6, a replacement costs the whole
     quota once many numbers are used, and half of all numbers are kept for keys that replace none.
     """
     if state.rules_version < 6 or state.key_count < MANY_KEY_NUMBERS:

@@ -137,7 +137,7 @@ def queue_withdrawals(deployment: Deployment, count: int) -> tuple[Bot, int]:
 
 
 def add_wallets(deployment: Deployment, wallets: int) -> None:
-    """Stop the settlers for good, and report deposits that the chain does not have.
+    """Stop the settlers permanently, and report deposits that the chain does not have.
 
     The development chain would need days for a million. While one key is the whole majority, its
     reports need not wait for another's.

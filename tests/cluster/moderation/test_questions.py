@@ -139,7 +139,7 @@ def test_title_can_be_asked_again_and_edited_and_keeps_its_quotes(moderator: Mod
     )
     soon(lambda: moderator.shown(event, "ask") == ["0.81"])
     assert moderator.do("close", event) == 'closed "Patch?"'
-    assert "ended for good" in moderator.do("edit", event, closes_at=0)
+    assert "ended permanently" in moderator.do("edit", event, closes_at=0)
 
 
 def test_wrong_winner_is_corrected_and_then_cancelled(

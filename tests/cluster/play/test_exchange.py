@@ -227,7 +227,7 @@ def test_it_keeps_its_currency_and_never_gets_a_vault(exchange: PlayExchange) ->
 
     require_engine_refuses_a_vault(terminal)
     assert "has play money" in terminal("up", "--chain", "dev", "--detach", code=1)
-    assert f"is {CURRENCY}, for good" in terminal("up", "--play", "beans", "--detach", code=1)
+    assert f"is {CURRENCY} permanently" in terminal("up", "--play", "beans", "--detach", code=1)
     assert terminal("up", "--play", "--detach")["play"] == {"currency": CURRENCY}
 
 

@@ -234,7 +234,7 @@ def test_deposits_to_another_vault_are_not_credited() -> None:
 
 
 def test_deposits_are_not_credited_when_the_fee_owner_differs() -> None:
-    """The fee owner's first deposit would block the inbox for good."""
+    """The fee owner's first deposit would block the inbox permanently."""
     world = SettlementWorld()
     world.venue.ledger.owners[0] = b"o" * 20
     world.deposit(1, 1_000_000)

@@ -325,7 +325,7 @@ def test_new_process_replaces_a_pending_transaction_of_an_earlier_one(
 
 
 def test_transaction_lost_at_the_highest_fee_is_resent(development: Development) -> None:
-    """A node that drops transactions for an hour must not stop the sender for good."""
+    """A node that drops transactions for an hour must not stop the sender permanently."""
     header = development.next_header()
     signatures = development.sign(header, EMPTY)
     development.ask("evm_setIntervalMining", 0)

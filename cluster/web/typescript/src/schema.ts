@@ -1581,7 +1581,7 @@ export interface paths {
     };
     get?: never;
     put?: never;
-    /** End betting for good */
+    /** End betting permanently */
     post: operations['close_question'];
     delete?: never;
     options?: never;

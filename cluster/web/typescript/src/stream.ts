@@ -126,7 +126,7 @@ export class Stream {
     return this.#command('cancel_all', scope);
   }
 
-  /** Ends the stream for good. Commands without an answer fail with the status `unknown`. */
+  /** Ends the stream permanently. Commands without an answer fail with the status `unknown`. */
   close(): void {
     this.#isClosed = true;
     this.#isReady = false;
