@@ -35,8 +35,12 @@ def provider_name(url: str) -> str:
 
 
 def company(url: str) -> str:
-    """Return the last two parts of a host's name; all of an IP address or a name with a port."""
-    name = provider_name(url).lower()
+    """Return who runs a provider, such as `example.com` for `https://a.example.com:443/KEY`.
+
+    An IP address, or a host with a port other than 80 and 443, is taken for a self-hosted node and
+    returned whole.
+    """
+    name = provider_name(url).lower().removesuffix(":443").removesuffix(":80").removesuffix(".")
     return ".".join(name.split(".")[-2:]) if name[-1:].isalpha() else name
 
 
