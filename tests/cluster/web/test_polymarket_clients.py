@@ -37,7 +37,7 @@ def examples(language: str) -> list[tuple[str, str]]:
     found = []
     for section in PAGE.read_text().split("\n## ")[1:]:
         heading, _, text = section.partition("\n")
-        program = text.partition(f"```{language}\n")[2].partition("```")[0]
+        program = text.partition(f"as shown -->\n```{language}\n")[2].partition("```")[0]
         if "/polymarket" in program:
             found.append((heading, program))
     return found
