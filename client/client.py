@@ -157,6 +157,7 @@ class Client(StaysHere):
         """
         self.session.binding.check()
         self._reader.open()
+        self.two_nodes.open()
         await self.session.open()
         return self
 
@@ -171,6 +172,7 @@ class Client(StaysHere):
         binding.check()
         await self.session.close()
         await self._reader.close()
+        await self.two_nodes.close()
         self._waiters.log_index = 0  # The cluster may have been restored when it is opened again.
         binding.release()
 

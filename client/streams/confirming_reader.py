@@ -38,16 +38,10 @@ class ConfirmingReader(Reader):
         self._confirmed: dict[tuple[int, ...], Hashable] = {}
         """By question, for fields that never change."""
 
-    def open(self) -> None:
-        """Allow connections again."""
-        super().open()
-        self._two_nodes.open()
-
     async def close(self) -> None:
-        """Log out everywhere."""
+        """Log out, and forget the confirmed answers."""
         self._confirmed.clear()
         await super().close()
-        await self._two_nodes.close()
 
     async def ask(
         self,

@@ -86,5 +86,6 @@ def test_only_a_long_outage_needs_the_whole_list_and_a_difference_is_still_found
             assert reader.whole_readings == whole_readings
             following.cancel()
             await asyncio.wait([following])
+        assert [one._connection for one in client.two_nodes._readers.values()] == [None] * 3
 
     asyncio.run(fail_over())
