@@ -10,6 +10,11 @@ _LEAST_SECONDS: Final = 600
 _PARTS: Final = 4
 _STEPS: Final[dict[Resource, float]] = {"megabytes": 1, "files": 1}
 """The least rise from each quarter of a run to the next that counts."""
+_BUFFER_FACTOR: Final = 1.3
+"""Buffers take more memory than their contents, because the allocator leaves gaps between entries.
+
+While 135 MB of log filled, the followers grew by 1.07 times as much, and the leader by 1.28 times.
+"""
 
 
 class Sample(NamedTuple):
@@ -25,7 +30,9 @@ class Sample(NamedTuple):
 
     def judged(self, resource: Resource) -> float:
         """Return the use that must not keep growing."""
-        return self.files if resource == "files" else self.megabytes - self.buffered
+        if resource == "files":
+            return self.files
+        return self.megabytes - _BUFFER_FACTOR * self.buffered
 
 
 def lives(samples: Sequence[Sample]) -> list[list[Sample]]:

@@ -12,7 +12,7 @@ from tests.unattended.growth import Sample, growing
 @pytest.mark.parametrize(("leak", "found"), [(0, []), (0.1, ["megabytes"])])
 def test_only_growth_beyond_the_buffers_counts(leak: float, found: list[str]) -> None:
     hour = [
-        Sample(60 * minute, 1, 40 + (0.4 + leak) * minute, 9, buffered=0.4 * minute)
+        Sample(60 * minute, 1, 40 + (0.5 + leak) * minute, 9, buffered=0.4 * minute)
         for minute in range(60)
     ]
     assert growing(hour) == found
