@@ -113,7 +113,7 @@ docs: $(VENV)/.docs
 	$(BIN)/python -m mkdocs build
 
 # PART=latency measures one part in full; tests/benchmarks/__main__.py has their names.
-# AGAINST=COMMIT compares this checkout with that commit by turns; see tests/benchmarks/by_turns.py.
+# AGAINST=COMMIT compares this checkout with that commit in interleaved runs; see tests/benchmarks/by_turns.py.
 bench: build
 	$(BIN)/python -m tests.benchmarks$(if $(AGAINST),.by_turns '$(AGAINST)') $(PART)
 

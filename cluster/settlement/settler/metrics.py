@@ -122,7 +122,7 @@ class SettlerMetrics(Collector):
         )
         yield GaugeMetricFamily(
             f"{PREFIX}_batch_unconfirmed_seconds",
-            "How long the next batch has waited for the replicas' statements; 0 for none",
+            "How long the next batch has waited for signed log hashes; 0 for none",
             value=self._settler.signer.confirmations.seconds,
         )
         yield GaugeMetricFamily(
