@@ -25,8 +25,8 @@ FAULTS: Final[dict[Callable[[Terminal], AbstractContextManager[None]], set[str]]
     settlement_faults.provider_that_hides_a_deposit: {
         "QuorumbookProvidersDiffer",
         "QuorumbookDepositsStuck",
-        "QuorumbookFastDepositsSuspended",
     },
+    settlement_faults.fast_deposits_without_a_stopper: {"QuorumbookFastDepositsSuspended"},
     settlement_faults.settlers_that_pay_too_little: {
         "QuorumbookBatchWaits",
         "QuorumbookBatchesUnsigned",

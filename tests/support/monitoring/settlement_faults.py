@@ -90,6 +90,19 @@ def provider_that_hides_a_deposit(cluster: Terminal) -> Iterator[None]:
 
 
 @contextmanager
+def fast_deposits_without_a_stopper(cluster: Terminal) -> Iterator[None]:
+    """Deposits should be fast, but the settlers lack the key that could halt the exchange."""
+    bound = bound_vault(cluster.data)
+    assert bound is not None
+    second_provider = bound.url.replace("127.0.0.1", "localhost")
+    with (
+        _other_settings(cluster, "[chain]", 'stopper = "missing.key"\n[chain]'),
+        _other_settings(cluster, "urls = [", f'deposits = "fast"\nurls = ["{second_provider}", '),
+    ):
+        yield
+
+
+@contextmanager
 def wrong_signer(cluster: Terminal) -> Iterator[None]:
     """A settler has a key that the vault does not know, until it gets the right one."""
     key = cluster.data / "settler-2" / "signer.key"
