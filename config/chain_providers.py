@@ -34,13 +34,18 @@ def provider_name(url: str) -> str:
     return urlsplit(url).netloc.rpartition("@")[2]
 
 
+def _host(url: str) -> str:
+    """Return the same text for every spelling of a provider's host and port."""
+    return provider_name(url).lower().removesuffix(":443").removesuffix(":80").removesuffix(".")
+
+
 def company(url: str) -> str:
     """Return who runs a provider, such as `example.com` for `https://a.example.com:443/KEY`.
 
     An IP address, or a host with a port other than 80 and 443, is taken for a self-hosted node and
     returned whole.
     """
-    name = provider_name(url).lower().removesuffix(":443").removesuffix(":80").removesuffix(".")
+    name = _host(url)
     return ".".join(name.split(".")[-2:]) if name[-1:].isalpha() else name
 
 
@@ -51,7 +56,7 @@ def independent(urls: Sequence[str]) -> list[str]:
     """
     by_host: dict[str, str] = {}
     for url in urls:
-        by_host.setdefault(provider_name(url).lower(), url)
+        by_host.setdefault(_host(url), url)
     return list(by_host.values() if len(by_host) > 1 else urls)
 
 
