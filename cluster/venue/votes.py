@@ -55,7 +55,7 @@ def describe(kind: int, body: bytes, keys: Mapping[bytes, KeyRecord]) -> str:
     """Return a command with all fields that have an effect. `keys` are those with a role."""
     fields = [field[1:] for field in FIELDS if field[0] == kind]
     if kind == commands.SIGNATURES_REQUIRE:
-        return "SIGNATURES_REQUIRE: every command must be signed from now on permanently"
+        return "SIGNATURES_REQUIRE: every command must be signed from now on, permanently"
     if not fields:
         return f"command {kind}, which this version does not know: {body.hex()}"
     name = CommandType(kind).name

@@ -313,7 +313,7 @@ def _check_terms(chain: Any, terms: "Terms", *, is_new: bool) -> tuple[list[str]
     for one in warnings:
         print_lines(f"warning: {one}", err=True)
     if warnings and is_new and sys.stdin.isatty():
-        require_yes("A vault keeps this permanent. Deploy it?")
+        require_yes("A vault keeps these terms permanently. Deploy it?")
     return wrong, warnings
 
 

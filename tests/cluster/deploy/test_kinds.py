@@ -102,7 +102,7 @@ def test_create_gives_play_money_a_granter_also_before_a_restore(tmp_path: Path)
     old, new = tmp_path / "old", tmp_path / "new"
     assert "needs --vault" in create(old, "--kind real").output
     assert "granter" in create(old, "--kind play").output
-    assert "for good" in create(new, f"--secrets {old} --kind real {VAULT} 42161").output
+    assert "permanently" in create(new, f"--secrets {old} --kind real {VAULT} 42161").output
     assert "granter" in create(new, f"--secrets {old}").output
 
     assert read_roles(new).play == "points"
