@@ -12,13 +12,14 @@ from prometheus_client.core import (
     HistogramMetricFamily,
     Metric,
 )
-from prometheus_client.exposition import CONTENT_TYPE_PLAIN_0_0_4, generate_latest
+from prometheus_client.exposition import CONTENT_TYPE_PLAIN_0_0_4
 from prometheus_client.registry import Collector
 from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
 from quorumbook.cluster.service.provider_metrics import ProviderMetrics
+from quorumbook.cluster.web.metrics_text import metrics_text
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.http_protocol import WebProtocol
 from quorumbook.node.telemetry.histogram import cumulative
@@ -170,7 +171,7 @@ def health_routes(services: Services) -> list[Route]:
     async def metrics(request: Request) -> Response:
         if not may_read(request):
             return PlainTextResponse("metrics are for the operator's networks\n", 403)
-        return Response(generate_latest(registry), 200, _UNCACHED, CONTENT_TYPE_PLAIN_0_0_4)
+        return Response(await metrics_text(registry), 200, _UNCACHED, CONTENT_TYPE_PLAIN_0_0_4)
 
     return [
         Route("/livez", live),
