@@ -33,7 +33,12 @@ from quorumbook.cluster.output.market_table import (
     terms_text,
     times_text,
 )
-from quorumbook.cluster.venue.market_rules import change_terms, give_grid, give_guards, model_of
+from quorumbook.cluster.venue.market_rules import (
+    change_terms,
+    give_grid,
+    give_guards,
+    market_with_rules,
+)
 from quorumbook.cluster.venue.newer_commands import require_command
 from quorumbook.cluster.venue.roles import require_rules
 from quorumbook.node.domain.commands import TAKER_DELAY_SET
@@ -110,7 +115,7 @@ def set_grid(market: int, *, tick: int | None, data: Path, **chosen: int | None)
         named["edge_tick"] = 0
 
     async def work(client: Client) -> tuple[int, int, RulesRecord]:
-        known, rules, _ = await model_of(client, market)
+        known, rules = await market_with_rules(client, market)
         wanted = known.tick if tick is None else tick
         rules = rules._replace(**named)
         if bool(rules.edge) != bool(rules.edge_tick):
@@ -169,7 +174,7 @@ def set_guards(market: int, *, reference: int, data: Path, **chosen: int | None)
         named |= {"window_ns": 0, "pause_ns": 0}
 
     async def work(client: Client) -> tuple[int, RulesRecord]:
-        _, known, _ = await model_of(client, market)
+        _, known = await market_with_rules(client, market)
         rules = known._replace(**named)
         if len({bool(part) for part in (rules.move, rules.window_ns, rules.pause_ns)}) > 1:
             raise click.UsageError("--move, --window and --pause belong together: give all three")

@@ -17,7 +17,7 @@ from quorumbook.cluster.markets.model import EventPlan, MarketPlan
 from quorumbook.cluster.markets.safeguards import is_sold_with, key_with_rule, with_safeguards
 from quorumbook.cluster.markets.texts import add_texts, planned_entry, show_repair
 from quorumbook.cluster.parsing.titles import name_key
-from quorumbook.cluster.venue.market_rules import give_grid, model_of
+from quorumbook.cluster.venue.market_rules import give_grid, market_with_rules
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState
@@ -175,7 +175,7 @@ async def withdraw(client: Client, number: int) -> bool:
 async def _set_minimums(client: Client, number: int, market: MarketPlan) -> None:
     terms = market.terms
     if terms.min_lots or terms.min_value:
-        known, rules, _ = await model_of(client, number)
+        known, rules = await market_with_rules(client, number)
         wanted = rules._replace(min_lots=terms.min_lots, min_value=terms.min_value)
         if wanted != rules:
             await give_grid(client, number, known.tick, wanted)

@@ -19,11 +19,17 @@ class MarketTemplate(NamedTuple):
     limits: TradingLimits
 
 
-async def model_of(client: Client, market: int) -> MarketTemplate:
-    """Return a market with its rules and trading limits."""
+async def market_with_rules(client: Client, market: int) -> tuple[MarketRecord, RulesRecord]:
+    """Return a market and its rules, which every key may read. Raises DeploymentError."""
     known, rules = await client.queries.market(market), await client.queries.rules(market)
     if known is None or rules is None:
         raise DeploymentError(f"there is no market {market}")
+    return known, rules
+
+
+async def model_of(client: Client, market: int) -> MarketTemplate:
+    """Return a market with its rules and trading limits. A creator's key may not read limits."""
+    known, rules = await market_with_rules(client, market)
     limits = await client.queries.trading_limits(0, market=market)
     return MarketTemplate(
         known, rules, TradingLimits._make(limits[0][2:]) if limits else TradingLimits()

@@ -28,12 +28,13 @@ from quorumbook.cluster.output.times import at_text
 from quorumbook.node.domain.terms import MarketState, Role
 from tests.cluster.markets.resolvers.fast_time import BEGINS, run_fast
 from tests.support.markets import Exchange, file_of, running_exchange
-from tests.support.node.single_node import OPERATOR
 
 FEED, UPTIME = "0x" + "fe" * 20, "0x" + "5e" * 20
 CHAINLINK = f'chainlink = "{FEED}", chain = 42161, heartbeat = "1h", sequencer = "{UPTIME}"'
 YES, HALF, NO = 10_000, 5_000, 0
 _BORN = -30 * 86_400
+_CREATOR = SigningKey.generate()
+"""`up` imports and schedules with a key of this role, which has fewer rights than an operator."""
 
 
 def now() -> float:
@@ -123,8 +124,9 @@ class World:
 
     async def sell(self, file: MarketsFile) -> list[str]:
         """Import a file, and return the notes."""
-        planned = await plan_import(self.exchange.operator, file, self.catalogue)
-        await run_import(self.exchange.operator, planned, self.catalogue, lambda _: None)
+        async with self.exchange.client(_CREATOR) as creator:
+            planned = await plan_import(creator, file, self.catalogue)
+            await run_import(creator, planned, self.catalogue, lambda _: None)
         return planned.notes
 
     async def sell_without_safeguards(self, file: MarketsFile) -> None:
@@ -181,7 +183,7 @@ class World:
 
     def scheduler(self, file: MarketsFile) -> Scheduler:
         """Start a scheduler."""
-        one = Scheduler(file, lambda: self.exchange.client(OPERATOR), self.catalogue)
+        one = Scheduler(file, lambda: self.exchange.client(_CREATOR), self.catalogue)
         self._start(one.run())
         return one
 
@@ -221,6 +223,7 @@ async def running_world(seconds: float | None = 3_600) -> AsyncIterator[World]:
     async with AsyncExitStack() as ending:
         folder = ending.enter_context(TemporaryDirectory())
         exchange = await ending.enter_async_context(running_exchange(count=1, seconds=seconds))
+        await exchange.operator.admin.grant_key(Role.CREATOR, bytes(_CREATOR.verify_key))
         world = World(exchange, str(Path(folder) / "history.db"), ending)
         runner = web.ServerRunner(
             web.Server(world.handle, handler_cancellation=True),  # type: ignore[arg-type]
