@@ -210,7 +210,9 @@ def _time_format(form: str) -> str:
     """Return a format if a time that is written in it can be read back."""
     example = datetime(2027, 3, 24, 18, 30, tzinfo=UTC)
     with suppress(ValueError, re.error):
-        if not form or datetime.strptime(f"{example:{form}}", form).replace(tzinfo=UTC) == example:
+        text = f"{example:{form}}"
+        has_year = f"{example:%y}" in text  # Without one, Python 3.13 warns in `strptime`.
+        if not form or (has_year and datetime.strptime(text, form).replace(tzinfo=UTC) == example):
             return form
     raise ValueError('`time_format` has the date and the time of day, as in "%d/%m/%Y %H:%M"')
 
