@@ -62,6 +62,7 @@ def _follow(address: str, folder: Path, start: Position) -> None:
 
 
 @pytest.mark.parametrize("kind", ROW_KINDS)
+@pytest.mark.integration
 def test_each_row_is_written_once_through_kills(address: str, kind: str, tmp_path: Path) -> None:
     random, loaded, folder = Random(1), list[dict[str, Any]](), tmp_path / kind
     folder.mkdir()

@@ -316,6 +316,7 @@ def test_address_keeps_servers_and_options_and_no_other_login() -> None:
     )
 
 
+@pytest.mark.integration
 def test_upgrade_adds_the_rights_for_scores_and_prices_and_keeps_the_passwords(
     site: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

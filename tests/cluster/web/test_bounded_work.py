@@ -98,6 +98,7 @@ async def test_page_of_orders_works_with_an_older_node(monkeypatch: pytest.Monke
     assert [one.order_id & 7 for one in page] == [4, 3]
 
 
+@pytest.mark.integration
 def test_pages_of_orders_merge_all_markets(venue: Venue) -> None:
     alice, markets = venue.trader(), (venue.market, venue.open_market("Paged"))
     order = {"side": "buy", "price": "0.01", "shares": "1"}
@@ -125,15 +126,18 @@ def test_pages_of_orders_merge_all_markets(venue: Venue) -> None:
     ],
     ids=["search", "escapes", "list", "words"],
 )
+@pytest.mark.integration
 def test_overlong_query_is_rejected(venue: Venue, path: str, status: int) -> None:
     assert Browser(venue.url)("GET", path).status == status
 
 
+@pytest.mark.integration
 def test_request_with_too_many_headers_is_rejected(venue: Venue) -> None:
     headers = {f"X-{one}": "1" for one in range(300)}
     assert Browser(venue.url).send("GET", "/v1/time", b"", headers).status == 431
 
 
+@pytest.mark.integration
 def test_refusal_of_too_many_query_parameters_names_the_limit(venue: Venue) -> None:
     answer = Browser(venue.url)("GET", "/v1/markets?" + "a=1&" * 1_000)
     assert (answer.status, answer.json["message"]) == (400, "a query has up to 1000 parameters")
