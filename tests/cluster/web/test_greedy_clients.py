@@ -80,6 +80,7 @@ def assert_refused(answer: Answer, quota: str, code: str = "too_many_requests") 
 
 
 @pytest.mark.parametrize("source", ["127.0.0.2", PROXY])
+@pytest.mark.integration
 @in_event_loop
 async def test_idle_websockets_of_one_address_leave_room_for_cancels(
     web: OtherWeb, bot: Browser, source: str
@@ -100,6 +101,7 @@ async def test_idle_websockets_of_one_address_leave_room_for_cancels(
     assert metric(web, 'quota_refusals_total{quota="connections"}') > 0
 
 
+@pytest.mark.integration
 @in_event_loop
 async def test_idle_and_slow_connections_give_way(web: OtherWeb, bot: Browser) -> None:
     """First to a trader at the same address, and then to others when the process is full."""
@@ -116,6 +118,7 @@ async def test_idle_and_slow_connections_give_way(web: OtherWeb, bot: Browser) -
 
 
 @pytest.mark.parametrize("source", ["127.0.0.12", PROXY])
+@pytest.mark.integration
 @in_event_loop
 async def test_cancel_works_while_a_neighbour_keeps_all_connections_busy(
     web: OtherWeb, bot: Browser, source: str
@@ -133,6 +136,7 @@ async def test_cancel_works_while_a_neighbour_keeps_all_connections_busy(
         assert_refused(other_request, "connections", "too_many_connections")
 
 
+@pytest.mark.integration
 @in_event_loop
 async def test_websockets_from_many_addresses_count_towards_their_owner(
     web: OtherWeb, bot: Browser
@@ -149,6 +153,7 @@ async def test_websockets_from_many_addresses_count_towards_their_owner(
         assert (message["code"], message["retry_after_ms"]) == ("too_many_connections", 1_000)
 
 
+@pytest.mark.integration
 @in_event_loop
 async def test_flood_of_pings_is_slowed_down_while_others_are_served(web: OtherWeb) -> None:
     before, count = metric(web, "quota_delays_total"), 9_000
@@ -165,6 +170,7 @@ async def test_flood_of_pings_is_slowed_down_while_others_are_served(web: OtherW
     assert metric(web, "quota_delays_total") > before
 
 
+@pytest.mark.integration
 @in_event_loop
 async def test_each_of_many_pipelined_requests_is_answered(web: OtherWeb) -> None:
     with closing(await Connection.open(web.port, "127.0.0.7")) as client:
@@ -173,6 +179,7 @@ async def test_each_of_many_pipelined_requests_is_answered(web: OtherWeb) -> Non
         assert {(await client.answer()).status for _ in range(500)} == {200}
 
 
+@pytest.mark.integration
 @in_event_loop
 async def test_cancels_of_missing_orders_delay_neither_others_nor_real_cancels(
     venue: Venue, web: OtherWeb, bot: Browser
@@ -207,6 +214,7 @@ async def test_cancels_of_missing_orders_delay_neither_others_nor_real_cancels(
     assert metric(web, "quota_delays_total") > 0
 
 
+@pytest.mark.integration
 @in_event_loop
 async def test_wrong_signatures_stop_reaching_the_chain_and_real_wallets_log_in(
     web: OtherWeb,
@@ -219,6 +227,7 @@ async def test_wrong_signatures_stop_reaching_the_chain_and_real_wallets_log_in(
         assert (await log_in(client, Wallet(secrets.token_bytes(32)))).status == 200
 
 
+@pytest.mark.integration
 def test_one_wallet_causes_few_calls_to_the_chain(web: OtherWeb) -> None:
     greedy, other = Browser(web.url), Browser(web.url)
     for one in (greedy, other):
@@ -228,6 +237,7 @@ def test_one_wallet_causes_few_calls_to_the_chain(web: OtherWeb) -> None:
     assert_refused(next(one for one in answers if one.status != 200), "chain_calls")
 
 
+@pytest.mark.integration
 def test_empty_wallets_of_one_address_store_few_logins(venue: Venue, web: OtherWeb) -> None:
     funded = venue.wallet()
 
@@ -242,6 +252,7 @@ def test_empty_wallets_of_one_address_store_few_logins(venue: Venue, web: OtherW
     asyncio.run(work())
 
 
+@pytest.mark.integration
 def test_owner_has_few_keys_and_those_beyond_a_new_quota_keep_working(
     venue: Venue, web: OtherWeb
 ) -> None:
@@ -257,6 +268,7 @@ def test_owner_has_few_keys_and_those_beyond_a_new_quota_keep_working(
     assert f"{5 * KEYS} API keys a day" in made.json["message"]
 
 
+@pytest.mark.integration
 def test_refused_keys_do_not_keep_their_owner_from_logging_in(venue: Venue, web: OtherWeb) -> None:
     wallet, owner = venue.wallet(), Browser(web.url)
     owner.log_in(wallet)
@@ -282,6 +294,7 @@ async def test_wallet_that_never_got_an_account_is_forgotten(tmp_path: Path) -> 
     assert [address for address, _ in left] == [funded, recent]
 
 
+@pytest.mark.integration
 def test_signed_public_read_works_when_a_neighbour_has_used_up_the_address(
     venue: Venue, bot: Browser, tmp_path: Path
 ) -> None:

@@ -349,6 +349,7 @@ def test_snapshot_copies_and_reads_are_consistent_during_concurrent_commits(tmp_
     assert probe(store.path).index == 50
 
 
+@pytest.mark.integration
 def test_temporary_files_of_a_crash_are_removed_on_open(tmp_path: Path) -> None:
     store, pages = filled(tmp_path)
     store.copy()
