@@ -7,10 +7,25 @@ from typing import Final
 from prometheus_client import ProcessCollector
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 
+from quorumbook.cluster.markets.resolvers.cases import Case
 from quorumbook.cluster.markets.resolvers.resolver import ResolverStatus
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 PREFIX: Final = "quorumbook_resolver"
+
+
+def _waiting(cases: list[Case]) -> Iterator[Case]:
+    """Yield the markets that still need a proposal. The losing outcomes of a match never get one.
+
+    After a restart, the resolver knows the losers only when the provider has answered. Until then,
+    a proposal for one outcome counts for the whole match.
+    """
+    proposed = {one.listed.event_number for one in cases if one.is_proposed}
+    for one in cases:
+        is_unread_match = one.listed.plan.match is not None and one.finding is None
+        may_be_loser = is_unread_match and one.listed.event_number in proposed
+        if not (one.is_proposed or one.is_loser or may_be_loser):
+            yield one
 
 
 class ResolverMetrics:
@@ -32,8 +47,7 @@ class ResolverMetrics:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now, now_ns = self._status, time.time_ns()
         cases = list(now.cases.values())
-        waiting = (one for one in cases if not one.is_proposed and not one.is_loser)
-        oldest_ns = min([now_ns, *(one.rule.end_ns for one in waiting)])
+        oldest_ns = min([now_ns, *(one.rule.end_ns for one in _waiting(cases))])
         gauges = (
             ("ready", "1 while the resolver has a session", not now.trouble),
             ("publishing", "0 while evidence cannot be saved", not self._unpublished()),

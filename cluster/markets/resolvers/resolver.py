@@ -74,6 +74,10 @@ _OVERTAKEN: Final = frozenset(
 _log = structlog.get_logger()
 
 
+class _SettledError(Exception):
+    """The market was paid out in the middle of a step, so nothing is left to do for it."""
+
+
 class Publisher(Protocol):
     """Shows traders what a resolver has read. Its methods return at once."""
 
@@ -185,6 +189,8 @@ class Resolver:
         while True:
             try:
                 pause = await (self._step_of_match if case.listed.plan.match else self._step)(case)
+            except _SettledError:
+                pause = None
             except RejectedError as error:
                 if error.code not in _OVERTAKEN:
                     self._fail(case, f"the exchange rejects the result: {error.code.name}")
@@ -326,7 +332,11 @@ class Resolver:
         case.tries = 0
 
     async def _resolution(self, case: Case) -> ResolutionRecord | None:
+        """Return the market's pending resolution. Raises _SettledError."""
         found = await self._client.queries.resolution(case.listed.number)
+        # A payout deletes the resolution, which must not be mistaken for a missing proposal.
+        if found is None and case.is_proposed and await self._state(case.listed.number) is None:
+            raise _SettledError
         if found is not None:
             case.forget_dropped(found, self._client.session.key_number)
         case.is_proposed = found is not None and found.stage != ResolutionStage.ATTESTING

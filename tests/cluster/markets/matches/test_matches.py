@@ -18,6 +18,7 @@ from quorumbook.cluster.markets.model import MarketsFileError
 from quorumbook.cluster.markets.scheduler import Scheduler
 from quorumbook.node.domain.terms import Intent, MarketState, Role
 from tests.cluster.markets.resolvers.fast_time import BEGINS
+from tests.cluster.markets.resolvers.test_resolver import figure
 from tests.cluster.markets.resolvers.world import World, now, with_world
 from tests.support.markets import USDC
 from tests.support.sports import TOKEN, VARIABLES, Game, Provider, State, _team, settings
@@ -186,6 +187,19 @@ async def test_maker_leaves_without_the_scheduler_and_without_the_provider(world
     season.provider.is_down = True
     assert not await season.has_orders(62, second)
     assert "the list of esports: PandaScore answers HTTP 503" in status.failing_sources
+
+
+@with_world
+async def test_losing_outcomes_are_not_late_for_a_resolver_that_has_just_started(
+    world: World,
+) -> None:
+    season = await Season(world, FOOTBALL.played(30, 40, (1, 0))).start()
+    await world.until(65)
+    season.provider.is_down = True
+    restarted = await world.resolver(season.file)
+    await world.until(70)
+    assert [one.is_proposed for one in restarted.status.cases.values()].count(False) == 2
+    assert figure(restarted, "waiting_seconds") == 0
 
 
 @with_world

@@ -5,11 +5,13 @@ import json
 import time
 from dataclasses import replace
 from functools import partial
+from unittest.mock import patch
 
 import pytest
 from aiohttp import web
 from nacl.signing import SigningKey
 
+from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.cluster.markets.directory import Listed
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.resolvers import json_address, resolver
@@ -129,6 +131,31 @@ async def test_quorum_proposes_the_result_with_the_evidence_that_traders_see(
     exchange.ahead_ns = HOUR_NS
     assert await final_price(exchange) == 10_000
     await exchange.until(lambda: not first.status.cases)
+
+
+@with_exchange
+async def test_market_that_is_paid_between_two_queries_does_not_count_as_late(
+    exchange: Exchange,
+) -> None:
+    file, key = await closed(exchange, row()), await granted(exchange)
+    client = exchange.client(key)
+    first = Resolver(client, key, file, Sources())
+    exchange.start(first.run())
+    await start(exchange, file)
+    await exchange.until(lambda: first.status.cases and first.status.cases[1].is_proposed)
+    query = client.queries.resolution
+
+    async def query_after_the_payout(number: int) -> ResolutionRecord | None:
+        exchange.ahead_ns = HOUR_NS
+        await final_price(exchange)
+        return await query(number)
+
+    def is_forgotten() -> bool:
+        assert figure(first, "waiting_seconds") == 0
+        return not first.status.cases
+
+    with patch.object(client.queries, "resolution", query_after_the_payout):
+        await exchange.until(is_forgotten)
 
 
 @with_exchange
