@@ -122,6 +122,11 @@ def create(
 
     async def work(client: Client) -> int:
         model = await model_of(client, like) if like else None
+        if model and model.limits is None:
+            raise DeploymentError(
+                "--like also copies trading limits, which this key may not read: use an "
+                "operator's key, or leave out --like"
+            )
         if at_once:
             await _require_rivals(client, event, "its first market", 1)
         fees = {"taker_fee_bps": taker_fee_bps, "maker_fee_bps": maker_fee_bps}
@@ -318,7 +323,9 @@ def show(market: int, *, data: Path) -> Result:
     ]
     if delay_ns := read(data, lambda client: client.queries.taker_delay(market)):
         text.append(delay_text(delay_ns))
-    if any(limits):
+    if limits is None:
+        text.append("trading limits are not shown, because this key may not read them")
+    elif any(limits):
         text.append(f"orders and positions are limited: quorumbook risk limits market {market}")
     return Result(
         {
@@ -326,7 +333,7 @@ def show(market: int, *, data: Path) -> Result:
             **all_rules,
             **terms_dict(terms),
             "taker_delay_ns": delay_ns,
-            "limits": limits._asdict(),
+            "limits": None if limits is None else limits._asdict(),
         },
         Table(COLUMNS, [row(found, titles.of(found))]),
         *text,

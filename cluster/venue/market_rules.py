@@ -4,11 +4,13 @@ from typing import NamedTuple
 
 from quorumbook.client import Client, Reply
 from quorumbook.client.commands.administration import TradingLimits
+from quorumbook.client.errors import QueryRefusedError
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.records import MarketRecord, RulesRecord
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Scope
+from quorumbook.node.protocol.refusals import Refusal
 
 
 class MarketTemplate(NamedTuple):
@@ -16,7 +18,8 @@ class MarketTemplate(NamedTuple):
 
     market: MarketRecord
     rules: RulesRecord
-    limits: TradingLimits
+    limits: TradingLimits | None
+    """None if the client's key may not read them, as with a creator's."""
 
 
 async def market_with_rules(client: Client, market: int) -> tuple[MarketRecord, RulesRecord]:
@@ -28,9 +31,14 @@ async def market_with_rules(client: Client, market: int) -> tuple[MarketRecord, 
 
 
 async def model_of(client: Client, market: int) -> MarketTemplate:
-    """Return a market with its rules and trading limits. A creator's key may not read limits."""
+    """Return a market with its rules and trading limits. Raises DeploymentError."""
     known, rules = await market_with_rules(client, market)
-    limits = await client.queries.trading_limits(0, market=market)
+    try:
+        limits = await client.queries.trading_limits(0, market=market)
+    except QueryRefusedError as error:
+        if error.reason is not Refusal.NOT_PERMITTED:
+            raise
+        return MarketTemplate(known, rules, None)
     return MarketTemplate(
         known, rules, TradingLimits._make(limits[0][2:]) if limits else TradingLimits()
     )
@@ -43,7 +51,7 @@ async def give_rules(client: Client, market: int, model: MarketTemplate) -> None
     await give_guards(client, market, model.rules)
     if delay_ns := await client.queries.taker_delay(model.market.number):
         await client.admin.set_taker_delay(market, delay_ns)
-    if any(model.limits):
+    if model.limits and any(model.limits):
         await client.admin.set_trading_limits(Scope.MARKET, market, model.limits)
 
 

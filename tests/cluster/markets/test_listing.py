@@ -64,6 +64,19 @@ def proposals(terminal: Terminal, markets: list[str]) -> list[int | None]:
     return [terminal("resolution", "show", one).get("price") for one in markets]
 
 
+def test_creator_sees_a_market_without_its_limits_and_cannot_copy_it(
+    terminal: Terminal, tmp_path: Path
+) -> None:
+    (market,) = imported(terminal, tmp_path, "event,market\nHail,Hail today\n")["markets"]
+    number, creator = str(market["market"]), ("--as", "creator")
+    shown = terminal("market", "show", number)
+    assert shown["limits"] is not None
+    assert terminal(*creator, "market", "show", number) == shown | {"limits": None}
+    refusal = terminal(*creator, "market", "create", "Hail", "Sleet", "--like", number, code=1)
+    assert "use an operator's key, or leave out --like" in refusal
+    assert states(terminal, "Hail") == ["open"]
+
+
 def test_import_opens_markets_with_their_terms(terminal: Terminal, tmp_path: Path) -> None:
     text = (
         "event,market,rules,fees,challenge,opens,closes\n"
