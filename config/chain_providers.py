@@ -36,7 +36,8 @@ def provider_name(url: str) -> str:
 
 def _host(url: str) -> str:
     """Return the same text for every spelling of a provider's host and port."""
-    return provider_name(url).lower().removesuffix(":443").removesuffix(":80").removesuffix(".")
+    name = provider_name(url).lower().replace(".:", ":")
+    return name.removesuffix(":443").removesuffix(":80").removesuffix(".")
 
 
 def company(url: str) -> str:

@@ -167,6 +167,7 @@ def test_company_that_could_agree_with_itself_is_one_opinion() -> None:
     assert opinions(["https://a.example", "https://b.example"]) == 2
     assert opinions(["https://x.a.example:443", "https://y.a.example."]) == 1
     assert opinions(["https://a.example", "https://a.example:443/2", "https://b.example"]) == 2
+    assert opinions(["http://a.example:8545", "http://a.example.:8545", "http://b.example"]) == 2
     assert opinions(["https://a.example/1", "https://a.example/2"]) == 1
     assert opinions(["https://x.a.example", "https://y.a.example", "https://b.example"]) == 1
 
