@@ -5,11 +5,12 @@ from itertools import groupby, pairwise
 from typing import Final, Literal, NamedTuple
 
 Resource = Literal["megabytes", "files"]
-_WARM_UP_SECONDS: Final = 120
+_WARM_UP_SECONDS: Final = 600
+"""Under this load, caches of fixed size and the allocator's pools take ten minutes to fill."""
 _LEAST_SECONDS: Final = 600
 _PARTS: Final = 4
-_STEPS: Final[dict[Resource, float]] = {"megabytes": 1, "files": 1}
-"""The least rise from each quarter of a run to the next that counts."""
+_STEPS: Final[dict[Resource, float]] = {"megabytes": 0.6, "files": 1}
+"""The least rise from each quarter to the next that counts. In the default run, 4 MB an hour."""
 _BUFFER_FACTOR: Final = 1.3
 """Buffers take more memory than their contents, because the allocator leaves gaps between entries.
 
@@ -41,22 +42,17 @@ def lives(samples: Sequence[Sample]) -> list[list[Sample]]:
 
 
 def levels(samples: Sequence[Sample], resource: Resource) -> list[float]:
-    """Return the least use in each quarter of the run; nothing if it was too short.
+    """Return the least use in each quarter of the longest time without a restart, after warm-up.
 
-    After a restart, use counts on from where it was, so a reboot hides no growth.
+    Return nothing if that time was too short. Growth is not added up across restarts, because that
+    would count the same warm-up, or the connections that a node gains as leader, several times.
     """
-    joined: list[float] = []
-    seconds = 0.0
-    for life in lives(samples):
-        if warm := [one for one in life if one.at >= life[0].at + _WARM_UP_SECONDS]:
-            values = [one.judged(resource) for one in warm]
-            offset = min(joined[-3:]) - min(values[:3]) if joined else 0
-            joined += [one + offset for one in values]
-            seconds += warm[-1].at - warm[0].at
-    if seconds < _LEAST_SECONDS or len(joined) < _PARTS:
+    life = max(lives(samples), key=lambda one: one[-1].at - one[0].at, default=[])
+    warm = [one for one in life if one.at >= life[0].at + _WARM_UP_SECONDS]
+    if len(warm) < _PARTS or warm[-1].at - warm[0].at < _LEAST_SECONDS:
         return []
-    ends = [len(joined) * part // _PARTS for part in range(_PARTS + 1)]
-    return [min(joined[start:end]) for start, end in pairwise(ends)]
+    ends = [len(warm) * part // _PARTS for part in range(_PARTS + 1)]
+    return [min(one.judged(resource) for one in warm[start:end]) for start, end in pairwise(ends)]
 
 
 def growing(samples: Sequence[Sample]) -> list[Resource]:

@@ -10,7 +10,7 @@ from datetime import datetime
 from decimal import Decimal
 from typing import Final, NamedTuple
 
-from tests.unattended.growth import Sample, growing
+from tests.unattended.growth import Sample, growing, levels
 
 KINDS: Final = ("deposit", "series payout", "match payout", "withdrawal")
 OF_HARDWARE: Final = frozenset(
@@ -25,6 +25,8 @@ _ALARMS: Final = ("settlement_alarm_raised", "two nodes contradict", "false_owne
 """Logged errors on which the manual tells somebody to act."""
 _NOTICE_SECONDS: Final = 60
 """Enough time for a trader to get a fill, or for a program to start and log a warning."""
+_HOUR_SECONDS: Final = 3_600
+"""A run of this length must judge every program's growth, so that restarts cannot hide a leak."""
 _LINE: Final = re.compile(r"(?:\S+ \S+ UTC quorumbook-(\S+)\.service\S+ )?(\{.*)")
 
 
@@ -202,3 +204,5 @@ class Record:
                 yield f"{one.kind} {one.name} has paid {one.paid} USDC instead of {one.due}"
         for program, samples in self.samples.items():
             yield from (f"the {what} of {program} keep growing" for what in growing(samples))
+            if self.ended - self.began >= _HOUR_SECONDS and not levels(samples, "megabytes"):
+                yield f"{program} never ran long enough without a restart to judge its growth"

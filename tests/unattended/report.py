@@ -20,7 +20,7 @@ def report(record: Record) -> str:
         "Asks for a person": record.asks(),
         f"Payments, from {len(record.fills)} filled orders": list(_payments(record)),
         "Alerts": list(_alerts(record)),
-        "Programs: starts, share of a core, and use by quarters as if none had restarted": [
+        "Programs: starts, share of a core, and use by quarters of the longest uptime": [
             f"{name:24}{_use(samples)}" for name, samples in sorted(record.samples.items())
         ],
         "Failed requests": [f"{n:5} {what}" for what, n in record.refusals.most_common()],

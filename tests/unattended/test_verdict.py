@@ -34,7 +34,7 @@ def record() -> Record:
     return Record(60, 3_660, [Event("reboot-all", 100, 130)], payments=payments, fills=[150])
 
 
-@pytest.mark.parametrize("life", [600, 1_800, 3_600])
+@pytest.mark.parametrize("life", [1_500, 1_800, 3_600])
 def test_reboots_hide_no_leak(record: Record, life: int) -> None:
     leak = samples(lambda age: 80 + age / 100, life)
     files = [one._replace(megabytes=80, files=int(one.megabytes)) for one in leak]
@@ -45,14 +45,27 @@ def test_reboots_hide_no_leak(record: Record, life: int) -> None:
     ]
 
 
+def test_program_that_restarts_too_often_to_be_judged_fails_an_hour(record: Record) -> None:
+    record.samples = {"web": samples(lambda age: 80 + age / 100, 600)}
+    assert list(record.failures()) == [
+        "web never ran long enough without a restart to judge its growth"
+    ]
+
+
+def test_node_that_becomes_the_leader_after_each_restart_does_not_grow() -> None:
+    nodes = [one._replace(files=42 if one.at % 1_300 < 900 else 61) for one in samples(bool, 1_300)]
+    assert not growing(nodes)
+
+
 def test_warming_up_peaks_and_a_full_cache_are_no_growth() -> None:
-    assert not growing(samples(lambda age: min(age, 100), 600))
+    assert not growing(samples(lambda age: min(age, 600), 1_300))
     assert not growing(samples(lambda age: 80 + age * (age % 60 == 0)))
     assert not growing(samples(lambda age: min(age, 1_500)))
 
 
 def test_short_run_says_that_it_has_not_judged_growth(record: Record) -> None:
-    record.samples["web"] = samples(float)[:60]
+    record.samples["web"], record.ended = samples(float)[:60], 360
+    assert not list(record.failures())
     assert "too short to judge growth" in report(record)
 
 

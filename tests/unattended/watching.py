@@ -28,6 +28,8 @@ BUFFERED_BYTES: Final = (
 Nodes under a steady load took 186 and 173 bytes for these objects. With signed commands, a node
 also keeps the last points of its history, each a tuple of 64 bytes and an integer of 32.
 """
+_TIMED_UNITS: Final = ("-sync", "-dump", "-backup-trial")
+"""A timer starts these, and they end when their job is done."""
 
 
 def _ask(path: str) -> Any:
@@ -76,7 +78,7 @@ def samples_of(cgroup: Path) -> Iterator[tuple[str, Sample]]:
     """Yield what each of the exchange's units on a machine uses."""
     for folder, _, _ in os.walk(cgroup):
         unit = Path(folder)
-        if unit.match("quorumbook-*.service") and not unit.stem.endswith(("-sync", "-dump")):
+        if unit.match("quorumbook-*.service") and not unit.stem.endswith(_TIMED_UNITS):
             with suppress(OSError, IndexError):  # It has just ended.
                 pids = map(int, (unit / "cgroup.procs").read_text().split())
                 name, sample = unit.stem.removeprefix("quorumbook-"), sample_of(list(pids))
