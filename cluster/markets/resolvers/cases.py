@@ -84,6 +84,8 @@ class Case:
     """The rule with the source that was read last: the first or the second."""
     is_doubted: bool = False
     """Whether the source's last answer, unlike an outage, has failed to confirm `finding`."""
+    is_proposed_winner: bool = False
+    """Whether an undisputed proposal says that it pays 1."""
 
     @property
     def is_loser(self) -> bool:

@@ -15,16 +15,15 @@ PREFIX: Final = "quorumbook_resolver"
 
 
 def _waiting(cases: list[Case]) -> Iterator[Case]:
-    """Yield the markets that still need a proposal. The losing outcomes of a match never get one.
+    """Yield the markets that still need a proposal.
 
-    After a restart, the resolver knows the losers only when the provider has answered. Until then,
-    a proposal for one outcome counts for the whole match.
+    The winner's payout settles the other outcomes of an exclusive event, so they need none. Its
+    proposal shows that even before the source has answered, as after a restart.
     """
-    proposed = {one.listed.event_number for one in cases if one.is_proposed}
+    won = {one.listed.event_number for one in cases if one.is_proposed_winner}
     for one in cases:
-        is_unread_match = one.listed.plan.match is not None and one.finding is None
-        may_be_loser = is_unread_match and one.listed.event_number in proposed
-        if not (one.is_proposed or one.is_loser or may_be_loser):
+        has_lost = one.listed.event.exclusive and one.listed.event_number in won
+        if not (one.is_proposed or one.is_loser or has_lost):
             yield one
 
 

@@ -50,7 +50,7 @@ from quorumbook.cluster.markets.source import (
 from quorumbook.cluster.markets.texts import CatalogueAccess
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 LOOK_SECONDS: Final = 1.0
 _PAUSE_MIN_SECONDS: Final = 0.25
@@ -340,6 +340,8 @@ class Resolver:
         if found is not None:
             case.forget_dropped(found, self._client.session.key_number)
         case.is_proposed = found is not None and found.stage != ResolutionStage.ATTESTING
+        is_undisputed = found is not None and found.stage == ResolutionStage.PROPOSED
+        case.is_proposed_winner = found is not None and is_undisputed and found.price == PRICE_SCALE
         if found is not None and case.is_proposed:
             due_ns, last_ns = case.next_reading_ns(found), found.final_at_ns - case.margin_ns
             case.wake_ns = due_ns if due_ns > self._clock() else last_ns

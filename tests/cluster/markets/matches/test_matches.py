@@ -203,6 +203,23 @@ async def test_losing_outcomes_are_not_late_for_a_resolver_that_has_just_started
 
 
 @with_world
+async def test_proposal_that_names_no_winner_leaves_the_other_outcomes_waiting(
+    world: World,
+) -> None:
+    season = await Season(world, FOOTBALL.then(30, status="playing")).start()
+    await world.until(40)
+    admin, markets = world.exchange.operator.admin, await season.markets(1)
+    for market in markets:
+        await admin.close_market(market.number)
+    await world.until(45)
+    await admin.propose_resolution(markets[0].number, THIRDS[0], bytes(32))
+    await world.until(70)
+    first = season.resolvers[0]
+    assert first.status.cases[markets[0].number].is_proposed
+    assert figure(first, "waiting_seconds") > 0
+
+
+@with_world
 async def test_provider_that_is_down_or_forgets_a_result_pays_nobody(world: World) -> None:
     won = FOOTBALL.played(30, 40, (1, 0))
     season = await Season(
