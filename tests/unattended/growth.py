@@ -1,16 +1,16 @@
 """Decides whether a program's memory or open files keep growing."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
 from typing import Final, Literal, NamedTuple
 
 Resource = Literal["megabytes", "files"]
 _WARM_UP_SECONDS: Final = 600
-"""Under this load, caches of fixed size and the allocator's pools take ten minutes to fill."""
+"""With the run's traders, caches of fixed size and the allocator's pools fill in ten minutes."""
 _LEAST_SECONDS: Final = 600
 _PARTS: Final = 4
 _STEPS: Final[dict[Resource, float]] = {"megabytes": 0.6, "files": 1}
-"""The least rise from each quarter to the next that counts. In the default run, 4 MB an hour."""
+"""The least rise from each quarter to the next that counts."""
 _BUFFER_FACTOR: Final = 1.3
 """Buffers take more memory than their contents, because the allocator leaves gaps between entries.
 
@@ -41,25 +41,27 @@ def lives(samples: Sequence[Sample]) -> list[list[Sample]]:
     return [list(life) for _, life in groupby(samples, lambda one: one.pid)]
 
 
-def levels(samples: Sequence[Sample], resource: Resource) -> list[float]:
-    """Return the least use in each quarter of the longest time without a restart, after warm-up.
+def levels(samples: Sequence[Sample], resource: Resource) -> Iterator[list[float]]:
+    """Yield the least use in each quarter of every uptime that is long enough, after its warm-up.
 
-    Return nothing if that time was too short. Growth is not added up across restarts, because that
-    would count the same warm-up, or the connections that a node gains as leader, several times.
+    Growth is not added up across restarts, because that would count the same warm-up, or the
+    connections that a node gains as the leader, several times.
     """
-    life = max(lives(samples), key=lambda one: one[-1].at - one[0].at, default=[])
-    warm = [one for one in life if one.at >= life[0].at + _WARM_UP_SECONDS]
-    if len(warm) < _PARTS or warm[-1].at - warm[0].at < _LEAST_SECONDS:
-        return []
-    ends = [len(warm) * part // _PARTS for part in range(_PARTS + 1)]
-    return [min(one.judged(resource) for one in warm[start:end]) for start, end in pairwise(ends)]
+    for life in lives(samples):
+        warm = [one for one in life if one.at >= life[0].at + _WARM_UP_SECONDS]
+        if len(warm) >= _PARTS and warm[-1].at - warm[0].at >= _LEAST_SECONDS:
+            values = [one.judged(resource) for one in warm]
+            ends = [len(values) * part // _PARTS for part in range(_PARTS + 1)]
+            yield [min(values[start:end]) for start, end in pairwise(ends)]
 
 
 def growing(samples: Sequence[Sample]) -> list[Resource]:
-    """Return what has risen in every quarter. A peak or a cache that fills is no growth."""
+    """Return what has risen in every quarter of an uptime. A peak or a full cache is no growth."""
     return [
         resource
         for resource, step in _STEPS.items()
-        if (found := levels(samples, resource))
-        and all(later - earlier >= step for earlier, later in pairwise(found))
+        if any(
+            all(later - earlier >= step for earlier, later in pairwise(quarters))
+            for quarters in levels(samples, resource)
+        )
     ]

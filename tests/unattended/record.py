@@ -25,8 +25,6 @@ _ALARMS: Final = ("settlement_alarm_raised", "two nodes contradict", "false_owne
 """Logged errors on which the manual tells somebody to act."""
 _NOTICE_SECONDS: Final = 60
 """Enough time for a trader to get a fill, or for a program to start and log a warning."""
-_HOUR_SECONDS: Final = 3_600
-"""A run of this length must judge every program's growth, so that restarts cannot hide a leak."""
 _LINE: Final = re.compile(r"(?:\S+ \S+ UTC quorumbook-(\S+)\.service\S+ )?(\{.*)")
 
 
@@ -113,6 +111,8 @@ class Record:
     warned_at: dict[str, list[float]] = field(default_factory=dict)
     other_asks: list[str] = field(default_factory=list)
     other_failures: list[str] = field(default_factory=list)
+    must_judge_growth: bool = False
+    """Whether the run fails if a program never stays up long enough to show a leak."""
 
     def note_alerts(self, firing: Collection[Alert], now: float) -> list[Firing]:
         """Take the alerts that fire now, and return those that began or cleared."""
@@ -204,5 +204,5 @@ class Record:
                 yield f"{one.kind} {one.name} has paid {one.paid} USDC instead of {one.due}"
         for program, samples in self.samples.items():
             yield from (f"the {what} of {program} keep growing" for what in growing(samples))
-            if self.ended - self.began >= _HOUR_SECONDS and not levels(samples, "megabytes"):
+            if self.must_judge_growth and not any(levels(samples, "megabytes")):
                 yield f"{program} never ran long enough without a restart to judge its growth"

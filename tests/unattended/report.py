@@ -20,7 +20,7 @@ def report(record: Record) -> str:
         "Asks for a person": record.asks(),
         f"Payments, from {len(record.fills)} filled orders": list(_payments(record)),
         "Alerts": list(_alerts(record)),
-        "Programs: starts, share of a core, and use by quarters of the longest uptime": [
+        "Programs: starts, share of a core, and use by quarters of each long uptime": [
             f"{name:24}{_use(samples)}" for name, samples in sorted(record.samples.items())
         ],
         "Failed requests": [f"{n:5} {what}" for what, n in record.refusals.most_common()],
@@ -72,8 +72,13 @@ def _use(samples: Sequence[Sample]) -> str:
     each, last = lives(samples), samples[-1]
     busy = sum(life[-1].processor_seconds - life[0].processor_seconds for life in each)
     start = f"{len(each):3}{busy / max(1, last.at - samples[0].at):7.1%}"
-    if not (memory := levels(samples, "megabytes")):
+    uptimes = [
+        f"{''.join(f'{one:7.1f}' for one in memory)} MB {''.join(f'{one:4.0f}' for one in files)}"
+        for memory, files in zip(
+            levels(samples, "megabytes"), levels(samples, "files"), strict=True
+        )
+    ]
+    if not uptimes:
         return f"{start}  {last.megabytes:.0f} MB, {last.files} files; too short to judge growth"
-    files = "".join(f"{one:4.0f}" for one in levels(samples, "files"))
     buffers = f"; also {last.buffered:.1f} MB of log and events" if last.buffered else ""
-    return f"{start} {''.join(f'{one:7.1f}' for one in memory)} MB {files} files{buffers}"
+    return f"{start} {' files;'.join(uptimes)} files{buffers}"

@@ -22,6 +22,7 @@ from tests.unattended.watching import active_alerts, samples_of
 _TRADERS: Final = 4
 _ROUND_SECONDS: Final = 5
 _PROGRESS_SECONDS: Final = 60
+_HOUR_SECONDS: Final = 3_600
 _RETRIED_UNITS: Final = ("quorumbook-sync.service",)
 """A timer starts these again each minute, so their failure counts only at the end of the run."""
 _PAYOUT_SECONDS: Final = 720
@@ -48,7 +49,7 @@ class Run:
 
     def __init__(self, site: Site, plan: Plan, tell: Callable[[str], None]) -> None:
         """Begin the record."""
-        self.record: Final = Record(time.time())
+        self.record: Final = Record(time.time(), must_judge_growth=plan.length >= _HOUR_SECONDS)
         self._site, self._plan, self._tell = site, plan, tell
         self._traders = [
             Trader(site, self.record, number, plan.length) for number in range(_TRADERS)

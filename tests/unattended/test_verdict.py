@@ -8,7 +8,7 @@ from decimal import Decimal
 import pytest
 
 from tests.support.paths import ROOT
-from tests.unattended.growth import Sample, growing
+from tests.unattended.growth import Sample, growing, levels
 from tests.unattended.record import (
     KINDS,
     OF_AN_OUTAGE,
@@ -45,26 +45,35 @@ def test_reboots_hide_no_leak(record: Record, life: int) -> None:
     ]
 
 
+def test_leak_counts_although_a_longer_uptime_has_none() -> None:
+    leaking, idle = samples(lambda age: 80 + age / 100, 1_500)[:300], samples(lambda _: 80)[300:]
+    assert growing([one._replace(pid=7) for one in leaking] + idle) == ["megabytes"]
+
+
 def test_program_that_restarts_too_often_to_be_judged_fails_an_hour(record: Record) -> None:
     record.samples = {"web": samples(lambda age: 80 + age / 100, 600)}
+    record.must_judge_growth = True
     assert list(record.failures()) == [
         "web never ran long enough without a restart to judge its growth"
     ]
 
 
 def test_node_that_becomes_the_leader_after_each_restart_does_not_grow() -> None:
-    nodes = [one._replace(files=42 if one.at % 1_300 < 900 else 61) for one in samples(bool, 1_300)]
-    assert not growing(nodes)
+    node = [
+        Sample(at, at // 1_300, 80, files=42 if at % 1_300 < 900 else 61)
+        for at in range(0, 4 * 1_300, 5)
+    ]
+    assert not growing(node)
 
 
 def test_warming_up_peaks_and_a_full_cache_are_no_growth() -> None:
-    assert not growing(samples(lambda age: min(age, 600), 1_300))
+    assert list(levels(samples(lambda age: min(age, 600)), "megabytes")) == [[600] * 4]
     assert not growing(samples(lambda age: 80 + age * (age % 60 == 0)))
     assert not growing(samples(lambda age: min(age, 1_500)))
 
 
 def test_short_run_says_that_it_has_not_judged_growth(record: Record) -> None:
-    record.samples["web"], record.ended = samples(float)[:60], 360
+    record.samples["web"] = samples(float)[:60]
     assert not list(record.failures())
     assert "too short to judge growth" in report(record)
 
