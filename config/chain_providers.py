@@ -35,7 +35,7 @@ def provider_name(url: str) -> str:
 
 
 def _host(url: str) -> str:
-    """Return the same text for every spelling of a provider's host and port."""
+    """Return a provider's host and port, in lower case, without a final dot or default port."""
     name = provider_name(url).lower().replace(".:", ":")
     return name.removesuffix(":443").removesuffix(":80").removesuffix(".")
 

@@ -19,7 +19,7 @@ class MarketTemplate(NamedTuple):
     market: MarketRecord
     rules: RulesRecord
     limits: TradingLimits | None
-    """None if the client's key may not read them, as with a creator's."""
+    """None if the client's key may not read them, for example a creator's key."""
 
 
 async def market_with_rules(client: Client, market: int) -> tuple[MarketRecord, RulesRecord]:
@@ -46,12 +46,13 @@ async def model_of(client: Client, market: int) -> MarketTemplate:
 
 async def give_rules(client: Client, market: int, model: MarketTemplate) -> None:
     """Give a market the fees, price grid, circuit breaker, delay and trading limits of `model`."""
+    assert model.limits is not None, "the copy would lack the market's trading limits"
     await client.admin.assign_fee_schedule(market, model.rules.schedule)
     await give_grid(client, market, model.market.tick, model.rules)
     await give_guards(client, market, model.rules)
     if delay_ns := await client.queries.taker_delay(model.market.number):
         await client.admin.set_taker_delay(market, delay_ns)
-    if model.limits and any(model.limits):
+    if any(model.limits):
         await client.admin.set_trading_limits(Scope.MARKET, market, model.limits)
 
 
