@@ -83,7 +83,7 @@ def sustained(full: bool) -> dict[str, Any] | None:
 
 
 def real(full: bool) -> dict[str, Any] | None:
-    """Measure a whole exchange of the kind `real`, by turns with one without signatures."""
+    """Measure a whole exchange of the kind `real`, interleaved with one without signatures."""
     del full
     return _program("tests.benchmarks.real")
 
@@ -100,7 +100,7 @@ def etcd(full: bool) -> dict[str, int]:
 
 
 def peer(full: bool) -> dict[str, Any] | None:
-    """Compare with TigerBeetle by turns, where the path of its program is given."""
+    """Compare with TigerBeetle in interleaved runs, where the path of its program is given."""
     del full
     program = os.environ.get("TIGERBEETLE", "")
     if not program:

@@ -1,4 +1,4 @@
-"""`make bench AGAINST=COMMIT`: compares this checkout with another build, by turns.
+"""`make bench AGAINST=COMMIT`: compares this checkout with another build, in interleaved runs.
 
 A machine's speed can vary by a third within an hour. So both builds run at once, and take short
 rounds of the same load in the order A B B A. Each pair of rounds gives one ratio. Two clusters of

@@ -1,4 +1,4 @@
-"""`make bench PART=peer TIGERBEETLE=PATH`: compares Quorumbook with TigerBeetle, by turns.
+"""`make bench PART=peer TIGERBEETLE=PATH`: interleaves runs of Quorumbook and TigerBeetle.
 
 Both run three replicas with default settings, and each has its own load generator. `ROUNDS=4` sets
 the pairs of rounds, and `CHART=file.svg` draws latency against load. The last line is everything as

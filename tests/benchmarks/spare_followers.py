@@ -1,7 +1,7 @@
 """What `spare_delay_ms` of `[timing]` costs between machines, and what it gains on one.
 
 `python -m tests.benchmarks.spare_followers` simulates three machines, so its figures are the same
-everywhere. `... spare_followers here [COMMIT]` runs real clusters by turns: this checkout with the
+everywhere. `... spare_followers here [COMMIT]` alternates real clusters: this checkout with the
 setting, against itself or another build without it.
 """
 

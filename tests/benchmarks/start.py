@@ -1,6 +1,6 @@
 """Processor time of `up --web`: `python -m tests.benchmarks.start [CHECKOUT...]`.
 
-It adds up all processes until the command ends. Other built checkouts are measured by turns.
+It adds up all processes until the command ends. Other built checkouts get interleaved runs.
 """
 
 import argparse

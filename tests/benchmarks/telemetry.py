@@ -1,6 +1,6 @@
 """What metrics, logs and scraping cost: `python -m tests.benchmarks.telemetry [PAIRS]`.
 
-5,000 orders a second trade on a cluster of three on this machine. By turns of three seconds, its
+5,000 orders a second trade on a cluster of three on this machine. Switching every 3 seconds, its
 nodes keep metrics, write their logs and are scraped once, or do none of that. Prints the processor
 time that an order takes on all nodes together, and fails if it is over 3% more with everything on.
 """

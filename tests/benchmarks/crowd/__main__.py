@@ -1,4 +1,4 @@
-"""Measures a whole exchange with a crowd, and one with a tenth of it by turns.
+"""Measures a whole exchange with a crowd, and one with a tenth of it, in interleaved runs.
 
 `python -m tests.benchmarks.crowd [--size 0.01] [--alone] [JOINT ...]`. At size 1, the exchange has
 a million wallets, 20,000 markets and a year of history. It runs with protection, a vault on the

@@ -72,7 +72,7 @@ class Busy:
     cores: float
 
     async def __call__(self, _: Target, seconds: float, /) -> str:
-        """Compute and sleep by turns."""
+        """Alternate between computing and sleeping."""
         until = time.monotonic() + seconds
         while time.monotonic() < until:
             end = time.process_time() + 0.004 * self.cores

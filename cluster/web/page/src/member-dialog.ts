@@ -28,7 +28,7 @@ const ACTIONS: Record<Action, [string, string, string]> = {
   unban: ['Lift the ban', 'The member can bet again, and the name returns.', 'may bet again'],
   forget: [
     'Forget',
-    'This deletes the name and ends all logins, for good. The exchange’s log keeps the address and the trades.',
+    'This permanently deletes the name and ends all logins. The exchange’s log keeps the address and the trades.',
     'is forgotten',
   ],
 };
