@@ -441,6 +441,8 @@ groups:
 
       - alert: QuorumbookResultLate
         expr: max by (job) (quorumbook_resolver_waiting_seconds) > 1800
+        # A resolver that has just started counts every closed market until it has queried it.
+        for: 2m
         labels: { severity: warning }
         annotations:
           summary: "A market has had no proposal for {{ $value | humanizeDuration }} since its end"

@@ -214,7 +214,11 @@ CASES: Final[dict[str, Case]] = {
     "QuorumbookResolverDown": {f"quorumbook_resolver_ready{{{_RESOLVER}}}": gauge(1, 0)},
     "QuorumbookSourceFails": {f"quorumbook_resolver_failing_markets{{{_RESOLVER}}}": gauge(0, 2)},
     "QuorumbookResultLate": {
-        f"quorumbook_resolver_waiting_seconds{{{_RESOLVER}}}": gauge(1_200, 2_000)
+        f"quorumbook_resolver_waiting_seconds{{{_RESOLVER}}}": gauge(1_200, 2_000),
+        # This resolver restarts shortly before HEALTHY_AT, and needs 90 seconds for its markets.
+        'quorumbook_resolver_waiting_seconds{instance="restarts",job="quorumbook-resolver"}': (
+            "0x31 3000x5 0x321"
+        ),
     },
     "QuorumbookResultContested": {
         f"quorumbook_resolver_contested_markets{{{_RESOLVER}}}": gauge(0, 1)
