@@ -45,8 +45,12 @@ class NoAgreementError(NodeError):
     """No two providers give the same answer."""
 
 
-class LaggingError(NoAgreementError):
-    """Only one provider has the newest block so far."""
+class DifferenceError(NoAgreementError):
+    """Several providers answer, each differently."""
+
+
+class LaggingError(DifferenceError):
+    """The providers may agree once a lagging one has the block."""
 
 
 @dataclass
@@ -76,17 +80,28 @@ class Comparison:
     """One attempt to answer some calls."""
 
     def __init__(
-        self, members: Sequence[Member], ask: Ask, heads: Heads, *, needs_two: bool
+        self,
+        members: Sequence[Member],
+        ask: Ask,
+        heads: Heads,
+        *,
+        needs_two: bool,
+        first_blocks: dict[str, int],
     ) -> None:
         """Ask `members` in their order.
 
         Without `needs_two`, one provider is believed if no other answers.
+
+        All attempts of one request share `first_blocks`: by depth, the lowest block that the first
+        attempt could take as the newest. Later attempts fall back to it, because a lagging provider
+        has that block after a pause, while it may never have the very newest.
         """
         self._members = list(members)
         self._ask: Final = ask
         self._known: Final = heads
         self._takes_lowest: Final = time.monotonic() < heads.lowest_until
         self._needs_two: Final = needs_two
+        self._first_blocks: Final = first_blocks
         self._heads: Final[dict[str, Answer]] = {}
 
     def answers(self, calls: Sequence[Call]) -> Asking[list[Answer]]:
@@ -137,7 +152,9 @@ class Comparison:
     def _blame(self, tallies: Sequence[Tally]) -> Asking[None]:
         fixed = [one for one in tallies if not is_estimate(one.call) and not depth_of(one.call)]
         if retracted := (yield from report_differences(fixed, self._ask)):
-            raise _no_agreement(retracted[0])
+            # Lag can look like this: a slower server behind the same URL answers the repeated call
+            # with null or an older state. After a pause, it has the block too.
+            raise LaggingError(str(_no_agreement(retracted[0])))
         for tally in tallies:
             for member, answer in tally.errors.items() if tally.agreed() else ():
                 if lacks_block(answer) or self._known.is_new(block_of(tally.call)):
@@ -162,12 +179,21 @@ class Comparison:
             self._known.lowest_until = time.monotonic() + _LOWEST_SECONDS
         if len(answers) == 1 and len(tally.errors) <= 1 and not self._needs_two:
             return answers[0]
-        if tally.errors and not tally.contradicted():  # The caller may ask for fewer blocks.
-            return next(iter(tally.errors.values()))
+        if tally.errors and not tally.contradicted():
+            return self._error_for_caller(tally)
         for answer in answers if len(answers) > 1 else ():
             if answer.get("result", "") is None:
                 return answer  # Not yet known to both.
         raise _no_agreement(tally)
+
+    def _error_for_caller(self, tally: Tally) -> Answer:
+        """Prefer the error of a provider that lacks a new block, so that the call is repeated.
+
+        A search for events is the exception: its caller must learn when to ask for fewer blocks.
+        """
+        errors, call = list(tally.errors.values()), tally.call
+        may_wait = tally.answers and call[0] != "eth_getLogs" and self._known.is_new(block_of(call))
+        return next((one for one in errors if may_wait and lacks_block(one)), errors[0])
 
     def _head(self, depth: str) -> Asking[Answer]:
         """Return the newest block of a depth that two providers have."""
@@ -179,7 +205,7 @@ class Comparison:
             if tally.errors and not tally.answers:
                 return next(iter(tally.errors.values()))
             self._drop_stale(tally, depth)
-            self._heads[depth] = head = yield from self._common_block(tally)
+            self._heads[depth] = head = yield from self._common_block(tally, depth)
             self._known.newest[depth] = _number(head)
             if depth == "latest":
                 self._known.hashes.append(head["result"]["hash"])
@@ -202,33 +228,40 @@ class Comparison:
             if answer not in blocks:
                 del tally.answers[member]
                 continue
-            # Of three, the highest may be a lie.
-            behind = _number(blocks[1 if blocks[2:] else 0]) - _number(answer)
-            is_old = _is_old(answer, depth)
+            behind, is_old = _behind(answer, blocks), _is_old(answer, depth)
             # On a chain with slow blocks, a stopped one would hold the other back for long.
             is_other_enough = not blocks[2:] and not self._needs_two
             has_stopped = (
                 is_old and is_other_enough and behind > 1 and not _is_old(blocks[0], depth)
             )
-            if has_stopped or (behind > BEHIND_MAX[depth] and (is_old or blocks[2:])):
+            if has_stopped or _is_stale(answer, blocks, depth):
                 member.rest(f"is {behind} blocks behind")
                 self._members.remove(member)
                 del tally.answers[member]
 
-    def _common_block(self, heads: Tally) -> Asking[Answer]:
+    def _common_block(self, heads: Tally, depth: str) -> Asking[Answer]:
         blocks, tally = _blocks(heads), heads
         if len(blocks) == 1 and not self._needs_two:
             return blocks[0]
-        for number in sorted(set(map(_number, blocks[1:])), reverse=not self._takes_lowest):
+        numbers, retraction = set(map(_number, blocks[1:])), None
+        if numbers:
+            numbers.add(min(self._first_blocks.setdefault(depth, min(numbers)), *numbers))
+        for number in sorted(numbers, reverse=not self._takes_lowest):
             tally = Tally((BLOCK, [hex(number), False]))
             for member, answer in heads.answers.items():
                 if _number(answer) == number:
                     tally.add(member, answer)
             yield from self._collect([tally])
             agreed = tally.agreed()
-            if agreed and agreed.get("result"):
-                yield from self._blame([tally])
-                return agreed
+            if agreed and agreed.get("result") and _may_be_newest(agreed, blocks, depth):
+                try:
+                    yield from self._blame([tally])
+                except LaggingError as error:
+                    retraction = error
+                else:
+                    return agreed
+        if retraction:
+            raise retraction
         yield from report_differences([tally], self._ask)
         raise _no_agreement(tally)
 
@@ -259,11 +292,36 @@ def _is_old(block: Answer, depth: str) -> bool:
     return time.time() - _seconds(block) > OLD_SECONDS[depth]
 
 
+def _behind(block: Answer, heads: Sequence[Answer]) -> int:
+    # Of three, the highest may be a lie.
+    return _number(heads[1 if heads[2:] else 0]) - _number(block)
+
+
+def _is_stale(block: Answer, heads: Sequence[Answer], depth: str) -> bool:
+    """Return whether a block is too far behind the providers' newest ones to count as new."""
+    is_far = _behind(block, heads) > BEHIND_MAX[depth]
+    return is_far and (_is_old(block, depth) or bool(heads[2:]))
+
+
+def _may_be_newest(block: Answer, heads: Sequence[Answer], depth: str) -> bool:
+    """Refuse an old block that a liar has named as its newest, and honest providers confirm."""
+    is_a_head = any(one["result"] == block["result"] for one in heads)
+    return is_a_head or not _is_stale(block, heads, depth)
+
+
+def _is_lag(tally: Tally) -> bool:
+    """Return whether the providers may agree once all of them have the block."""
+    if any(map(lacks_block, tally.errors.values())):
+        return True
+    return tally.call[0] == BLOCK and (
+        len(_blocks(tally)) < len(tally.answers) or not tally.contradicted()
+    )
+
+
 def _no_agreement(tally: Tally) -> NoAgreementError:
     names = " and ".join(member.health.name for member in tally.answers)
     if len(tally.answers) > 1:
-        is_lag = tally.call[0] == BLOCK and not tally.contradicted()
-        return (LaggingError if is_lag else NoAgreementError)(
+        return (LaggingError if _is_lag(tally) else DifferenceError)(
             f"{names} differ about {tally.call[0]}"
         )
     return NoAgreementError(names and f"two providers must agree, and only {names} answers")

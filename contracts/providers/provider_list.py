@@ -28,6 +28,7 @@ from quorumbook.contracts.providers.answers import (
 from quorumbook.contracts.providers.comparison import (
     OLD_SECONDS,
     Comparison,
+    DifferenceError,
     Heads,
     LaggingError,
     is_head,
@@ -73,15 +74,20 @@ class ProviderList:
         With `needs_two`, a list that compares never believes one provider, also if all others fail.
         """
         end, tried = time.monotonic() + _RETRY_SECONDS, 0
+        first_blocks: dict[str, int] = {}
         while True:
             attempt = _Attempt(self._chain_id, tried, is_single=self._is_single)
             tried += 1
             try:
-                answers = yield from self._answers(attempt, calls, needs_two=needs_two)
+                answers = yield from self._answers(
+                    attempt, calls, first_blocks, needs_two=needs_two
+                )
             except NodeError as error:
                 if all(one.is_resting for one in self._members):
                     for one in self._members:  # The first to return must not be believed alone.
                         one.is_slow_to_fail = False
+                # A contradicted provider must not win because the other fails in the next attempt.
+                needs_two = needs_two or isinstance(error, DifferenceError)
                 failure = attempt.failure(error)
                 is_lasting = isinstance(failure, BusyError | DeniedError)
                 tries = _LAG_TRIES if isinstance(error, LaggingError) else self._tries
@@ -101,7 +107,12 @@ class ProviderList:
         return self._tries if any(map(is_passing, answers)) else 1
 
     def _answers(
-        self, attempt: "_Attempt", calls: Sequence[Call], *, needs_two: bool
+        self,
+        attempt: "_Attempt",
+        calls: Sequence[Call],
+        first_blocks: dict[str, int],
+        *,
+        needs_two: bool,
     ) -> Asking[list[Answer]]:
         methods = [method for method, _ in calls]
         # Traces are checked by their callers, and few providers have them.
@@ -113,7 +124,13 @@ class ProviderList:
             return [no_tip() if methods[at] == TIP else one for at, one in enumerate(answers)]
         if self._heads.newest and any(is_head(one) and depth_of(one) == "latest" for one in calls):
             self._turn += 1  # This spreads the calls, and shows a failed provider early.
-        comparison = Comparison(self._in_order(), attempt.ask, self._heads, needs_two=needs_two)
+        comparison = Comparison(
+            self._in_order(),
+            attempt.ask,
+            self._heads,
+            needs_two=needs_two,
+            first_blocks=first_blocks,
+        )
         return (yield from comparison.answers(calls))
 
     def _in_order(self) -> list[Member]:
