@@ -40,6 +40,7 @@ class Ways:
             for market in (self.market, self.closed):
                 operator.admin.open_market(market)
             operator.admin.close_market(self.closed)
+        venue.await_open(self.market)
         path = f"/v1/markets/{self.closed}"
         settle(lambda: self.stranger("GET", path).json.get("state") == "closed")
 
