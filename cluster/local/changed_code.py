@@ -1,5 +1,7 @@
 """Notices that this installation has changed in place, as after `git pull`."""
 
+import os
+from collections.abc import Iterator
 from importlib.machinery import EXTENSION_SUFFIXES
 from pathlib import Path
 from typing import Final
@@ -8,15 +10,27 @@ from quorumbook.cluster.local.process_table import lock_owner, start_time
 from quorumbook.cluster.output.failure import DeploymentError
 
 _ROOT: Final = Path(__file__).resolve().parents[2]
-_FILES: Final = (
-    *(f"{one}/**/*.py" for one in ("node", "client", "cluster", "config")),
-    *("node/**/*.so", "contracts/*.py", "config/requirements/*", "cluster/web/page/dist/*"),
+_PACKAGES: Final = ("node", "client", "cluster", "config")
+_OTHER_FILES: Final = (
+    "node/**/*.so",
+    "contracts/*.py",
+    "config/requirements/*",
+    "cluster/web/page/dist/*",
 )
 
 
 def code_changed_at(root: Path = _ROOT) -> float:
     """Return when the code or the page last changed, in Unix seconds."""
-    return max(file.stat().st_mtime for pattern in _FILES for file in root.glob(pattern))
+    others = (file for pattern in _OTHER_FILES for file in root.glob(pattern))
+    return max(file.stat().st_mtime for file in (*_python_sources(root), *others))
+
+
+def _python_sources(root: Path) -> Iterator[Path]:
+    for package in _PACKAGES:
+        for place, folders, names in os.walk(root / package):
+            # No program runs what npm has installed, and npm may be replacing it right now.
+            folders[:] = [one for one in folders if one != "node_modules"]
+            yield from (Path(place, name) for name in names if name.endswith(".py"))
 
 
 def started_before(lock_file: Path, moment: float) -> bool:

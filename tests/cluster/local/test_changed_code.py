@@ -28,6 +28,12 @@ def test_code_and_page_count_as_changes_but_not_bytecode_or_data(tmp_path: Path)
         assert code_changed_at(tmp_path) == moment
 
 
+def test_packages_of_npm_do_not_count_as_changes(tmp_path: Path) -> None:
+    write(tmp_path / "cluster/web/app.py", 1)
+    write(tmp_path / "cluster/web/page/node_modules/flatted/python/flatted.py", 9)
+    assert code_changed_at(tmp_path) == 1
+
+
 def test_pulled_engine_must_be_compiled_first(tmp_path: Path) -> None:
     for name in ("Makefile", "node/engine/book.py", f"node/engine/book{EXTENSION_SUFFIXES[0]}"):
         write(tmp_path / name, 1)
