@@ -86,7 +86,7 @@ class Comparison:
         heads: Heads,
         *,
         needs_two: bool,
-        first_blocks: dict[str, int],
+        first_blocks: dict[str, int] | None = None,
     ) -> None:
         """Ask `members` in their order.
 
@@ -101,7 +101,7 @@ class Comparison:
         self._known: Final = heads
         self._takes_lowest: Final = time.monotonic() < heads.lowest_until
         self._needs_two: Final = needs_two
-        self._first_blocks: Final = first_blocks
+        self._first_blocks: Final = {} if first_blocks is None else first_blocks
         self._heads: Final[dict[str, Answer]] = {}
 
     def answers(self, calls: Sequence[Call]) -> Asking[list[Answer]]:
