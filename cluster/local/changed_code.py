@@ -10,13 +10,8 @@ from quorumbook.cluster.local.process_table import lock_owner, start_time
 from quorumbook.cluster.output.failure import DeploymentError
 
 _ROOT: Final = Path(__file__).resolve().parents[2]
-_PACKAGES: Final = ("node", "client", "cluster", "config")
-_OTHER_FILES: Final = (
-    "node/**/*.so",
-    "contracts/*.py",
-    "config/requirements/*",
-    "cluster/web/page/dist/*",
-)
+_PACKAGES: Final = ("node", "client", "cluster", "config", "contracts")
+_OTHER_FILES: Final = ("node/**/*.so", "config/requirements/*", "cluster/web/page/dist/*")
 
 
 def code_changed_at(root: Path = _ROOT) -> float:

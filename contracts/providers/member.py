@@ -17,10 +17,10 @@ Asking = Generator[tuple[str, Post], Reply, _Result]
 
 REST_SECONDS: Final = 60.0
 """For so long after a failure, other providers are asked first."""
+RETRY_SECONDS: Final = 8.0
+"""A request that has taken so long is not repeated."""
 _QUICK_SECONDS: Final = 0.4
 _SLOW_SECONDS: Final = 2.0
-_ONE_CORRECTION_SECONDS: Final = 8.0
-"""Corrections within this time count as one, because one request may be attempted several times."""
 _PASSING: Final = re.compile(
     r"header not found|internal (server )?error|try again|temporar|unavailable|bad gateway",
     re.IGNORECASE,
@@ -56,9 +56,8 @@ class Member:
     def note_difference(self, method: str, *, is_corrected: bool = False) -> None:
         """Raise the alarm for a contradicted answer, unless it is one of a few corrected ones."""
         health, now = self.health, time.monotonic()
-        if is_corrected and all(
-            now >= one + _ONE_CORRECTION_SECONDS for one in health.corrected_at
-        ):
+        # The attempts of one request count as one correction.
+        if is_corrected and all(now >= one + RETRY_SECONDS for one in health.corrected_at):
             recent = (one for one in health.corrected_at if now < one + ALARM_SECONDS)
             health.corrected_at = (*recent, now)
         if not is_corrected or len(health.corrected_at) > CORRECTIONS_MAX:

@@ -34,11 +34,9 @@ from quorumbook.contracts.providers.comparison import (
     is_head,
 )
 from quorumbook.contracts.providers.health import Health
-from quorumbook.contracts.providers.member import Asking, Member, is_passing
+from quorumbook.contracts.providers.member import RETRY_SECONDS, Asking, Member, is_passing
 
 _PAUSE_SECONDS: Final = 0.25
-_RETRY_SECONDS: Final = 8.0
-"""A request that has taken so long is not repeated."""
 _LAG_TRIES: Final = 5
 """For a block that the answering nodes lack. The pauses in between add up to 2.5 seconds."""
 _SENT_BEFORE: Final = ("already", "nonce too low", "nonce is too low", "oldnonce")
@@ -73,7 +71,7 @@ class ProviderList:
 
         With `needs_two`, a list that compares never believes one provider, also if all others fail.
         """
-        end, tried = time.monotonic() + _RETRY_SECONDS, 0
+        end, tried = time.monotonic() + RETRY_SECONDS, 0
         first_blocks: dict[str, int] = {}
         while True:
             attempt = _Attempt(self._chain_id, tried, is_single=self._is_single)

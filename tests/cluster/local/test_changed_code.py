@@ -23,7 +23,8 @@ def write(file: Path, moment: int) -> None:
 def test_code_and_page_count_as_changes_but_not_bytecode_or_data(tmp_path: Path) -> None:
     for name in ("cluster/__pycache__/app.pyc", ".quorumbook/programs.json", "markets.csv"):
         write(tmp_path / name, 9)
-    for moment, name in enumerate(("cluster/web/app.py", "cluster/web/page/dist/index.html")):
+    names = ("cluster/web/app.py", "cluster/web/page/dist/index.html", "contracts/providers/lag.py")
+    for moment, name in enumerate(names):
         write(tmp_path / name, moment)
         assert code_changed_at(tmp_path) == moment
 
