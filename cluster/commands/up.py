@@ -31,6 +31,7 @@ from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
     Deployment,
     Plan,
+    genesis_limits,
     holds_cluster,
     open_deployment,
 )
@@ -77,6 +78,12 @@ _LOOK_EVERY_SECONDS = 0.25
     default=NEWEST_RULES,
     show_default=True,
     help="Trading rules of a new cluster. `quorumbook config rules` switches later.",
+)
+@click.option(
+    "--launch-limits",
+    is_flag=True,
+    help="For a new cluster: use the limits of the launch guide's exchange, such as 100 orders a "
+    "second for each owner, and an hour to dispute a result.",
 )
 @click.option("--client-tls", is_flag=True, help="For a new cluster: require TLS from clients.")
 @click.option(
@@ -193,6 +200,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     vault_version: int | None,
     withdrawal_delay: int | None,
     deposits: str | None = None,
+    launch_limits: bool = False,
     detach: bool,
     data: Path,
     as_json: bool,
@@ -208,7 +216,8 @@ def command(  # noqa: PLR0913 - each option is an argument
 
     Example: quorumbook up --nodes 3 --data /tmp/book --detach
     """
-    plan = Plan(int(nodes), base_port, profile, client_tls=client_tls, rules=rules)
+    limits = _limits_of_a_launch() if launch_limits else ()
+    plan = Plan(int(nodes), base_port, profile, client_tls=client_tls, rules=rules, limits=limits)
     chain = chain if _is_given("chain") else ""
     settlement = SettlementOptions(
         chain, vault, signers, vault_version or 0, withdrawal_delay, deposits or ""
@@ -236,6 +245,12 @@ def command(  # noqa: PLR0913 - each option is an argument
         raise click.ClickException(failure if detach else failures)
 
 
+def _limits_of_a_launch() -> tuple[int, ...]:
+    from quorumbook.cluster.public_file.exchange_file import LAUNCH_LIMITS
+
+    return genesis_limits("production", LAUNCH_LIMITS)
+
+
 def _is_given(option: str) -> bool:
     """Return whether the user set an option, even to its default value."""
     source = click.get_current_context().get_parameter_source(option)
@@ -247,7 +262,7 @@ def _say_ignored(deployment: Deployment) -> None:
     context = click.get_current_context()
     given = [
         f"--{name.replace('_', '-')}"
-        for name in ("nodes", "base_port", "profile", "client_tls", "rules")
+        for name in ("nodes", "base_port", "profile", "client_tls", "rules", "launch_limits")
         if context.get_parameter_source(name) is ParameterSource.COMMANDLINE
     ]
     if given:

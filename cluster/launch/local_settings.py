@@ -18,7 +18,7 @@ from quorumbook.cluster.launch.settings import Local, scratch_in, write_folders
 from quorumbook.cluster.launch.upkeep.configuring import (
     ALERTMANAGER_FILE,
     REPORTER_FILE,
-    web_tables_of,
+    web_settings_of,
 )
 from quorumbook.cluster.launch.upkeep.isolation import DROP_IN
 from quorumbook.cluster.public_file.exchange_file import read_exchange
@@ -67,7 +67,7 @@ def _is_expected(name: str, machine: Machine) -> bool:
 
 
 def _in_programs(machine: Machine, usual: Path) -> _Found:
-    web = dotted(web_tables_of(machine, read_exchange(machine.settings / PUBLIC_FILE)))
+    web = dotted(web_settings_of(machine, read_exchange(machine.settings / PUBLIC_FILE)))
     for written in sorted(usual.glob("data/*/*.toml")):
         file = machine.data / written.relative_to(usual / "data")
         wanted = dotted(tomllib.loads(written.read_text())) | (web if file.stem == "web" else {})

@@ -70,10 +70,7 @@ def genesis_of(file: ExchangeFile, cluster_id: bytes, first_operator: str) -> Ge
 
 def limits_of(file: ExchangeFile) -> tuple[int, ...]:
     """Return all limits of a new exchange."""
-    limits = list(genesis_limits(file.profile))
-    for name, value in file.limits.items():
-        limits[Limit[name.upper()]] = value
-    return tuple(limits)
+    return genesis_limits(file.profile, file.limits)
 
 
 @contextmanager

@@ -80,6 +80,8 @@ class Plan:
     """Where each node runs; none for this machine."""
     rules: int = NEWEST_RULES
     """The trading rules that it begins with."""
+    limits: tuple[int, ...] = ()
+    """All limits that it begins with; none for those of the profile."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -309,7 +311,7 @@ def create_deployment(root: Path, plan: Plan) -> Deployment:
     folder contains something else or cannot be created, ConfigError for an unknown profile or
     limit.
     """
-    limits = genesis_limits(plan.profile)
+    limits = plan.limits or genesis_limits(plan.profile)
     members = _members(plan)
     try:
         with locked(root):
@@ -391,14 +393,14 @@ def remove_deployment(root: Path) -> None:
             entry.unlink()
 
 
-def genesis_limits(profile: str) -> tuple[int, ...]:
+def genesis_limits(profile: str, chosen: Mapping[str, int] | None = None) -> tuple[int, ...]:
     """Return all limits of a new cluster.
 
-    Each is the default, or the value in the profile's `genesis`. Raises ConfigError for an unknown
-    name.
+    Each is the `chosen` value, or that in the profile's `genesis`, or the default. Raises
+    ConfigError for an unknown name.
     """
     limits = list(default_limits())
-    said: Mapping[str, int] = load_profile(profile).genesis
+    said = {**load_profile(profile).genesis, **(chosen or {})}
     for name, value in said.items():
         try:
             limits[Limit[name.upper()]] = value

@@ -38,6 +38,9 @@ DEVELOPMENT_CHAINS: Final = frozenset({1_337, 31_337})
 _LEAST_DELAY: Final = 600
 _MOST_DELAY: Final = 3 * 86_400
 DEFAULT_LIMITS: Final = {"challenge_seconds": 3_600, "rate_refill": 1_000}
+"""They must never change, or the file of a running exchange would get another meaning."""
+LAUNCH_LIMITS: Final = DEFAULT_LIMITS | {"resume_seconds": 5}
+"""The limits of the launch guide's file."""
 _NAME: Final = re.compile(r"[a-z][a-z0-9-]{0,62}")
 
 
@@ -99,6 +102,8 @@ class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
     """The limit on late fills, in USDC a day."""
     keep_unfilled_orders_days: int = 0
     """After this time, the history deletes an order that ended without a fill. 0 means never."""
+    passkeys: bool = False
+    """Whether the page makes wallets from passkeys."""
     operators: dict[str, str]
     """Public keys by name."""
     hosts: Hosts
@@ -138,6 +143,7 @@ _READERS: Final[Mapping[str, _Readers]] = {
         "profile": fields.choice(profile_names()),
         "late_limit": fields.number(0, 10**6),
         "keep_unfilled_orders_days": fields.number(0, 36_500),
+        "passkeys": fields.flag,
     },
     "alerts": dict.fromkeys(alert_settings.RECEIVERS, alert_settings.receiver),
     "hosts": dict.fromkeys(Hosts.__struct_fields__, fields.optional(fields.host))
@@ -165,7 +171,13 @@ _READERS: Final[Mapping[str, _Readers]] = {
 }
 _SETTINGS_TABLES: Final = ("alerts", *web_tables.READERS)
 _TABLES: Final = ("operators", "hosts", "vault", "limits", *_SETTINGS_TABLES)
-CHANGEABLE: Final = ("late_limit", "keep_unfilled_orders_days", "limits", *_SETTINGS_TABLES)
+CHANGEABLE: Final = (
+    "late_limit",
+    "keep_unfilled_orders_days",
+    "passkeys",
+    "limits",
+    *_SETTINGS_TABLES,
+)
 """All that `apply` can change. Code, keys, members and the vault never belong here."""
 _REQUIRED: Final = {
     "": ("url", "release", "backups"),

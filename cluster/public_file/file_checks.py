@@ -9,7 +9,12 @@ from ipaddress import ip_address
 from typing import Final
 
 from quorumbook.cluster.machines.placement import DATABASE_PORT, PORTS, PROMETHEUS_PORT, is_address
-from quorumbook.cluster.public_file.exchange_file import DEVELOPMENT_CHAINS, ExchangeFile, Mistake
+from quorumbook.cluster.public_file.exchange_file import (
+    DEVELOPMENT_CHAINS,
+    LAUNCH_LIMITS,
+    ExchangeFile,
+    Mistake,
+)
 
 _LEAST_CHALLENGE_SECONDS: Final = 600
 _MOST_USDC: Final = {"least_amount": 1_000, "least_cap": 100_000_000}
@@ -38,6 +43,8 @@ def errors_of(file: ExchangeFile) -> Iterator[Mistake]:
 
 def errors_of_limits(file: ExchangeFile) -> Iterator[Mistake]:
     """Yield the part of those that `apply` could bring in later."""
+    if file.passkeys and not file.hosts.claimer:
+        yield "passkeys", "such wallets have no ETH, so they need `claimer` under [hosts]"
     if file.limits.get("resolver_quorum", 2) < 2:
         yield "limits.resolver_quorum", "one resolver could decide a result alone: write 2 or more"
     is_short = file.limits["challenge_seconds"] < _LEAST_CHALLENGE_SECONDS
@@ -92,6 +99,20 @@ def warnings_of(file: ExchangeFile) -> Iterator[Mistake]:
         )
     if not file.late_limit:
         yield "late_limit", "with 0, withdrawals may wait for administrators after each outage"
+    if "resume_seconds" not in file.limits:
+        reason = (
+            "without it, makers have no time to cancel old prices after an outage. "
+            f"Write {LAUNCH_LIMITS['resume_seconds']}, or 0 to accept that"
+        )
+        yield "limits.resume_seconds", reason
+    if not hosts.claimer:
+        yield "hosts.claimer", "without it, users need ETH to deposit and to get a withdrawal"
+    if file.passkeys:
+        reason = (
+            "whoever can change the page, such as a thief on a web server, can steal all the money "
+            "of these wallets, and they work only at this domain. See docs/exchange/passkeys.md"
+        )
+        yield "passkeys", reason
     if hosts.recorder != hosts.database:
         yield "hosts.recorder", "the database is dumped only if the recorder runs on its machine"
     if header := file.access.get("country_header"):

@@ -60,6 +60,7 @@ def local_file(
         profile=file.profile,
         late_limit=file.late_limit,
         keep_unfilled_orders_days=file.keep_unfilled_orders_days,
+        passkeys=file.passkeys,
         access=file.access,
         site=file.site,
         rates=file.rates,

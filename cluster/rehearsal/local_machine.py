@@ -4,15 +4,16 @@ import json
 import re
 import shutil
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from string import Template
 from typing import Final
 
 from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.machines.units import REPORTER, unit_name, unit_text
+from quorumbook.cluster.machines.units import MARKETS_FOLDER, REPORTER, unit_name, unit_text
 from quorumbook.cluster.rehearsal.processes import QUORUMBOOK, Process
 from quorumbook.cluster.releases.services import program_of
+from quorumbook.config.durable_files import write_whole
 
 _SOCKET: Final = "/run/quorumbook-signer/socket"
 _DATABASE: Final = r"postgresql://[^\s\"]+"
@@ -24,6 +25,9 @@ class LocalMachine(Machine):
     """SQLite stands in for PostgreSQL. There is no proxy and no Prometheus."""
 
     own_settings = ("timing.", "signer", "urls", "prometheus")
+    python = sys.executable
+    """Runs its programs. It may belong to another installation."""
+    slow_elections = True
 
     def __init__(self, root: Path, database: Path, socket: Path) -> None:
         """Take a short path for the signer's socket: it may have only 107 bytes."""
@@ -43,7 +47,7 @@ class LocalMachine(Machine):
         self.settings.mkdir(parents=True, exist_ok=True)
         for file in (folder / "units", *folder.glob("env/*")):
             shutil.copy(file, self.settings)
-        for file in self.data.glob("node-*/node.toml"):
+        for file in self.data.glob("node-*/node.toml") if self.slow_elections else ():
             file.write_text(file.read_text() + _TIMING)
 
     def own(self, path: Path, user: str) -> None:
@@ -58,8 +62,7 @@ class LocalMachine(Machine):
 
     def start(self, units: Sequence[str]) -> None:
         """Start the units' programs."""
-        if not self.processes:
-            self._rewrite_settings()
+        self._rewrite_settings()
         for unit in units:
             kind, number = (REPORTER, 1) if unit == unit_name(REPORTER) else program_of(unit)
             if kind and unit not in self.processes:
@@ -77,16 +80,29 @@ class LocalMachine(Machine):
         while self.processes:
             self.processes.popitem()[1].kill()
 
+    def _local_database(self, address: str) -> str:
+        del address
+        return self._database
+
+    def _urls(self, listen: str) -> list[str]:
+        return [f"http://{listen}"]
+
     def _rewrite_settings(self) -> None:
+        def quoted(found: re.Match[str]) -> str:
+            return json.dumps(self._local_database(found[1]), ensure_ascii=False)
+
+        def urls(found: re.Match[str]) -> str:
+            listen = re.findall(r'(?m)^listen = "(.*)"', found.string)[0]
+            return f"urls = {json.dumps(self._urls(listen))}"
+
         for file in (*self.settings.glob("*.env"), *self.data.glob("history/address")):
-            file.write_text(re.sub(_DATABASE, lambda _: self._database, file.read_text()))
+            _rewrite(file, _DATABASE, lambda found: self._local_database(found[0]))
         for file in self.data.glob("settler-*/settler.toml"):
-            file.write_text(file.read_text().replace(_SOCKET, self._socket))
-        quoted = json.dumps(self._database, ensure_ascii=False)
+            _rewrite(file, _SOCKET, lambda _: self._socket)
         for file in self.data.glob("web-*/web.toml"):
-            text = re.sub(r"(?m)^(urls|prometheus) = .*\n", "", file.read_text())
-            text = re.sub(r'(?m)^listen = "(.*)"', r'\g<0>\nurls = ["http://\1"]', text)
-            file.write_text(re.sub(f'"{_DATABASE}"', lambda _: quoted, text))
+            _rewrite(file, r"(?m)^prometheus = .*\n", lambda _: "")
+            _rewrite(file, r"(?m)^urls = .*", urls)
+            _rewrite(file, f'"({_DATABASE})"', quoted)
 
     def _process(self, unit: str, log: Path) -> Process:
         def values(name: str) -> list[str]:
@@ -99,10 +115,18 @@ class LocalMachine(Machine):
         for name in values("StateDirectory"):
             (self.data.parent / name).mkdir(mode=0o700, exist_ok=True)
         program, *arguments = values("ExecStart")[0].split()
-        words = [sys.executable] if program.endswith("python") else [*QUORUMBOOK]
+        words = [self.python, *(() if program.endswith("python") else QUORUMBOOK[1:])]
+        if self.python != sys.executable:
+            variables["PYTHONPATH"] = ""  # It could lead back to this installation.
         for word in (one for one in arguments if not re.fullmatch(r"\$\w+", one)):
-            whole = Template(word).substitute(variables)
+            whole = Template(word).substitute(variables).replace(MARKETS_FOLDER, str(self.settings))
             words.append(
                 whole.replace("/var/lib/", f"{self.data.parent}/").replace(_SOCKET, self._socket)
             )
         return Process(words, variables, log)
+
+
+def _rewrite(file: Path, pattern: str, replacement: Callable[[re.Match[str]], str]) -> None:
+    before = file.read_text()
+    if (text := re.sub(pattern, replacement, before)) != before:
+        write_whole(file, text.encode())

@@ -44,6 +44,16 @@ class Process:
         self._starts: list[float] = []
         self._child = self._start()
 
+    @property
+    def pid(self) -> int:
+        """The ID of its latest process."""
+        return self._child.pid
+
+    @property
+    def log(self) -> Path:
+        """The file with its output."""
+        return self._log
+
     def _start(self) -> "subprocess.Popen[bytes]":
         self._starts.append(time.monotonic())
         with self._log.open("ab") as log:

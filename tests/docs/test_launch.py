@@ -35,6 +35,7 @@ from tests.support.namespaces.launching import (
 )
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
+_CLAIMER = {"quorumbook-claimer": 1}
 
 
 def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_path: Path) -> None:
@@ -62,7 +63,7 @@ def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_pa
         withdraw(world)
         world.team.type(DATABASE, "systemctl start quorumbook-backup-trial")
         jobs = {**JOBS, "quorumbook": 5, "quorumbook-settler": 5, "quorumbook-backup": 3}
-        await_targets(world.team.machines[DATABASE], jobs | {"quorumbook-machine": 9})
+        await_targets(world.team.machines[DATABASE], jobs | _CLAIMER | {"quorumbook-machine": 9})
 
 
 def test_small_exchange_outlives_its_web_machine_and_its_first_operator(tmp_path: Path) -> None:
@@ -90,5 +91,5 @@ def test_small_exchange_outlives_its_web_machine_and_its_first_operator(tmp_path
         withdraw(world)
         team.type(SERVER, "curl -fsS http://10.0.0.8:7404/readyz; quorumbook machine sync")
         jobs = {**JOBS, "quorumbook-web": 1, "quorumbook-settler": 3, "quorumbook-machine": 4}
-        await_targets(team.machines[SERVER], jobs)
+        await_targets(team.machines[SERVER], jobs | _CLAIMER)
         wait(lambda: heartbeat in world.notices)

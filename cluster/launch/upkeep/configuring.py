@@ -95,6 +95,13 @@ def web_tables_of(machine: Machine, file: ExchangeFile) -> dict[str, dict[str, A
     return tables
 
 
+def web_settings_of(machine: Machine, file: ExchangeFile) -> dict[str, Any]:
+    """Return those tables, and the keys that belong above them."""
+    # A restore may leave the claimer out, and a web process with passkeys would then not start.
+    top = {"passkeys": True} if file.passkeys and file.hosts.claimer else {}
+    return {**top, **web_tables_of(machine, file)}
+
+
 def write_web_settings(
     machine: Machine, file: ExchangeFile, files: Mapping[str, bytes], before: ExchangeFile | None
 ) -> None:
@@ -103,17 +110,18 @@ def write_web_settings(
     for setting, name in names_of_copies(file).items() if numbers else ():
         _make_public_folder(machine.settings / _FILES)
         write_whole(machine.settings / _FILES / name, files[setting], 0o644)
-    old = web_tables_of(machine, before) if before else {}
+    old = web_settings_of(machine, before) if before else {}
     with machine.as_programs_user():
         for number in numbers:
-            _update(machine.data / f"web-{number}/web.toml", old, web_tables_of(machine, file))
+            _update(machine.data / f"web-{number}/web.toml", old, web_settings_of(machine, file))
 
 
-def _update(
-    path: Path, old: Mapping[str, dict[str, Any]], new: Mapping[str, dict[str, Any]]
-) -> None:
-    document = read(path)
+def _update(path: Path, old: Mapping[str, Any], new: Mapping[str, Any]) -> None:
+    document = {name: one for name, one in read(path).items() if name in new or name not in old}
     for name, table in new.items():
+        if not isinstance(table, dict):
+            document[name] = table
+            continue
         if not table and not old.get(name):
             continue
         local = document.get(name, {})

@@ -21,7 +21,7 @@ from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.machines.units import REPORTER, unit_name
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.public_file.exchange_file import merged_text, read_exchange
+from quorumbook.cluster.public_file.exchange_file import merged_text, read_exchange, with_settings
 from quorumbook.cluster.public_file.named_files import mistakes_in_files
 from quorumbook.cluster.releases import quorum
 from quorumbook.cluster.releases.installing import Releases
@@ -125,7 +125,7 @@ class _Sync:
         units = [unit_name(WEB, number) for number in numbers_of(WEB, machine.units)]
         if units and (mistakes := list(mistakes_in_files(settings.file, settings.files))):
             raise DeploymentError("; ".join(map(": ".join, mistakes)))
-        is_repeated = self._web_part(before)[0] != configuring.web_tables_of(machine, self._file)
+        is_repeated = self._web_part(before)[0] != configuring.web_settings_of(machine, self._file)
         configuring.write_web_settings(machine, settings.file, settings.files, self._file)
         write_whole(self._path, merged_text(read_text(self._path), settings.text).encode(), 0o644)
         self._file = read_exchange(self._path)
@@ -141,7 +141,8 @@ class _Sync:
     def _web_part(self, settings: Settings) -> tuple[object, object]:
         """Return what a web process reads only when it starts. It follows the block list itself."""
         files = {name: one for name, one in settings.files.items() if name != "access.block_list"}
-        return configuring.web_tables_of(self._machine, settings.file), files
+        file = with_settings(self._file, settings.file)
+        return configuring.web_settings_of(self._machine, file), files
 
     def _await_turn(self, units: list[str]) -> None:
         turns = Turns(open_deployment(self._machine.data), self._file, units)

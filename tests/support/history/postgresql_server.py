@@ -25,6 +25,7 @@ class PostgresqlServer:
     def __init__(self) -> None:
         """Create an empty server, without starting it; skip the test where there is none."""
         self._programs = _programs()
+        self.port, self.options = 5432, ["-h", "", "-F"]
         # Not in pytest's folder: the server cannot run as root, and only the owner can enter that.
         self.folder = Path(tempfile.mkdtemp(prefix="quorumbook-pg-", dir="/tmp"))
         self._user = "postgres" if os.geteuid() == 0 else None
@@ -47,16 +48,17 @@ class PostgresqlServer:
 
     def start(self) -> None:
         """Start, and return once it accepts connections."""
+        options = ["-p", str(self.port), *self.options]
         with (self.folder / "log").open("ab") as log:
             self._server = subprocess.Popen(
-                [self._programs / "postgres", "-D", "data", "-k", self.folder, "-h", "", "-F"],
+                [self._programs / "postgres", "-D", "data", "-k", self.folder, *options],
                 cwd=self.folder,
                 user=self._user,
                 stdout=log,
                 stderr=log,
             )
         deadline = time.monotonic() + STARTED_SECONDS_MAX
-        ready = [str(self._programs / "pg_isready"), "-q", "-h", str(self.folder)]
+        ready = [str(self._programs / "pg_isready"), "-q", "-d", self.address()]
         while subprocess.run(ready, check=False).returncode:
             assert self._server.poll() is None, (self.folder / "log").read_text()
             assert time.monotonic() < deadline, (self.folder / "log").read_text()
@@ -71,7 +73,7 @@ class PostgresqlServer:
 
     def create_database(self, name: str) -> str:
         """Create an empty database; return its address."""
-        self._run("createdb", "-h", str(self.folder), "-U", "tester", name)
+        self._run("createdb", "--maintenance-db", self.address(), name)
         return self.address(name)
 
     def sql(self, database: str, *statements: str) -> None:

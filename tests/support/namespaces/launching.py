@@ -316,7 +316,10 @@ def withdraw(world: World) -> None:
     wait(lambda: world.ask("settlement status")["vault"]["final"] > before)
     await_settled(world)
     world.chain.skip_delay(OWNERS["alice"])
-    world.ask(f"settlement claim {OWNERS['alice']} {wallet} --vault {world.vault}")
+    if "claimer" in world.file:
+        wait(balance(OWNERS["alice"]).call)
+    else:
+        world.ask(f"settlement claim {OWNERS['alice']} {wallet} --vault {world.vault}")
     assert balance(OWNERS["alice"]).call() == 1_234_567_891
     assert balance(world.vault).call() == 2 * DEPOSIT - 1_234_567_891
 

@@ -1,0 +1,137 @@
+"""The reference exchange differs from the launch guide's only as its list says."""
+
+import json
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import fields
+from pathlib import Path
+from typing import Any
+
+import psycopg
+import pytest
+from msgspec import structs, to_builtins
+
+from quorumbook.cluster.deploy.settings_text import dotted
+from quorumbook.cluster.launch import local_settings
+from quorumbook.cluster.launch.settings import limits_of, needs_of
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.venue import clients
+from quorumbook.cluster.web.settings import load_settings
+from quorumbook.config.outgoing.blocking import fetch_internal
+from quorumbook.contracts.addresses import checksummed
+from quorumbook.node.domain.limits import Limit
+from tests.support.reference.differences import LOCAL_SETTINGS, NOT_RUN, ON_ONE_MACHINE, Differences
+from tests.support.reference.exchange import ReferenceExchange, reference_exchange
+from tests.support.reference.public_file import SERVER, guide_text, with_differences
+from tests.support.terminal import Terminal
+
+GUIDE = parse_exchange(guide_text(), "the guide")
+WAITS = {"batch_seconds": 1, "withdrawal_delay": 1}
+
+
+@pytest.fixture(scope="module")
+def exchange(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ReferenceExchange]:
+    with reference_exchange(tmp_path_factory.mktemp("reference"), Differences(waits=WAITS)) as one:
+        yield one
+
+
+def differing(file: ExchangeFile) -> set[str]:
+    """Return the keys in which a file is not the guide's."""
+    own, guide = (dotted(to_builtins(one)) for one in (file, GUIDE))
+    return {name for name in own | guide if own.get(name) != guide.get(name)}
+
+
+def limits_in(data: Path) -> list[int]:
+    return list(clients.read(data, lambda client: client.queries.status()).limits)[: len(Limit)]
+
+
+def test_each_choice_changes_only_its_own_key(tmp_path: Path) -> None:
+    (markets := tmp_path / "markets.csv").write_text("event,market\nFinal,Home wins\n")
+    choices: dict[str, tuple[Any, set[str]]] = {
+        "markets": (markets, {"markets"}),
+        "waits": (WAITS, {"limits.batch_seconds", "vault.withdrawal_delay"}),
+        "limits": ({"rate_refill": 2_000}, {"limits.rate_refill"}),
+        "rates": ({"reads": 200}, {"rates.reads"}),
+        "passkeys": (True, {"passkeys"}),
+        "web_processes": (2, {"hosts.web"}),
+        "slow_elections": (False, set()),
+    }
+    assert choices.keys() == {one.name for one in fields(Differences)}
+    for name, (value, keys) in choices.items():
+        assert differing(with_differences(GUIDE, Differences(**{name: value}))) == keys
+
+
+@pytest.mark.parametrize(
+    "differences",
+    [
+        Differences(limits={"rate_refill": 0}),
+        Differences(limits={"conversion_fee_bps": 5}),
+        Differences(waits={"batch_seconds": 61}),
+        Differences(waits={"rate_cost_place": 0}),
+        Differences(rates={"reads": 1}),
+        Differences(web_processes=3),
+    ],
+)
+def test_other_choices_are_refused(differences: Differences) -> None:
+    with pytest.raises(ValueError, match=r"does not (shorten|raise)|one or two"):
+        with_differences(GUIDE, differences)
+
+
+@pytest.mark.slow
+def test_up_offers_the_limits_of_the_guide(tmp_path: Path) -> None:
+    terminal = Terminal(tmp_path / "book")
+    terminal("up", "--launch-limits", "--base-port", str(free_base_port()), "--detach")
+    try:
+        assert limits_in(terminal.data) == list(limits_of(GUIDE))
+    finally:
+        terminal("down")
+
+
+@pytest.mark.slow
+def test_file_and_limits_are_the_guides(exchange: ReferenceExchange) -> None:
+    names = differing(exchange.agreement.proposal.file)
+    unlisted = {one for one in names if not {one, one.partition(".")[0]} & ON_ONE_MACHINE.keys()}
+    assert unlisted == {"limits.batch_seconds", "vault.withdrawal_delay"}
+    limits = list(limits_of(GUIDE))
+    limits[Limit.BATCH_SECONDS] = 1
+    assert limits_in(exchange.data) == limits
+    assert clients.read(exchange.data, lambda client: client.queries.signing()).required
+
+
+@pytest.mark.slow
+def test_programs_and_roles_are_the_guides(exchange: ReferenceExchange, tmp_path: Path) -> None:
+    needs = needs_of(structs.replace(exchange.agreement.proposal, text=guide_text()), tmp_path)
+    for host, machine in zip(GUIDE.hosts.all, exchange.machines.values(), strict=True):
+        running = {unit.removeprefix("quorumbook-") for unit in machine.processes}
+        assert running == {*needs[host].parts, "reporter"} - {*NOT_RUN, "postgresql"}
+    keys = sum(key.kind == "role" for one in needs.values() for key in one.keys)
+    roles = Counter(one["role"] for one in exchange.command("keys", "roles"))
+    assert (roles.pop("operator"), roles.total()) == (3, keys)
+    with psycopg.connect(exchange.postgresql.address()) as database:
+        logins = database.execute(
+            "SELECT usename FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) WHERE ssl"
+        )
+        assert {name for (name,) in logins} >= {"quorumbook_web", "quorumbook_recorder"}
+        assert database.execute("SHOW fsync").fetchall() == [("on",)]
+
+
+@pytest.mark.slow
+def test_settings_are_those_that_join_writes(exchange: ReferenceExchange) -> None:
+    for machine in exchange.machines.values():
+        machine.own_settings = (*LOCAL_SETTINGS, "timing.heartbeat_ms", "timing.election_")
+        local_settings.files_for_safe(machine, exchange.agreement, exchange.person("comparison"))
+    assert exchange.screens["comparison"] == []
+    chain = load_settings(exchange.machines[SERVER].data / "web-1/web.toml").chain
+    assert chain is not None
+    assert not chain.is_development  # That would give visitors the test wallet.
+    assert not json.loads(fetch_internal(SERVER, exchange.web_ports[0], "/v1/status", 60).content)[
+        "passkeys"
+    ]
+
+
+@pytest.mark.slow
+def test_withdrawal_reaches_a_wallet_without_eth(exchange: ReferenceExchange) -> None:
+    owner = checksummed(exchange.add_trader("alice", 100_000_000).address)
+    exchange.command("account", "withdraw", "alice", 40)
+    exchange.wait(lambda: exchange.chain.usdc_of(owner) != 40_000_000)

@@ -1,0 +1,1 @@
+"""The reference exchange: what the launch guide produces, on one machine."""

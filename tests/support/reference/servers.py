@@ -1,0 +1,70 @@
+"""The reference exchange's servers, each in a folder, and its PostgreSQL."""
+
+import shutil
+import subprocess
+from pathlib import Path
+from typing import Final
+
+from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.machines.database_roles import GROUP
+from quorumbook.cluster.machines.placement import DATABASE_PORT
+from quorumbook.cluster.rehearsal.local_machine import LocalMachine
+from tests.support.history.postgresql_server import PostgresqlServer
+from tests.support.reference.public_file import SERVER
+
+_CERTIFICATE: Final = (
+    "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=db -keyout server.key -out server.crt"
+)
+
+
+class LaunchedPostgresql(PostgresqlServer):
+    """As on a launched server, it syncs to disk, and programs log in with TLS and passwords."""
+
+    def __init__(self, port: int) -> None:
+        super().__init__()
+        self.port, self.options = port, ["-h", SERVER, "-l"]
+        data = self.folder / "data"
+        words = _CERTIFICATE.split()
+        subprocess.run(words, cwd=data, user=self._user, check=True, capture_output=True)
+        rules = f"local all all trust\nhostssl quorumbook +{GROUP} all scram-sha-256\n"
+        (data / "pg_hba.conf").write_text(rules)
+
+    def address(self, database: str = "postgres", user: str = "tester") -> str:
+        """Return an address that needs no password."""
+        return f"{super().address(database, user)}&port={self.port}"
+
+    def moved(self, address: str) -> str:
+        """Return a program's address of the database with this server's port."""
+        return address.replace(f":{DATABASE_PORT}/", f":{self.port}/")
+
+
+class ReferenceMachine(LocalMachine):
+    """Unlike a rehearsal's machine, it has PostgreSQL with the programs' roles, and markets."""
+
+    def __init__(self, root: Path, postgresql: LaunchedPostgresql, socket: Path) -> None:
+        super().__init__(root, Path(), socket)
+        self._postgresql = postgresql
+
+    def install(self, folder: Path) -> None:
+        """Also set up the database, and copy the markets and the settings of the servers."""
+        super().install(folder)
+        places = {name: self.root / "etc" / name for name in ("caddy", "prometheus")}
+        for name, place in (places | {"markets": self.settings}).items():
+            if (folder / name).exists():
+                shutil.copytree(folder / name, place, dirs_exist_ok=True)
+        for script in folder.glob("postgresql/setup.sql"):
+            self._postgresql.script("postgres", script)
+
+    def database(self) -> str:
+        """Return the owner's address."""
+        return self._postgresql.address("quorumbook", "quorumbook")
+
+    def admit_web(self, verifier: str) -> None:
+        """Set the password as on a real server."""
+        Machine.admit_web(self, verifier)
+
+    def _local_database(self, address: str) -> str:
+        return self._postgresql.moved(address)
+
+    def _urls(self, listen: str) -> list[str]:
+        return [f"http://{listen.replace(SERVER, 'localhost')}", f"http://{listen}"]
