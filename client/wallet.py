@@ -192,6 +192,6 @@ class KeyRegistry:
             try:
                 return await ask(connection)
             finally:
-                connection.log_out()
+                await connection.leave()
 
         return await self._finder.find(visit, self._timing.open)

@@ -123,6 +123,9 @@ class LocalMachine(Machine):
             words.append(
                 whole.replace("/var/lib/", f"{self.data.parent}/").replace(_SOCKET, self._socket)
             )
+        return self._run(words, variables, log)
+
+    def _run(self, words: list[str], variables: dict[str, str], log: Path) -> Process:
         return Process(words, variables, log)
 
 

@@ -3,7 +3,8 @@
     with reference_exchange(folder, Differences(waits={"batch_seconds": 2})) as exchange:
         exchange.add_trader("alice", 100_000_000)
 
-Each program runs the command of its systemd unit, and ends with the thread that has started it.
+Each program runs the command of its systemd unit, and may end with the thread that started it.
+The first processes are forks, which share memory. To measure one, `restart` it first.
 """
 
 import sys
@@ -14,6 +15,7 @@ from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, Final
+from unittest.mock import patch
 
 from nacl.signing import SigningKey
 
@@ -21,7 +23,7 @@ from quorumbook.client import Client, RejectedError
 from quorumbook.client.local_cluster import find_cluster
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.deploy.programs import CHAIN, PROGRAMS, WEB
+from quorumbook.cluster.deploy.programs import BACKUP, CHAIN, PROGRAMS, WEB
 from quorumbook.cluster.launch import operator_folder
 from quorumbook.cluster.launch.approving import approve
 from quorumbook.cluster.launch.invitations import invitations_in
@@ -46,6 +48,7 @@ from quorumbook.contracts.addresses import checksummed, parse_address
 from quorumbook.node.domain.codes import Code
 from tests.support.reference.chain import GAS, ReferenceChain
 from tests.support.reference.differences import Differences
+from tests.support.reference.forking import fork_server
 from tests.support.reference.public_file import SERVER, local_file, with_differences
 from tests.support.reference.servers import LaunchedPostgresql, ReferenceMachine
 from tests.support.terminal import Terminal
@@ -77,6 +80,7 @@ class ReferenceExchange:
         folder.mkdir(parents=True, exist_ok=True)
         self.folder, self._ending = folder, ending
         self._differences, self._python = differences, python
+        self._forks = ending.enter_context(closing(fork_server(python)))
         port = CHAIN.port_of(free_base_port())
         self.chain = ReferenceChain(folder, port)
         ending.callback(self.chain.process.kill)
@@ -91,7 +95,8 @@ class ReferenceExchange:
         self.screens: dict[str, list[str]] = defaultdict(list)
         """What each operator and each server's administrator was told."""
         self.machines: dict[str, ReferenceMachine] = {}
-        self._launch(keys)
+        with patch("os.fsync", lambda _: None):  # Only in this process, for 2,000 scratch files.
+            self._launch(keys)
         self.vault, self.usdc = self.agreement.vault, file.vault.usdc
         self.chain_url, self.chain_id = self.chain.providers[0], file.vault.chain_id
         self.bound_vault = self.chain_id, parse_address(self.vault)
@@ -123,11 +128,16 @@ class ReferenceExchange:
                 leading,
                 *(join(invited[one], self.new_machine(one), self.person(one)) for one in hosts),
                 *(approve(invited[name], self.as_operator(name)) for name in others),
+                until="a confirmed backup",
             )
         for data in self.operators:
             file = data / "history/address"
             address = self.postgresql.moved(read_unsealed(file).decode())
             operator_folder.write_secret(data, file, address.encode())
+
+    def await_backup(self) -> None:
+        """Finish `launch`, whose last step waits for a backup. That is slow on a busy machine."""
+        self.follow(launch(self.folder / FILE, self.as_operator(self.data.name)))
 
     def new_machine(self, host: str) -> ReferenceMachine:
         """Return an empty server."""
@@ -136,6 +146,7 @@ class ReferenceExchange:
             self.folder / host, self.postgresql, socket
         )
         machine.python, machine.slow_elections = self._python, self._differences.slow_elections
+        machine.forks = self._forks
         self._ending.callback(machine.lose_power)
         return machine
 
@@ -149,12 +160,17 @@ class ReferenceExchange:
         """Return what `launch`, `approve` and `apply` need."""
         return Operator(self.folder / name, self.person(name), lambda fingerprint: fingerprint)
 
-    def follow(self, *commands: Waits[Any]) -> None:
-        """Let several people's commands take turns until all have ended."""
+    def follow(self, *commands: Waits[Any], until: str | None = None) -> None:
+        """Let several people's commands take turns until all end, or one waits for `until`."""
+
+        def step() -> str:
+            awaited = "; ".join(filter(None, [next(one, "") for one in commands]))
+            return "" if until and until in awaited else awaited
+
         with ExitStack() as ending:
             for command in commands:
                 ending.callback(command.close)
-            self.wait(lambda: "; ".join(filter(None, [next(one, "") for one in commands])))
+            self.wait(step)
 
     def wait(self, awaited: Callable[[], object]) -> None:
         """Wait until a function returns nothing. Meanwhile, start programs that have ended."""
@@ -166,11 +182,11 @@ class ReferenceExchange:
             time.sleep(0.3)
 
     def await_ready(self) -> None:
-        """Wait until the health check of each of the exchange's programs passes."""
+        """Wait until the health checks pass, except those of the backups and reporters."""
         ends = {
             unit: self.address(name, number)
             for name, number, _, unit in self._units()
-            if _KINDS[name].port is not None and name != REPORTER.name
+            if _KINDS[name].port is not None and name not in {REPORTER.name, BACKUP.name}
         }
         self.wait(lambda: {unit: why for unit in ends if (why := why_unready(ends[unit]))})
 
@@ -208,7 +224,7 @@ class ReferenceExchange:
         for name, _, machine, unit in list(self._units()):
             if name in programs:
                 machine.processes.pop(unit).kill()
-                machine.python = str(python or self._python)
+                machine.python, machine.forks = str(python or self._python), None
                 machine.start([unit])
         self.await_ready()
 
@@ -233,6 +249,7 @@ class ReferenceExchange:
 
     def import_markets(self, file: Path) -> None:
         """List the markets of a file, and deposit what its maker needs."""
+        self.wait(lambda: why_unready(self.address(WEB.name)))  # It creates the tables.
         self.command("market", "import", file)
         if cash := cash_needed(read_markets_file(file)):
             self.deposit([self.agreement.keys["maker-wallet"]], cash)

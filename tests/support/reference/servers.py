@@ -6,10 +6,13 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.local.fork_server import ForkServer
 from quorumbook.cluster.machines.database_roles import GROUP
 from quorumbook.cluster.machines.placement import DATABASE_PORT
 from quorumbook.cluster.rehearsal.local_machine import LocalMachine
+from quorumbook.cluster.rehearsal.processes import Process
 from tests.support.history.postgresql_server import PostgresqlServer
+from tests.support.reference.forking import ForkedProcess
 from tests.support.reference.public_file import SERVER
 
 _CERTIFICATE: Final = (
@@ -44,6 +47,7 @@ class ReferenceMachine(LocalMachine):
     def __init__(self, root: Path, postgresql: LaunchedPostgresql, socket: Path) -> None:
         super().__init__(root, Path(), socket)
         self._postgresql = postgresql
+        self.forks: ForkServer | None = None
 
     def install(self, folder: Path) -> None:
         """Also set up the database, and copy the markets and the settings of the servers."""
@@ -68,3 +72,8 @@ class ReferenceMachine(LocalMachine):
 
     def _urls(self, listen: str) -> list[str]:
         return [f"http://{listen.replace(SERVER, 'localhost')}", f"http://{listen}"]
+
+    def _run(self, words: list[str], variables: dict[str, str], log: Path) -> Process:
+        if self.forks is None or "quorumbook.node" in words:
+            return super()._run(words, variables, log)
+        return ForkedProcess(self.forks, words, variables, log)
