@@ -186,12 +186,17 @@ class JsonRpc:
             if reply.content.lstrip()[:1] in {b"{", b"["}:
                 raise NodeError("ends its answer in the middle") from error
             raise NodeError(self._text.unreadable(reply.content)) from error
-        found = [one for one in (told if isinstance(told, list) else [told]) if _is_answer(one)]
+        parts = told if isinstance(told, list) else [told]
+        found = [one for one in parts if _is_answer(one)]
         errors = [self._error(one["error"]) for one in found if one.get("error") is not None]
         message = errors[0]["message"] if errors else ""
         self._check_status(reply, message)
         if any(map(_is_busy, errors)):
             raise BusyError(f"answers: {message}", retry_after_s(reply.headers))
+        # Infura refuses the calls of a batch with bare errors, which have no `id` and no `error`.
+        bare = (self._error(one) for one in parts if isinstance(one, dict) and not _is_answer(one))
+        if busy := next(filter(_is_busy, bare), None):
+            raise BusyError(f"answers: {busy['message']}", retry_after_s(reply.headers))
         if len(numbers) == len(found) == 1:
             return [self._answer(found[0])]
         if not found:

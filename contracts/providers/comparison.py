@@ -2,7 +2,7 @@
 
 import time
 from collections import deque
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from types import MappingProxyType
 from typing import Final
@@ -20,7 +20,7 @@ from quorumbook.contracts.providers.answers import (
 )
 from quorumbook.contracts.providers.differences import report_differences
 from quorumbook.contracts.providers.lag import SPREAD_BLOCKS, LagCheck, excuse_lag
-from quorumbook.contracts.providers.member import Ask, Asking, Member
+from quorumbook.contracts.providers.member import Ask, Asking, Member, quick_ones_first
 from quorumbook.contracts.providers.tally import Tally
 
 BEHIND_MAX: Final[Mapping[str, int]] = MappingProxyType(
@@ -39,6 +39,8 @@ _LOWEST_SECONDS: Final = 300
 _HASHES_KEPT: Final = 16
 _NEAR_BLOCKS: Final = 8
 _NEAR_SECONDS: Final = 2
+_NOT_WORTH_WAITING: Final = {**BEHIND_MAX, "latest": 40}
+"""Nobody waits for a slow provider to gain so few blocks. On Arbitrum, 40 take ten seconds."""
 
 
 class NoAgreementError(NodeError):
@@ -51,6 +53,22 @@ class DifferenceError(NoAgreementError):
 
 class LaggingError(DifferenceError):
     """The providers may agree once a lagging one has the block."""
+
+
+class PostponedError(NoAgreementError):
+    """One provider has answered and one lags. A slow one was not asked."""
+
+
+@dataclass
+class Haste:
+    """Lets an attempt leave out a slow provider, where repeating the call is probably quicker.
+
+    That never makes an answer count that would not count if the provider were down.
+    """
+
+    ask_briefly: Ask
+    postponed: set[Tally] = field(default_factory=set)
+    """The calls for which a slow provider was left out."""
 
 
 @dataclass
@@ -87,6 +105,7 @@ class Comparison:
         *,
         needs_two: bool,
         first_blocks: dict[str, int] | None = None,
+        haste: Haste | None = None,
     ) -> None:
         """Ask `members` in their order.
 
@@ -98,6 +117,7 @@ class Comparison:
         """
         self._members = list(members)
         self._ask: Final = ask
+        self._haste: Final = haste
         self._known: Final = heads
         self._takes_lowest: Final = time.monotonic() < heads.lowest_until
         self._needs_two: Final = needs_two
@@ -128,16 +148,46 @@ class Comparison:
         return found
 
     def _collect(self, tallies: Sequence[Tally]) -> Asking[None]:
-        for member in self._members:
-            yield from self._add(member, [one for one in tallies if one.needs(member)])
+        for member, is_brief in self._turns():
+            needing = [one for one in tallies if one.needs(member)]
+            yield from self._add(member, needing, is_brief=is_brief)
 
-    def _add(self, member: Member, tallies: Sequence[Tally]) -> Asking[None]:
+    def _turns(self) -> Iterator[tuple[Member, bool]]:
+        if self._haste:
+            return quick_ones_first(self._members, needed=2)
+        return ((member, False) for member in self._members)
+
+    def _add(self, member: Member, tallies: Sequence[Tally], *, is_brief: bool) -> Asking[None]:
         if member.is_slow_to_fail and member.is_resting and not self._needs_two:
             # Waiting for it in every request would stop the work, too.
             tallies = [one for one in tallies if len(one.answers) != 1 or one.errors]
-        if tallies and (answers := (yield from self._ask(member, [one.call for one in tallies]))):
+        if self._haste and member.is_slow and not is_brief:
+            postponed = {one for one in tallies if self._can_do_without(member, one)}
+            self._haste.postponed |= postponed
+            tallies = [one for one in tallies if one not in postponed]
+        ask = self._haste.ask_briefly if self._haste and is_brief else self._ask
+        if tallies and (answers := (yield from ask(member, [one.call for one in tallies]))):
             for tally, answer in zip(tallies, answers, strict=True):
                 tally.add(member, answer)
+
+    def _can_do_without(self, slow: Member, tally: Tally) -> bool:
+        """Return whether all other providers have replied, and lag explains what is still open."""
+        others, call = [one for one in self._members if one is not slow], tally.call
+        if not others[1:] or not all(map(tally.has_heard, others)):
+            return False
+        if is_head(call):
+            numbers = [_number(one) for one in _blocks(tally)]
+            most = _NOT_WORTH_WAITING[str(depth_of(call))]
+            is_near = len(numbers) > 1 and numbers[0] - numbers[1] <= most
+            return is_near and (slow.is_silent or not self._takes_lowest)
+        if not tally.answers:
+            return True  # One answer would not count against two errors.
+        if is_estimate(call):
+            return call[0] == TIP and not tally.errors  # The lower tip is paid.
+        if depth_of(call) in DEPTHS and not tally.errors:
+            return True  # The call is repeated for a fixed block.
+        may_lag = self._known.is_new(block_of(call)) or all(map(lacks_block, tally.errors.values()))
+        return may_lag and not tally.contradicted()
 
     def _at_one_block(self, tally: Tally) -> Asking[Tally]:
         """Return the call for a fixed block if providers differ: one may only be a block ahead."""
@@ -175,6 +225,8 @@ class Comparison:
             return no_tip()
         if estimates := tally.estimates():  # Too little gas fails, and too high a price is lost.
             return estimates[-1 if method == "eth_estimateGas" else 0]
+        if answers and self._haste and tally in self._haste.postponed:
+            raise (LaggingError if answers[1:] else PostponedError)(str(_no_agreement(tally)))
         if answers and (tally.errors or answers[1:]):
             self._known.lowest_until = time.monotonic() + _LOWEST_SECONDS
         if len(answers) == 1 and len(tally.errors) <= 1 and not self._needs_two:
@@ -199,9 +251,9 @@ class Comparison:
         """Return the newest block of a depth that two providers have."""
         if depth not in self._heads:
             tally = Tally((BLOCK, [depth, False]))
-            for member in self._members:
-                if not self._are_current(_blocks(tally), depth):
-                    yield from self._add(member, [tally])
+            for member, is_brief in self._turns():
+                if not tally.has_heard(member) and not self._are_current(_blocks(tally), depth):
+                    yield from self._add(member, [tally], is_brief=is_brief)
             if tally.errors and not tally.answers:
                 return next(iter(tally.errors.values()))
             self._drop_stale(tally, depth)

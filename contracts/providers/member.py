@@ -2,11 +2,12 @@
 
 import re
 import time
-from collections.abc import Callable, Generator, Sequence
+from collections.abc import Callable, Generator, Iterator, Sequence
 from typing import Final, TypeVar
 
 from quorumbook.config.chain_providers import provider_name
 from quorumbook.config.outgoing.messages import Answer as Reply
+from quorumbook.config.outgoing.messages import Request
 from quorumbook.contracts.json_rpc import Answer, Call, JsonRpc, NodeError, Post
 from quorumbook.contracts.providers.answers import is_revert, quantity
 from quorumbook.contracts.providers.health import ALARM_SECONDS, BY_URL, CORRECTIONS_MAX, Health
@@ -21,10 +22,24 @@ RETRY_SECONDS: Final = 8.0
 """A request that has taken so long is not repeated."""
 _QUICK_SECONDS: Final = 0.4
 _SLOW_SECONDS: Final = 2.0
+"""Nobody waits longer for a provider while enough others can answer."""
+_DOUBT_SECONDS: Final = 10.0
+"""A provider that has missed that time once gets its second chance after so long."""
 _PASSING: Final = re.compile(
     r"header not found|internal (server )?error|try again|temporar|unavailable|bad gateway",
     re.IGNORECASE,
 )
+
+
+class TooSlowError(NodeError):
+    """A provider has not answered a brief request in time. It may answer if it gets longer."""
+
+
+class _BriefPost(Post):
+    __slots__ = ()
+
+    def request(self, url: str, seconds: float, *, is_idempotent: bool) -> Request:
+        return super().request(url, min(seconds, _SLOW_SECONDS), is_idempotent=is_idempotent)
 
 
 class Member:
@@ -38,6 +53,8 @@ class Member:
         self._has_failed = False
         self.is_slow_to_fail = False
         """Whether its last request got no answer, and the caller had to wait for that."""
+        self.is_slow = False
+        """Whether the caller had to wait long for its last request, answered or not."""
         self.missed: tuple[Call, float] | None = None
         """A call whose failure was put down to lag, and the time of that failure."""
         self._rpc: Final = JsonRpc(url)
@@ -47,6 +64,16 @@ class Member:
     def is_resting(self) -> bool:
         """Whether it has failed recently."""
         return time.monotonic() < self.rests_until
+
+    @property
+    def is_silent(self) -> bool:
+        """Whether the caller has waited in vain for its last request."""
+        return self.is_slow and self._has_failed
+
+    @property
+    def is_quick(self) -> bool:
+        """Whether it has answered its last request without a long wait."""
+        return not self.is_slow and not self._has_failed
 
     def rest(self, failure: str = "") -> None:
         """Let the other providers go first for a while."""
@@ -65,42 +92,61 @@ class Member:
         self.rest(f"answers {method} differently from another provider")
 
     def ask(
-        self, calls: Sequence[Call], chain_id: int, pause: float, *, waits: bool
+        self,
+        calls: Sequence[Call],
+        chain_id: int,
+        pause: float,
+        *,
+        waits: bool,
+        is_brief: bool = False,
     ) -> Asking[list[Answer]]:
-        """Return its answers if it is on the chain; 0 accepts any. Raises NodeError."""
-        began = time.monotonic() + pause
+        """Return its answers if it is on the chain; 0 accepts any. Raises NodeError.
+
+        A request that `is_brief` raises TooSlowError long before the caller's timeout.
+        """
+        began, was_silent = time.monotonic() + pause, self.is_silent
         self._rpc.delay(pause)
         try:
             if chain_id and self._chain_id != chain_id:
-                yield from self._check_chain(chain_id, waits=waits)
-            answers = yield from self._ask(calls, waits=waits)
+                yield from self._check_chain(chain_id, waits=waits, is_brief=is_brief)
+            answers = yield from self._ask(calls, waits=waits, is_brief=is_brief)
         except NodeError as error:
             self._has_failed, self._chain_id = True, None
-            self.is_slow_to_fail = time.monotonic() > began + _QUICK_SECONDS
-            self.rest(str(error))
+            seconds = time.monotonic() - began
+            self.is_slow = seconds > _QUICK_SECONDS
+            is_cut_short = is_brief and seconds > _SLOW_SECONDS - _QUICK_SECONDS
+            # Only a provider that had the full time may leave another to be believed alone.
+            self.is_slow_to_fail = self.is_slow and not is_cut_short
+            if is_cut_short and not was_silent:
+                self.rests_until = max(self.rests_until, time.monotonic() + _DOUBT_SECONDS)
+            else:
+                self.rest(str(error))
+            if is_cut_short:
+                raise TooSlowError(str(error)) from error
             raise
         self.is_slow_to_fail = False
         if self._has_failed or not self.is_resting:
             self._has_failed, self.health.failure = False, ""
-        if time.monotonic() > began + _SLOW_SECONDS:
+        self.is_slow = time.monotonic() > began + _SLOW_SECONDS
+        if self.is_slow:
             self.rest()
         return answers
 
-    def _check_chain(self, chain_id: int, *, waits: bool) -> Asking[None]:
-        (answer,) = yield from self._ask([("eth_chainId", [])], waits=waits)
+    def _check_chain(self, chain_id: int, *, waits: bool, is_brief: bool) -> Asking[None]:
+        (answer,) = yield from self._ask([("eth_chainId", [])], waits=waits, is_brief=is_brief)
         if "error" in answer:
             raise NodeError(f"answers: {answer['error']['message']}")
         self._chain_id = quantity(answer["result"])
         if self._chain_id != chain_id:
             raise NodeError(f"is on chain {self._chain_id}, not {chain_id}")
 
-    def _ask(self, calls: Sequence[Call], *, waits: bool) -> Asking[list[Answer]]:
+    def _ask(self, calls: Sequence[Call], *, waits: bool, is_brief: bool) -> Asking[list[Answer]]:
         self.health.calls += len(calls)
         asking = self._rpc.ask(calls, waits=waits)
         try:
             post = next(asking)
             while True:
-                post = asking.send((yield self.url, post))
+                post = asking.send((yield self.url, _BriefPost(*post) if is_brief else post))
         except StopIteration as end:
             answers: list[Answer] = end.value
             return answers
@@ -108,6 +154,24 @@ class Member:
 
 Ask = Callable[[Member, Sequence[Call]], Asking[list[Answer] | None]]
 """Returns a provider's answers; None if it has failed."""
+
+
+def quick_ones_first(members: Sequence[Member], needed: int) -> Iterator[tuple[Member, bool]]:
+    """Yield each provider in its turn, and whether it should get only a brief request.
+
+    It does if `needed` others are quick. Then it gets a second turn at the end, with the full time.
+    """
+    last = []
+    for member in members:
+        if member.is_slow and member.is_resting:
+            last.append(member)
+            continue
+        is_brief = sum(one.is_quick for one in members if one is not member) >= needed
+        yield member, is_brief
+        if is_brief:
+            last.append(member)
+    for member in sorted(last, key=lambda one: one.is_silent):
+        yield member, False
 
 
 def is_passing(answer: Answer) -> bool:

@@ -5,6 +5,7 @@ This opens no connection, so that blocking and asynchronous programs share it. T
 
 import time
 from collections.abc import Sequence
+from functools import partial
 from typing import Final
 
 from quorumbook.config.chain_providers import independent, must_agree, provider_urls
@@ -29,12 +30,21 @@ from quorumbook.contracts.providers.comparison import (
     OLD_SECONDS,
     Comparison,
     DifferenceError,
+    Haste,
     Heads,
     LaggingError,
+    PostponedError,
     is_head,
 )
 from quorumbook.contracts.providers.health import Health
-from quorumbook.contracts.providers.member import RETRY_SECONDS, Asking, Member, is_passing
+from quorumbook.contracts.providers.member import (
+    RETRY_SECONDS,
+    Asking,
+    Member,
+    TooSlowError,
+    is_passing,
+    quick_ones_first,
+)
 
 _PAUSE_SECONDS: Final = 0.25
 _LAG_TRIES: Final = 5
@@ -71,14 +81,15 @@ class ProviderList:
 
         With `needs_two`, a list that compares never believes one provider, also if all others fail.
         """
-        end, tried = time.monotonic() + RETRY_SECONDS, 0
+        end, tried, hurries = time.monotonic() + RETRY_SECONDS, 0, True
         first_blocks: dict[str, int] = {}
         while True:
             attempt = _Attempt(self._chain_id, tried, is_single=self._is_single)
+            haste = Haste(partial(attempt.ask, is_brief=True)) if hurries else None
             tried += 1
             try:
                 answers = yield from self._answers(
-                    attempt, calls, first_blocks, needs_two=needs_two
+                    attempt, calls, first_blocks, haste, needs_two=needs_two
                 )
             except NodeError as error:
                 if all(one.is_resting for one in self._members):
@@ -88,9 +99,13 @@ class ProviderList:
                 needs_two = needs_two or isinstance(error, DifferenceError)
                 failure = attempt.failure(error)
                 is_lasting = isinstance(failure, BusyError | DeniedError)
-                tries = _LAG_TRIES if isinstance(error, LaggingError) else self._tries
+                is_lag = isinstance(error, LaggingError | PostponedError)
+                tries = _LAG_TRIES if is_lag else self._tries
                 if is_lasting or tried >= tries or time.monotonic() > end:
-                    raise failure from None
+                    if not haste or not haste.postponed:
+                        raise failure from None
+                    # A liar can pretend to lag for ever, so the slow provider must decide.
+                    end, tried, hurries = time.monotonic() + RETRY_SECONDS, 0, False
                 continue
             if tried >= self._tries_for(answers) or time.monotonic() > end:
                 break
@@ -109,6 +124,7 @@ class ProviderList:
         attempt: "_Attempt",
         calls: Sequence[Call],
         first_blocks: dict[str, int],
+        haste: Haste | None,
         *,
         needs_two: bool,
     ) -> Asking[list[Answer]]:
@@ -128,6 +144,7 @@ class ProviderList:
             self._heads,
             needs_two=needs_two,
             first_blocks=first_blocks,
+            haste=haste,
         )
         return (yield from comparison.answers(calls))
 
@@ -147,12 +164,20 @@ class _Attempt:
         self._pause = _PAUSE_SECONDS * tried
         self._failures: Final[dict[Member, NodeError]] = {}
 
-    def ask(self, member: Member, calls: Sequence[Call]) -> Asking[list[Answer] | None]:
+    def ask(
+        self, member: Member, calls: Sequence[Call], *, is_brief: bool = False
+    ) -> Asking[list[Answer] | None]:
         if member in self._failures:
             return None
         pause, self._pause = self._pause, 0
         try:
-            return (yield from member.ask(calls, self._chain_id, pause, waits=self._waits))
+            return (
+                yield from member.ask(
+                    calls, self._chain_id, pause, waits=self._waits, is_brief=is_brief
+                )
+            )
+        except TooSlowError:
+            return None
         except NodeError as error:
             self._failures[member] = error
             return None
@@ -170,8 +195,12 @@ def _first_usable(
 ) -> Asking[list[Answer]]:
     """Return the first answers without a provider's error, or else the first answers."""
     refused: dict[Member, list[Answer]] = {}
-    for member in members:
-        answers = yield from attempt.ask(member, calls)
+    # Traces take long, and a transaction must not reach one provider twice.
+    are_reads = all(method.startswith("eth_") and method != SEND for method, _ in calls)
+    for member, is_brief in quick_ones_first(members, needed=1):
+        if member in refused:
+            continue
+        answers = yield from attempt.ask(member, calls, is_brief=is_brief and are_reads)
         if answers is None:
             continue
         if any(map(is_failure, answers)):
@@ -198,7 +227,7 @@ def _broadcast(members: Sequence[Member], attempt: _Attempt, call: Call) -> Aski
     """Give a transaction to two providers, because one may drop it. It can run only once."""
     taken: list[Answer] = []
     refused: list[Answer] = []
-    for member in members:
+    for member in sorted(members, key=lambda one: one.is_silent):
         if len(taken) > 1 or (taken and member.is_slow_to_fail and member.is_resting):
             break
         for answer in (yield from attempt.ask(member, [call])) or ():

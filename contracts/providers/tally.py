@@ -34,7 +34,11 @@ class Tally:
 
     def needs(self, member: Member) -> bool:
         """Return whether a provider should be asked."""
-        return member not in self.answers and member not in self.errors and self.agreed() is None
+        return not self.has_heard(member) and self.agreed() is None
+
+    def has_heard(self, member: Member) -> bool:
+        """Return whether a provider has given an answer or an error."""
+        return member in self.answers or member in self.errors
 
     def content_of(self, member: Member) -> object:
         """Return the part of a provider's answer that is compared; None without an answer."""

@@ -38,6 +38,11 @@ class InboxReader:
         self.place: Final = nodes.chain_id, bytes.fromhex(vault[2:])
         """The chain's ID and the vault's address."""
         self.opinions: Final = nodes.opinions
+        self._seen_in: dict[tuple[int, bytes], int] = {}
+
+    def block_with(self, index: int, entry_hash: bytes) -> int | None:
+        """Return the block in which `deep_entries` has last found an entry, if it has."""
+        return self._seen_in.get((index, entry_hash))
 
     async def peek_progress(self) -> tuple[int, int]:
         """Return the vault's last batch and its number of entries, in the newest block."""
@@ -67,7 +72,11 @@ class InboxReader:
         async def work(view: View) -> list[Entry]:
             block = await view.web3.eth.get_block(max(0, view.block["number"] - FAST_BLOCKS))
             deep = view._replace(block=block)
-            return await self._history.entries(deep, first, last, are_new=True)
+            entries = await self._history.entries(deep, first, last, are_new=True)
+            # The entry before `first` is the last credited one. Nobody asks about older ones.
+            self._seen_in = {key: one for key, one in self._seen_in.items() if key[0] >= first - 1}
+            self._seen_in |= {(one.index, one.hash): block["number"] for one in entries}
+            return entries
 
         return await self._nodes.ask("latest", work, needs_two=True)
 

@@ -84,6 +84,8 @@ class CreditCheck:
             credit = self._credit = _Credit(state.inbox_cursor, state.inbox_hash, time.time())
         if credit.is_final:
             return
+        if credit.block is None:  # The chain may have removed it before the first look.
+            credit.block = self._inbox.block_with(credit.index, credit.hash)
         await self._compare(credit)
         if credit.is_removed:
             is_confirmed = credit.is_proven and self._inbox.opinions > 1

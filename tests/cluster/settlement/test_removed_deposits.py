@@ -123,6 +123,26 @@ def test_alarm_comes_at_the_next_look_and_ends_if_the_deposit_returns(
     credited.run(check.step())
 
 
+@pytest.mark.parametrize("is_removed", [True, False], ids=["removed", "providers lag"])
+def test_settler_that_has_reported_a_deposit_confirms_its_loss_at_the_first_look(
+    credited: Credited, *, is_removed: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("quorumbook.cluster.chain.lookups.inbox_reader.FAST_BLOCKS", 1)
+    inbox = credited.inbox()
+    credited.mine(1)
+    assert credited.run(inbox.deep_entries(credited.index, credited.index))
+    check = CreditCheck(inbox, credited)  # type: ignore[arg-type]
+    if is_removed:
+        credited.remove()
+        with pytest.raises(RemovedEntryAlarm) as caught:
+            credited.run(check.step())
+        assert caught.value.is_confirmed
+    else:
+        for one in credited.providers:
+            one.last_block = credited.before
+        credited.run(check.step())
+
+
 def test_settler_that_never_saw_the_deposit_notices_its_loss(
     credited: Credited, monkeypatch: pytest.MonkeyPatch
 ) -> None:
