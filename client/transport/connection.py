@@ -6,13 +6,20 @@ import asyncio
 import math
 import time
 from collections.abc import Callable, Sequence
+from functools import partial
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast
 
 from quorumbook.client.errors import ArgumentError, KeyFileError, LoginRefusedError
 from quorumbook.client.formats import messages as formats
 from quorumbook.client.transport.host_names import addresses_behind
 from quorumbook.client.transport.silence_watch import SilenceWatch
-from quorumbook.client.transport.tls import Tls, certificate_end, context_of, why_not_connected
+from quorumbook.client.transport.tls import (
+    Tls,
+    certificate_end,
+    connect_with_tls,
+    context_of,
+    why_not_connected,
+)
 from quorumbook.node.domain.commands import FRAME_TYPE
 from quorumbook.node.domain.replies import REPLY, REPLY_SIZE
 from quorumbook.node.protocol import encoding, messages, refusals
@@ -221,12 +228,14 @@ class Connection(asyncio.Protocol):
     async def _open(
         cls, host: str, address: Address, timing: ClientTiming, context: SSLContext | None
     ) -> Connection:
-        name = address.host if context is not None else None
+        create, loop = partial(cls, timing), asyncio.get_running_loop()
         async with asyncio.timeout(timing.connect):
-            transport, connection = await asyncio.get_running_loop().create_connection(
-                lambda: cls(timing), host, address.port, ssl=context, server_hostname=name
+            if context is None:
+                return (await loop.create_connection(create, host, address.port))[1]
+            transport, connection = await connect_with_tls(
+                create, host, address.port, context, address.host
             )
-        if context is not None and connection.is_open:
+        if connection.is_open:
             connection.certificate_end = certificate_end(transport)
         return connection
 

@@ -2,10 +2,16 @@
 
 import asyncio
 import math
+import socket
 import ssl
+from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
+from typing import TypeVar
 
 from quorumbook.client.errors import KeyFileError
+
+_Protocol = TypeVar("_Protocol", bound=asyncio.Protocol)
 
 
 def client_context(authorities: Path | str) -> ssl.SSLContext:
@@ -32,6 +38,43 @@ def context_of(tls: Tls) -> ssl.SSLContext | None:
     A file is read for each, so that a cluster's authority can change while its clients run.
     """
     return client_context(tls) if isinstance(tls, Path | str) else tls
+
+
+async def connect_with_tls(
+    protocol: Callable[[], _Protocol],
+    ip_address: str,
+    port: int,
+    context: ssl.SSLContext,
+    name: str,
+) -> tuple[asyncio.Transport, _Protocol]:
+    """Connect to the server with the certificate for `name`. Raises OSError.
+
+    This may be cancelled at any moment. If uvloop's `create_connection` is cancelled just as the
+    handshake begins, it leaves an exception that nobody can retrieve. So a cancellation shuts the
+    socket down instead, which makes the handshake fail.
+    """
+    loop = asyncio.get_running_loop()
+    family = socket.AF_INET6 if ":" in ip_address else socket.AF_INET
+    plain = socket.socket(family, socket.SOCK_STREAM, socket.IPPROTO_TCP)
+    try:
+        plain.settimeout(0)
+        await loop.sock_connect(plain, (ip_address, port))
+    except BaseException:
+        plain.close()
+        raise
+    handshake = loop.create_task(
+        loop.create_connection(protocol, sock=plain, ssl=context, server_hostname=name)
+    )
+    try:
+        await asyncio.wait([handshake])
+    except asyncio.CancelledError:
+        with suppress(OSError):
+            plain.shutdown(socket.SHUT_RDWR)
+        with suppress(OSError):
+            transport, _ = await handshake
+            transport.abort()
+        raise
+    return handshake.result()
 
 
 def why_not_connected(error: Exception) -> str:

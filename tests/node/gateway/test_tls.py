@@ -1,18 +1,23 @@
 """With TLS, the client port enforces the same limits as without."""
 
 import asyncio
+import gc
+import socket
 import ssl
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Any
 from unittest.mock import patch
 
 import pytest
+import uvloop
 
 from quorumbook.client import Client
 from quorumbook.client.errors import NotConnectedError
 from quorumbook.client.timing import ClientTiming
+from quorumbook.client.transport import connection as client_side
 from quorumbook.client.transport.tls import client_context
 from quorumbook.cluster.local.certificates import make_authority
 from quorumbook.node.gateway.connection import Connection
@@ -185,3 +190,28 @@ async def test_evicted_tls_connection_is_closed_without_waiting_for_the_client(
 
     assert (await clients[0].read_refusal()).reason == Refusal.TOO_MANY_CONNECTIONS
     await wait_until(lambda: node.gateway.counters.connections_open == 3)
+
+
+@pytest.mark.parametrize("run", [asyncio.run, uvloop.run], ids=["asyncio", "uvloop"])
+def test_handshake_that_is_cancelled_at_any_step_leaves_no_exception(run: Any) -> None:
+    reports: list[str] = []
+
+    async def cancel_after(steps: int, port: int) -> None:
+        asyncio.get_running_loop().set_exception_handler(
+            lambda _, report: reports.append(report["message"])
+        )
+        address = client_side.Address("127.0.0.1", port)
+        dial = asyncio.create_task(
+            client_side.Connection.dial(address, ClientTiming(connect=60), TRUSTED_CAS)
+        )
+        for _ in range(steps):
+            await asyncio.sleep(0)
+        dial.cancel()
+        with pytest.raises(asyncio.CancelledError):
+            await dial
+
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        for steps in range(12):
+            run(cancel_after(steps, silent.getsockname()[1]))
+    gc.collect()
+    assert not reports
