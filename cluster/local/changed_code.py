@@ -39,11 +39,18 @@ def require_built(root: Path = _ROOT) -> None:
     """Raise DeploymentError if a checkout would run new code with an old compiled core."""
     if not (root / "Makefile").exists():  # pip writes the files of a package in any order.
         return
+    if source := outdated_source(root):
+        raise DeploymentError(
+            f"{source} has changed since it was compiled: run `make server` in {root} first"
+        )
+
+
+def outdated_source(root: Path) -> Path | None:
+    """Return a source file that was changed or deleted after it was compiled, if there is one."""
     for module in root.glob(f"node/**/*{EXTENSION_SUFFIXES[0]}"):
         source = module.with_name(module.name.partition(".")[0] + ".py")
         if source.with_suffix(".c").exists():
             source = source.with_suffix(".c")
         if not source.exists() or source.stat().st_mtime > module.stat().st_mtime:
-            raise DeploymentError(
-                f"{source} has changed since it was compiled: run `make server` in {root} first"
-            )
+            return source
+    return None
