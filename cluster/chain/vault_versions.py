@@ -25,6 +25,10 @@ class VaultV1:
     """The first vault. It stores every position, and checks every batch itself."""
 
     number: ClassVar[int] = 1
+    weakness: ClassVar[str] = (
+        "has known security flaws, and its balances cannot move to a new vault"
+    )
+    """Why nobody should choose this version for real money; "" for the current one."""
     has_root: ClassVar[bool] = False
     """Whether it stores a root instead of positions. Balances then need proofs."""
     batch_unit: ClassVar[str] = "gas"
@@ -85,6 +89,7 @@ class VaultV2(VaultV1):
     """Adds batches in parts, moves to another vault, and more that the guardian can stop."""
 
     number = 2
+    weakness = "has known security flaws"
     settles_parts = True
     changes_dates = True
     cancels_withdrawals = True
@@ -105,6 +110,7 @@ class VaultV3(VaultV2):
     """Stores a root instead of positions, and undoes a theft by going back to an older root."""
 
     number = 3
+    weakness = ""
     has_root = True
     batch_unit = "bytes"
     settles_parts = False

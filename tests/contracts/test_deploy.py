@@ -66,6 +66,25 @@ def test_invalid_signers_or_threshold_are_refused_before_deployment(
             deploy_vault(development.web3, payer, terms)
 
 
+@pytest.mark.parametrize("version", [1, 2, 3])
+def test_old_version_on_a_public_chain_gets_a_warning(
+    development: Development, version: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(deploy, "DEVELOPMENT_CHAINS", frozenset())
+    terms, key = development.terms, tmp_path / "wallet.key"
+    key.touch(0o600)
+    key.write_text(bytes(development.accounts[0].key).hex())
+    words = ["settlement", "deploy", "--rpc", development.url, "--wallet", str(key), "--json"]
+    words += ["--usdc", terms.usdc, "--guardian", terms.guardian, "--fee-owner", terms.fee_owner]
+    words += [f"--vault-version={version}", *(f"--signer={one}" for one in terms.signers)]
+
+    result = CliRunner().invoke(app, words)
+
+    assert result.exit_code == 0, result.output
+    for text in (result.stderr, result.stdout):
+        assert (f"version {version} of the vault has known security flaws" in text) == (version < 3)
+
+
 def test_deploy_command_deploys_and_verifies_a_vault(development: Development) -> None:
     signers = [text for signer in development.terms.signers[::-1] for text in ("--signer", signer)]
     people = ["--guardian", development.terms.guardian, "--fee-owner", development.terms.fee_owner]

@@ -223,7 +223,8 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
     "--vault-version",
     type=click.IntRange(1, 3),
     help=f"Version of the contract: by default {DEFAULT_VERSION}, or with --check the one that is "
-    "found. Version 3 keeps up with matching only under trading rules 3.",
+    "found. Versions 1 and 2 have known security flaws. Version 3 keeps up with matching only "
+    "under trading rules 3.",
 )
 @click.option(
     "--withdrawal-delay",
@@ -304,12 +305,17 @@ def deploy(  # noqa: PLR0913 - each option is an argument
 
 def _check_terms(chain: Any, terms: "Terms", *, is_new: bool) -> tuple[list[str], list[str]]:  # noqa: ANN401 - commands do not import web3
     """Refuse mistakes before anything is sent. Print doubts. Return both."""
-    from quorumbook.cluster.settlement.procedures.lasting_terms import doubts, mistakes
+    from quorumbook.cluster.settlement.procedures.lasting_terms import (
+        doubts,
+        mistakes,
+        version_doubts,
+    )
 
     wrong = list(mistakes(chain, terms))
     if wrong and is_new:
         raise click.ClickException(f"no vault is deployed: {'; '.join(wrong)}")
     warnings = list(doubts(chain, terms.guardian, terms.fee_owner))
+    warnings += version_doubts(chain, terms.version)
     for one in warnings:
         print_lines(f"warning: {one}", err=True)
     if warnings and is_new and sys.stdin.isatty():

@@ -11,7 +11,11 @@ from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
 from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.settlement.procedures.lasting_terms import doubts, token_mistakes
+from quorumbook.cluster.settlement.procedures.lasting_terms import (
+    doubts,
+    token_mistakes,
+    version_doubts,
+)
 from quorumbook.config.chain_providers import (
     ADVISED,
     company,
@@ -96,6 +100,8 @@ def check_payments(
         with open_vault(" ".join(urls), vault) as found:
             yield from _token(found)
             yield from _guardian(found)
+            for text in version_doubts(found.web3, found.version):
+                yield Finding("vault's version", "warning", text, "see docs/exchange/old-vaults.md")
             for name, address in senders.items():
                 reserve, eth = GasReserve(), found.web3.eth
                 reserve.note(wei := eth.get_balance(deploy.address(address)), eth.gas_price)

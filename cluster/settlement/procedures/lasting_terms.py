@@ -7,6 +7,7 @@ from web3 import Web3
 
 from quorumbook.cluster.chain.steps import Steps, result_of, run
 from quorumbook.cluster.chain.vault_reader import open_vault
+from quorumbook.cluster.chain.vault_versions import contract_of
 from quorumbook.contracts import deploy
 from quorumbook.contracts.deploy import DeploymentRefusedError, Terms
 from quorumbook.contracts.providers.answers import is_revert
@@ -56,6 +57,13 @@ def doubts(web3: Web3, guardian: str, fee_owner: str) -> Iterator[str]:
             )
         elif role == "guardian" and (not code or code.startswith(_DELEGATED)):
             yield f"the guardian {address} is one key, and nobody can replace it if it is lost"
+
+
+def version_doubts(web3: Web3, version: int) -> Iterator[str]:
+    """Yield a warning about an old version of the vault, unless the chain is for development."""
+    weakness = contract_of(version).weakness
+    if weakness and web3.eth.chain_id not in deploy.DEVELOPMENT_CHAINS:
+        yield f"version {version} of the vault {weakness}: see docs/auditors/old-vault-security.md"
 
 
 def check_binding(
