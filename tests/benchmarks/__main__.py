@@ -82,10 +82,10 @@ def sustained(full: bool) -> dict[str, Any] | None:
     return _program("tests.benchmarks.sustained")
 
 
-def real(full: bool) -> dict[str, Any] | None:
-    """Measure a whole exchange of the kind `real`, interleaved with one without signatures."""
+def final(full: bool) -> dict[str, Any] | None:
+    """Measure a crowd of logged-in pages on the exchange that a launch creates."""
     del full
-    return _program("tests.benchmarks.real")
+    return _program("tests.benchmarks.final")
 
 
 def etcd(full: bool) -> dict[str, int]:
@@ -179,10 +179,10 @@ PARTS: Final[dict[str, Callable[[bool], Any]]] = {
     part.__name__: part
     for part in (
         *(engine, cluster, etcd, peer, latency, failover, restart),
-        *(fanout, settlement, history, web, real, sustained, crowd, neighbours, routes),
+        *(fanout, settlement, history, web, final, sustained, crowd, neighbours, routes),
     )
 }
-_LONG: Final = ("real", "sustained", "crowd", "neighbours", "routes")
+_LONG: Final = ("final", "sustained", "crowd", "neighbours", "routes")
 """These take longer than all others."""
 USUAL: Final = [name for name in PARTS if name not in _LONG]
 

@@ -36,6 +36,7 @@ from quorumbook.node.domain.codes import Code
 from tests.benchmarks import sustained, web
 from tests.benchmarks.builds import THIS, Build
 from tests.benchmarks.engine import LOG_COMMANDS, write_log
+from tests.benchmarks.final.__main__ import main as final
 from tests.benchmarks.process_usage import processor_seconds
 
 Figures = dict[str, float]
@@ -299,6 +300,8 @@ def main(commit: str, names: Sequence[str]) -> None:
     if list(names) == ["sustained"]:  # Its rounds take minutes, so it interleaves them itself.
         sustained.compare(Build.of(commit))
         return
+    if list(names) == ["final"]:
+        sys.exit(final(Build.of(commit)))
     if unknown := [name for name in names if name not in COMPARISONS]:
         sys.exit(f"no comparison is called {unknown[0]!r}; there are {', '.join(COMPARISONS)}")
     other, ratios = Build.of(commit), []

@@ -1,0 +1,1 @@
+"""The night of a final: a crowd of logged-in pages on the whole reference exchange."""

@@ -1,0 +1,123 @@
+"""`make bench PART=final`: the night of a final, on the exchange that a launch creates.
+
+`AGAINST=COMMIT` interleaves runs with that build's web process and recorder, on the same nodes.
+`RUNS=1` and `LASTING=60`, the seconds of the steady load, shorten it. `LOADS=crowd,fills` chooses
+among crowd, fills, large and costs. It exits with 1 if a required goal is missed. The last line is
+JSON.
+"""
+
+import gc
+import json
+import os
+import resource
+import subprocess
+import sys
+from collections.abc import Callable, Coroutine
+from typing import Any, Final
+
+import uvloop
+
+from tests.benchmarks.builds import THIS, Build
+from tests.benchmarks.final import report
+from tests.benchmarks.final.night import BETS, night_on
+from tests.benchmarks.final.report import Results
+from tests.benchmarks.final.stage import Stage, staged
+
+PAGES: Final = 2_000
+MANY_PAGES: Final = 5_000
+_SHORT_SECONDS: Final = 20
+_PROGRAMS: Final = ("web", "leader", "followers", "recorder", "database")
+
+
+async def crowd(stage: Stage, build: Build) -> Results:
+    """Measure a match from the kick-off through two goals to the payout."""
+    async with night_on(stage, polls=_polls(build)) as night:
+        await night.open_pages(PAGES)
+        return {
+            report.STEADY: await night.steady(float(os.environ.get("LASTING") or 300)),
+            report.BURST: await night.burst(500),
+            report.OVERLOAD: await night.burst(PAGES),
+            report.PAYOUT: await night.payout(),
+        }
+
+
+async def fills(stage: Stage, _: Build) -> Results:
+    """Measure what the recorder and the database need for a fill."""
+    async with night_on(stage) as night:
+        return {report.FILLS: await night.fills(_SHORT_SECONDS / 2)}
+
+
+async def large(stage: Stage, build: Build) -> Results:
+    """Measure a larger crowd."""
+    async with night_on(stage, polls=_polls(build)) as night:
+        await night.open_pages(MANY_PAGES)
+        return {report.LARGE: await night.steady(_SHORT_SECONDS)}
+
+
+async def costs(stage: Stage, _: Build) -> Results:
+    """Measure what an open page and a bet add to each program, with one and two web processes."""
+    found = Results()
+    for webs, name in ((1, "one web process"), (2, "two web processes")):
+        async with night_on(stage, webs=webs) as night:
+            empty = await night.steady(_SHORT_SECONDS, 0, 0)
+            await night.open_pages(PAGES)
+            watching = await night.steady(_SHORT_SECONDS, 0, 0)
+            betting = await night.steady(_SHORT_SECONDS, 2 * BETS, 0)
+        figures = found[name] = {}
+        for program in _PROGRAMS:
+            none, pages, bets = (
+                one[f"{program}, % of a core"] for one in (empty, watching, betting)
+            )
+            figures[f"{program}: no pages, % of a core"] = none
+            figures[f"{program}: a page, µs a second"] = (pages - none) * 1e4 / PAGES
+            figures[f"{program}: a bet, µs"] = (bets - pages) * 1e4 / (2 * BETS)
+    return found
+
+
+Load = Callable[[Stage, Build], Coroutine[Any, Any, Results]]
+LOADS: Final[dict[str, Load]] = {one.__name__: one for one in (fills, crowd, costs, large)}
+
+
+def _polls(build: Build) -> bool:
+    """Return whether the build has the page of release 0.6.0 or an older one."""
+    return "changes_only" not in (build.folder / "cluster/web/stream/messages.py").read_text()
+
+
+def measure(stage: Stage, load: Load, build: Build) -> Results:
+    """Start a build's web processes and recorder, and run one load."""
+    print(f"{load.__name__}: {build.name}", file=sys.stderr)
+    stage.exchange.restart(["web", "recorder"], build.python)
+    gc.collect()
+    gc.disable()  # The generator's own pauses would count as latency.
+    try:
+        return uvloop.run(load(stage, build))
+    finally:
+        gc.enable()
+
+
+def main(other: Build | None = None) -> int:
+    """Print the medians, and return the exit code."""
+    names = (os.environ.get("LOADS") or ",".join(LOADS)).split(",")
+    if unknown := [one for one in names if one not in LOADS]:
+        sys.exit(f"no load is called {unknown[0]!r}; there are {', '.join(LOADS)}")
+    _, files = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
+    if other and not (other.folder / ".venv" / ".server").exists():
+        subprocess.run(["make", "-C", other.folder, "server"], stdout=sys.stderr, check=True)
+    builds = [other, THIS] if other else [THIS]
+    runs: dict[Build, list[Results]] = {one: [] for one in builds}
+    with staged() as stage:
+        for load in map(LOADS.__getitem__, names):
+            stage.add_users({fills: 0, large: MANY_PAGES}.get(load, PAGES))
+            for build in [THIS] if load is costs else builds * int(os.environ.get("RUNS") or 3):
+                runs[build].append(measure(stage, load, build))
+    medians = {build.name: report.medians(some) for build, some in runs.items()}
+    report.print_figures(medians)
+    released = medians[other.name] if other and _polls(other) else {}
+    has_passed = report.judge(medians[THIS.name], released)
+    print(json.dumps(medians))
+    return int(not has_passed)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,109 @@
+"""The reference exchange with makers, and with users who have deposited and logged in."""
+
+import asyncio
+import sys
+import time
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Final
+
+import uvloop
+
+from quorumbook.client.approvals import DAY_NS, ApprovalTerms
+from quorumbook.client.wallet import KeyRegistry, Wallet
+from tests.benchmarks.crowd.processor_time import seconds_of, seconds_with_children
+from tests.support.reference.differences import Differences
+from tests.support.reference.exchange import ReferenceExchange, reference_exchange
+from tests.support.web import browser
+from tests.support.web.lean_client import Connection
+
+MAKERS: Final = [f"maker{number}" for number in range(4)]
+TAKERS: Final = ["buyer", "seller"]
+_DIFFERENCES: Final = Differences(
+    limits={"rate_refill": 20_000, "rate_burst": 20_000},  # Two bots make 1,000 fills a second.
+    waits={"challenge_seconds": 1, "resume_seconds": 0},
+    web_processes=2,
+)
+_AT_ONCE: Final = 25
+
+
+def address_of(number: int) -> str:
+    """Return a user's own address, as the proxy would name it. Nothing is sent there."""
+    return f"127.1.{number // 250}.{number % 250 + 1}"
+
+
+class Stage:
+    """An exchange on which several runs take place."""
+
+    def __init__(self, exchange: ReferenceExchange) -> None:
+        self.exchange = exchange
+        self.users: list[browser.Browser] = []
+        for name in (*MAKERS, *TAKERS):
+            exchange.add_trader(name, 10**13)
+
+    def add_users(self, total: int) -> None:
+        """Let new wallets deposit on the chain, approve the web process and log in."""
+        while (first := len(self.users)) < total:
+            numbers = range(first, min(first + 500, total))
+            self.exchange.deposit([Wallet(_secret(one)).address for one in numbers], 10**10)
+            self.users += uvloop.run(self._join_all(numbers))
+            print(f"{len(self.users)} of {total} users have logged in", file=sys.stderr)
+
+    async def _join_all(self, numbers: range) -> list[browser.Browser]:
+        room, registry = asyncio.Semaphore(_AT_ONCE), KeyRegistry.local(self.exchange.data)
+        vault = self.exchange.bound_vault
+        terms = ApprovalTerms(self.exchange.broker_key, 10**11, time.time_ns() + 7 * DAY_NS)
+
+        async def join(number: int) -> browser.Browser:
+            async with room:
+                wallet = Wallet(_secret(number))
+                approval = await registry.prepare_approval(wallet.address, terms, vault=vault)
+                await registry.register(approval, wallet.sign(approval))
+                return await self._log_in(number)
+
+        return await asyncio.gather(*map(join, numbers))
+
+    async def _log_in(self, number: int) -> browser.Browser:
+        wallet, user = browser.Wallet(_secret(number)), browser.Browser("")
+        link = await Connection.open(self.exchange.web_ports[0])
+        host = self.exchange.url.removeprefix("http://")
+        headers = {"X-Forwarded-For": address_of(number), "Host": host}
+        asked = await link.ask("POST", "/v1/login/challenge", {"address": wallet.address}, headers)
+        signed = {"message": asked.json["message"], "signature": wallet.sign(asked.json["message"])}
+        done = await link.ask("POST", "/v1/login", signed, headers)
+        link.close()
+        assert done.status == 200, done
+        user.cookie, user.token = done.headers["set-cookie"].split(";")[0], done.json["csrf_token"]
+        return user
+
+    def processor_seconds(self, leader: int) -> Counter[str]:
+        """Return the processor time of each program so far. `leader` counts from 0."""
+        processes = self.exchange.process_ids()
+        nodes = [*map(seconds_of, processes.pop("node"))]
+        found = {
+            "web": sum(map(seconds_of, processes.pop("web"))),
+            "leader": nodes.pop(leader),
+            "followers": sum(nodes),
+            "recorder": seconds_of(*processes.pop("recorder")),
+            "database": seconds_with_children(*processes.pop("postgresql")),
+            "others": sum(seconds_of(one) for some in processes.values() for one in some),
+            "generator": time.process_time(),
+        }
+        return Counter(found)
+
+
+@contextmanager
+def staged() -> Iterator[Stage]:
+    """Start the exchange, and delete it afterwards."""
+    with (
+        TemporaryDirectory(prefix="quorumbook-bench-") as folder,
+        reference_exchange(Path(folder), _DIFFERENCES) as exchange,
+    ):
+        yield Stage(exchange)
+
+
+def _secret(number: int) -> bytes:
+    return (number + 1_000).to_bytes(32)
