@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Sequence
+from contextlib import AbstractAsyncContextManager
 from functools import partial
 from random import Random
 from typing import TYPE_CHECKING, TypeVar
@@ -84,7 +85,8 @@ class Reader:
         self._connecting: asyncio.Task[Connection] | None = None
         self._requests = 0
         self._answers = Answers()
-        self._turns = asyncio.Semaphore(messages.MAX_QUERIES)
+        self.turns: AbstractAsyncContextManager[None] = asyncio.Semaphore(messages.MAX_QUERIES)
+        """Limits the queries in flight. A server replaces it to give some of them priority."""
         self._followed = FollowedStreams(leader_index)
         self._joining = 0
         """Feeds that wait for the connection."""
@@ -116,7 +118,7 @@ class Reader:
     def open(self) -> None:
         """Let subscriptions outlive connections (again)."""
         if self._closing:
-            self._turns = asyncio.Semaphore(messages.MAX_QUERIES)  # The loop may be another one.
+            self.turns = asyncio.Semaphore(messages.MAX_QUERIES)  # The loop may be another one.
         self._closing = False
 
     async def connected(self) -> Connection:
@@ -238,7 +240,7 @@ class Reader:
         """Return the answer to the frame that `make` makes of a request number, like `ask`."""
         self.binding.check()
         troubles = ["no node answered"]
-        async with self._turns:
+        async with self.turns:
             deadline = Deadline(self._timing.reply)
             while True:
                 try:
@@ -271,13 +273,21 @@ class Reader:
             pause = min(2 * pause, self._timing.backoff_most)
 
     async def ask_all(
-        self, subject: int, number: int = 0, identifier: int = 0, *, linearizable: bool = True
+        self,
+        subject: int,
+        number: int = 0,
+        identifier: int = 0,
+        *,
+        linearizable: bool = True,
+        at_least_index: int = 0,
     ) -> Answer:
         """Return all records, in as many answers as it takes.
 
         `log_index` is that of the last one.
         """
-        answer = await self.ask(subject, number, identifier, linearizable=linearizable)
+        answer = await self.ask(
+            subject, number, identifier, linearizable=linearizable, at_least_index=at_least_index
+        )
         parts = [answer.records]
         while answer.cursor:
             answer = await self.ask(

@@ -40,7 +40,7 @@ _PATIENCE_SECONDS: Final = (1.0, 0.05)
 """For the other nodes, after one has denied the switch, and after two have."""
 
 
-class _OneNode(Reader):
+class OneNodeReader(Reader):
     """Reads from one address, and waits there if the node lags."""
 
     @property
@@ -62,7 +62,7 @@ class TwoNodes:
         self._nodes = nodes
         self._timing = timing
         self._readers = {
-            one: _OneNode([one], key, timing=timing, random=random, tls=tls)
+            one: OneNodeReader([one], key, timing=timing, random=random, tls=tls)
             for one in nodes.configured
         }
         self._switch_asked_at: float | None = None

@@ -37,14 +37,14 @@ def checks_of(services: Services) -> dict[str, bool]:
     """Return which parts work, without asking any of them: see docs/exchange/monitoring.md."""
     permissions, block_list = services.permissions, services.admission.block_list
     return {
-        "exchange": services.exchange.is_connected,
+        "exchange": services.exchange.is_connected and not services.exchange.is_stalled,
         "accounts": services.owners.is_current,
         "permissions": not permissions.is_outdated,
         "prices": services.markets.is_live,
         "database": not services.store.failure,
         "copy": permissions.is_durable and not permissions.copy_failure,
         "history": not services.past.mismatch,
-        "capacity": not services.read_queue.is_overloaded,
+        "capacity": not services.overload.is_reported,
         **({} if block_list is None else {"block_list": not block_list.failure}),
     }
 
@@ -89,16 +89,7 @@ class WebMetrics(Collector):
             "Public answers that were computed, and not taken from an equal request",
             value=services.shared_answers.computed,
         )
-        yield GaugeMetricFamily(
-            f"{PREFIX}_reads_waiting",
-            "Public reads that wait for their turn",
-            value=services.read_queue.waiting,
-        )
-        yield CounterMetricFamily(
-            f"{PREFIX}_reads_refused",
-            "Public reads that were refused because the process was overloaded",
-            value=services.read_queue.refusals,
-        )
+        yield from self._of_overload()
         yield from self._of_shares()
         used = GaugeMetricFamily(f"{PREFIX}_used", "What is open or followed", labels=["resource"])
         most = GaugeMetricFamily(f"{PREFIX}_limit", "The limit of that", labels=["resource"])
@@ -111,6 +102,35 @@ class WebMetrics(Collector):
             used.add_metric([name], count)
             most.add_metric([name], limit)
         yield from (used, most)
+
+    def _of_overload(self) -> Iterator[Metric]:
+        overload = self._services.overload
+        queues = overload.public_reads, overload.private_reads
+        yield GaugeMetricFamily(
+            f"{PREFIX}_reads_waiting",
+            "Reads that wait for their turn",
+            value=sum(one.waiting for one in queues),
+        )
+        yield CounterMetricFamily(
+            f"{PREFIX}_reads_refused",
+            "Reads that were refused because the process was overloaded",
+            value=sum(one.refusals for one in queues),
+        )
+        yield GaugeMetricFamily(
+            f"{PREFIX}_orders_waiting",
+            "New orders that wait for their turn",
+            value=overload.orders.waiting,
+        )
+        yield CounterMetricFamily(
+            f"{PREFIX}_orders_refused",
+            "New orders that were refused because the process was overloaded",
+            value=overload.refused_orders,
+        )
+        text = "Queries for the streams of accounts, by the role of the node that was asked"
+        queries = CounterMetricFamily(f"{PREFIX}_stream_queries", text, labels=["role"])
+        for role, count in self._services.followers.answers.items():
+            queries.add_metric([role], count)
+        yield queries
 
     def _durations(self) -> Metric:
         text = "Time from a request's arrival to its answer"
@@ -165,7 +185,7 @@ def health_routes(services: Services) -> list[Route]:
             is_ready, status = False, "draining"
         body: dict[str, object] = {"status": status, "checks": checks}
         if not checks["capacity"]:
-            body["message"] = "overloaded: some public reads are refused"
+            body["message"] = "overloaded: some reads or new orders are refused"
         return JSONResponse(body, 200 if is_ready else 503, _UNCACHED)
 
     async def metrics(request: Request) -> Response:

@@ -20,7 +20,9 @@ from quorumbook.cluster.catalogue.heartbeats import Heartbeat
 from quorumbook.cluster.catalogue.store import Store, now_ms
 from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.cluster.web.fairness.command_queue import CommandQueue
+from quorumbook.cluster.web.fairness.metering import Meter
 from quorumbook.cluster.web.fairness.shares import Shares
+from quorumbook.cluster.web.http.callers import Weight
 from quorumbook.cluster.web.login.tables import slot_of
 from quorumbook.cluster.web.venue.exchange import Exchange
 from quorumbook.cluster.web.views.order_tags import NEVER, is_of_key, is_renewable, renewable_expiry
@@ -133,10 +135,16 @@ class Heartbeats:
     async def _end(self, due: list[Heartbeat]) -> None:
         """Cancel. A row stays until that has worked, so a process that dies here loses nothing."""
         own = await self._store.write(partial(table.postpone, due, now_ms() + _AGAIN_MS))
-        results = await asyncio.gather(*map(self._cancel, own))
+        results = await asyncio.gather(*map(self._cancel_for_owner, own))
         done = [one for one, is_done in zip(own, results, strict=True) if is_done]
         if done:
             await self._store.write(partial(table.remove_heartbeats, done))
+
+    async def _cancel_for_owner(self, beat: Heartbeat) -> bool:
+        """Give the work the priority of a cancel, and charge it to the key's owner."""
+        meter = Meter(self._shares.of_account(beat.account))
+        meter.weight = Weight.CANCEL
+        return await meter.run(self._cancel(beat))
 
     async def _cancel(self, beat: Heartbeat) -> bool:
         """Cancel the orders of a key, and return whether none is left."""
@@ -153,6 +161,7 @@ class Heartbeats:
                 lambda some: exchange.trade(
                     partial(orders.cancel_many, some, account=beat.account)
                 ),
+                is_cancel=True,
             )
         except ClientError as error:
             _log.warning("heartbeat_cancel_delayed", account=beat.account, reason=str(error))

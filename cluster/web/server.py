@@ -37,6 +37,9 @@ from quorumbook.node.watchdog import watching_loop
 PAGES: Final = Path(__file__).parent / "page" / "dist"
 STREAM_PATH: Final = b"/v1/stream"
 _BACKLOG: Final = 2_048
+_ACCEPTS: Final = 16
+"""libuv accepts one connection for each descriptor in a round of the loop. With only one, a cancel
+on a new connection would wait a whole round for each connection before it."""
 _KEEP_ALIVE_SECONDS: Final = 75
 _END_SECONDS: Final = 5
 _YOUNG_OBJECTS: Final = 20_000
@@ -128,7 +131,7 @@ async def serve(services: Services, ready: Callable[[str], None]) -> bool:
     ready(settings.url)
     try:
         with watching_loop(asyncio.get_running_loop()):
-            await server.serve([listening])
+            await server.serve([listening, *(listening.dup() for _ in range(_ACCEPTS - 1))])
         return interrupted.done() and interrupted.result()
     finally:
         gc.unfreeze()  # After a restore, the process goes on with new services.

@@ -10,12 +10,13 @@ from pathlib import Path
 from random import Random
 from typing import Final
 
-from quorumbook.client import Client, ClientError, load_key
+from quorumbook.client import ClientError, load_key
 from quorumbook.client.history.database import open_database
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.client.streams.compared_fields import NAMES
 from quorumbook.client.streams.reader import Reader
+from quorumbook.client.streams.two_nodes import OneNodeReader
 from quorumbook.client.timing import ClientTiming
+from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.catalogue.store import LIMITS as STORE_LIMITS
 from quorumbook.cluster.web.admission.policy import Admission
@@ -26,12 +27,13 @@ from quorumbook.cluster.web.fairness.command_queue import CommandQueue
 from quorumbook.cluster.web.fairness.connections import Connections
 from quorumbook.cluster.web.fairness.fair_store import FairStore
 from quorumbook.cluster.web.fairness.metering import Meter
+from quorumbook.cluster.web.fairness.overload import Overload
 from quorumbook.cluster.web.fairness.shares import Quota, Share, Shares
+from quorumbook.cluster.web.fairness.unsent_orders import UnsentOrders
 from quorumbook.cluster.web.heartbeats import Heartbeats
 from quorumbook.cluster.web.http.callers import Access, Caller, Weight
 from quorumbook.cluster.web.http.headers import Proxies
 from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.http.read_queue import ReadQueue
 from quorumbook.cluster.web.http.shared_answers import SharedAnswers
 from quorumbook.cluster.web.kept_lists import KeptLists
 from quorumbook.cluster.web.leaderboard import Leaderboard
@@ -48,9 +50,12 @@ from quorumbook.cluster.web.rewards import Rewards
 from quorumbook.cluster.web.settings import WebSettings, endpoint_of
 from quorumbook.cluster.web.tracing import RequestTracer
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.web.venue.broker_client import BrokerClient
 from quorumbook.cluster.web.venue.chain import Chain
 from quorumbook.cluster.web.venue.exchange import Exchange
+from quorumbook.cluster.web.venue.followers import Followers
 from quorumbook.cluster.web.venue.forwarded_login import WaitingLogins
+from quorumbook.cluster.web.venue.history_lag import HistoryLag
 from quorumbook.cluster.web.venue.history_threads import HistoryThreads, asker
 from quorumbook.cluster.web.venue.kept_feeds import KeptFeeds
 from quorumbook.cluster.web.venue.market_feed import follow_market
@@ -94,7 +99,7 @@ class Services:
     is_draining = False
     """Whether the process is about to stop, and asks its proxy to use the others."""
 
-    def __init__(self, settings: WebSettings) -> None:
+    def __init__(self, settings: WebSettings) -> None:  # noqa: PLR0915 - one for each part
         """Read keys and open the database. Raises OSError, ClientError."""
         self.settings: Final = settings
         self.nodes: Final = KnownNodes.of([endpoint_of(one) for one in settings.nodes])
@@ -108,14 +113,17 @@ class Services:
         clock = time.monotonic
         self.store: Final = FairStore(open_database(settings.database, limits=STORE_LIMITS))
         self.permissions: Final = open_permissions(self.store, settings)
-        self.exchange: Final = Exchange(self._client)
-        client = self.exchange.client
+        self.overload: Final = Overload(clock)
+        self.unsent_orders: Final = UnsentOrders(self.overload.order_refusal)
+        client = self._own_client = self._client()
+        self.exchange: Final = Exchange(self._client, client)
+        self.followers: Final = Followers(self.nodes, client, self._reader_at)
         self.owners: Final = Owners(self._reader(), clock, client)
         self.shares: Final = Shares(settings.rates, self.owners.last_address_of, clock)
         self.connections: Final = Connections(self.shares)
-        self.commands: Final = CommandQueue(self.shares.activity)
+        self.commands: Final = CommandQueue(self.shares.activity, self.overload.order_refusal)
         history = open_database(settings.database, limits=HISTORY_LIMITS)
-        self.read_queue: Final = ReadQueue(clock)
+        self.read_queue: Final = self.overload.public_reads
         threads = HistoryThreads(clock, self.read_queue.refusal)
         self.past: Final = Past(
             history, self.store, self.owners, self._reader, clock, threads=threads
@@ -141,6 +149,7 @@ class Services:
         self.queue_feeds: Final = KeptFeeds(
             partial(follow_queues, self.exchange), settings.books, "books"
         )
+        self.history_lag: Final = HistoryLag(self.past, self.exchange, self.markets, self.feed_of)
         self.retries: Final = Retries(self.store, self.exchange, self.account_feeds)
         self.heartbeats: Final = Heartbeats(self.store, self.exchange, self.shares, self.commands)
         self.refusals: Final = Refusals(self.store, self.owners.last_owner_of)
@@ -167,6 +176,7 @@ class Services:
             self.refusals,
             self.admission,
             self.rewards,
+            self.history_lag,
         ):
             self.keep_running(part.run())
         self.keep_running(self.permissions.keep_removing_old_rows())
@@ -193,9 +203,15 @@ class Services:
         for task in self._tasks:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
+        await self.followers.close()
         await self.exchange.close()
         for part in (self.past, self.permissions, self.store):
             part.close()
+
+    @property
+    def acknowledged_index(self) -> int:
+        """The log index of the newest command of this process that has its reply."""
+        return self._own_client.acknowledged_index
 
     def charge_to(self, caller: Caller, meter: Meter) -> None:
         """Charge the rest of a request to its caller's owner, if that has an account."""
@@ -279,5 +295,11 @@ class Services:
             self.nodes, self._broker, timing=timing, random=Random(), tls=self.authorities
         )
 
-    def _client(self) -> Client:
-        return Client(self.nodes, self._broker, tls=self.authorities, two_nodes=NAMES)
+    def _reader_at(self, address: Address) -> Reader:
+        return OneNodeReader(
+            [address], self._broker, timing=ClientTiming(), random=Random(), tls=self.authorities
+        )
+
+    def _client(self) -> BrokerClient:
+        on_refusal = self.overload.private_reads.refusal
+        return BrokerClient(self.nodes, self._broker, self.authorities, on_refusal)

@@ -8,12 +8,17 @@ from weakref import WeakValueDictionary
 
 from quorumbook.client.history.database import Database, Transaction
 from quorumbook.cluster.catalogue.store import WAIT_SECONDS, Store, too_slow
-from quorumbook.cluster.web.fairness.metering import ANONYMOUS_WRITE_SECONDS, Meter
+from quorumbook.cluster.web.fairness.metering import ANONYMOUS_WRITE_SECONDS, Meter, charged
 from quorumbook.cluster.web.fairness.shares import Share
 
 THREADS_OF_OWNER: Final = 2
 THREADS_OF_ADDRESS: Final = 1
 _Found = TypeVar("_Found")
+
+
+def _charged(work: Callable[[Transaction], _Found]) -> Callable[[Transaction], _Found]:
+    meter = Meter.running
+    return work if meter is None else charged(work, meter.processor)
 
 
 class FairStore(Store):
@@ -27,12 +32,12 @@ class FairStore(Store):
     async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
         """Return what `work` reads. Raises DatabaseError."""
         async with self._turn(0.0):
-            return await super().read(work)
+            return await super().read(_charged(work))
 
     async def write(self, work: Callable[[Transaction], _Found]) -> _Found:
         """Return what `work` returns once its changes are durable. Raises DatabaseError."""
         async with self._turn(ANONYMOUS_WRITE_SECONDS):
-            return await super().write(work)
+            return await super().write(_charged(work))
 
     @asynccontextmanager
     async def _turn(self, anonymous_price: float) -> AsyncIterator[None]:

@@ -5,12 +5,14 @@ processor clock around each step, so waiting costs a client nothing.
 """
 
 import asyncio
-from collections.abc import Coroutine, Generator, Hashable
-from time import monotonic_ns, thread_time
-from typing import Any, ClassVar, Final, TypeVar
+from collections.abc import Callable, Coroutine, Generator, Hashable
+from contextlib import suppress
+from time import monotonic, monotonic_ns, thread_time
+from typing import Any, ClassVar, Final, ParamSpec, TypeVar
 
 from quorumbook.cluster.web.fairness.processor import DEBT_SECONDS_MAX, ProcessorShare
 from quorumbook.cluster.web.fairness.shares import Quota, Share
+from quorumbook.cluster.web.http.callers import Weight
 
 REFUSAL_SECONDS: Final = 0.001
 """The price of a refused HTTP request. It slows down a client that ignores `Retry-After`."""
@@ -22,15 +24,33 @@ FRAME_SECONDS: Final = 0.000_2
 """The price of a WebSocket frame that is not an order or a cancel, such as a ping."""
 MISSED_CANCEL_SECONDS: Final = 0.000_5
 """The price of a cancel that finds no order. Every node has to store and execute it."""
+QUERY_SECONDS: Final = 0.000_05
+"""The price of a query, for the time that it takes on a node."""
+MESSAGE_SECONDS: Final = 0.000_01
+WRITE_SECONDS: Final = 0.000_015
+BYTE_SECONDS: Final = 2e-9
+"""The prices of a stream's output. Reading the clock for each write would make it slower."""
 WAITING_MAX: Final = 2_000
 """Requests of one client and one kind that wait for processor time."""
+_FREE_WAIT_SECONDS: Final = 0.05
+"""A thread may wait so long for the network and for other threads, however cheap its work is."""
+_Arguments = ParamSpec("_Arguments")
 _Result = TypeVar("_Result")
 
 
 class Meter:
     """Charges one request, or the subscriptions of one WebSocket, to a client."""
 
-    __slots__ = ("began_ns", "had_turn", "is_open", "processor", "share", "step_began", "wallet")
+    __slots__ = (
+        "began_ns",
+        "had_turn",
+        "is_open",
+        "processor",
+        "share",
+        "step_began",
+        "wallet",
+        "weight",
+    )
 
     running: ClassVar["Meter | None"] = None
     """The meter of the step that is running now."""
@@ -41,6 +61,8 @@ class Meter:
         self.processor = processor or share.processor
         self.wallet: Share | None = None
         """Of a wallet without an account. Its calls to the chain count for it and its address."""
+        self.weight: Weight | None = None
+        """The kind of request, which decides the priority of its queries. None for a stream."""
         self.began_ns = monotonic_ns()
         self.had_turn = False
         self.step_began = 0.0
@@ -120,6 +142,28 @@ def metered_task(
     if meter is not None and not isinstance(work, _Metered):
         work = meter.run(work)
     return asyncio.Task(work, loop=loop, **options)
+
+
+def charged(
+    work: Callable[_Arguments, _Result], processor: ProcessorShare, *, with_waits: bool = False
+) -> Callable[_Arguments, _Result]:
+    """Return `work` for another thread. It is charged even if its request has ended by then.
+
+    `with_waits` also counts a long wait, during which a query keeps the database busy.
+    """
+    loop = asyncio.get_running_loop()
+
+    def run(*arguments: _Arguments.args, **options: _Arguments.kwargs) -> _Result:
+        began, used = monotonic(), thread_time()
+        try:
+            return work(*arguments, **options)
+        finally:
+            waited = monotonic() - began - _FREE_WAIT_SECONDS if with_waits else 0.0
+            seconds = max(thread_time() - used, waited)
+            with suppress(RuntimeError):  # The loop has ended.
+                loop.call_soon_threadsafe(processor.charge_background, seconds)
+
+    return run
 
 
 def shared_task(work: Coroutine[Any, Any, _Result]) -> asyncio.Task[_Result]:

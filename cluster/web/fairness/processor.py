@@ -80,6 +80,13 @@ class ProcessorShare:
         if activity.newest is not self._client:
             activity.newest, activity.contended_until = self._client, now + ACTIVE_SECONDS
 
+    def charge_background(self, seconds: float) -> bool:
+        """Count work that does not make its client active. Return whether it is in debt now."""
+        now = time.monotonic()
+        debt = self._bucket.borrow(seconds, now, DEBT_SECONDS_MAX)
+        self._debt_until = now + debt if debt else 0.0
+        return debt > 0
+
     def waiting(self, kind: Hashable) -> int:
         """Return how many pieces of work of one kind wait."""
         return 0 if self._waiting is None else self._waiting.count(kind)

@@ -59,7 +59,16 @@ _EXCESS: Final = {
 class Share:
     """What one owner or one address uses of this process."""
 
-    __slots__ = ("_buckets", "_rates", "_shares", "_streams", "channels", "name", "processor")
+    __slots__ = (
+        "_buckets",
+        "_history",
+        "_rates",
+        "_shares",
+        "_streams",
+        "channels",
+        "name",
+        "processor",
+    )
 
     def __init__(self, shares: "Shares", name: Hashable, rates: dict[Quota, Rate]) -> None:
         """Start with full quotas."""
@@ -67,6 +76,7 @@ class Share:
         self._rates = rates
         self._buckets: dict[Quota, TokenBucket] = {}
         self._streams: ProcessorShare | None = None
+        self._history: ProcessorShare | None = None
         self.name = name
         self.processor = ProcessorShare(name, rates[Quota.PROCESSOR], shares.activity)
         """For requests and commands."""
@@ -85,6 +95,14 @@ class Share:
             rate = self._rates[Quota.PROCESSOR]
             self._streams = ProcessorShare(self.name, rate, self._shares.activity)
         return self._streams
+
+    @property
+    def history(self) -> ProcessorShare:
+        """The time for queries of the history, in their threads and in the database."""
+        if self._history is None:
+            rate = self._rates[Quota.PROCESSOR]
+            self._history = ProcessorShare(self.name, rate, self._shares.activity)
+        return self._history
 
     def take(self, quota: Quota, count: float = 1) -> None:
         """Use some of a quota. Raises Problem with the time to wait if too little is left."""

@@ -8,7 +8,7 @@ from msgspec import Meta
 from quorumbook.client import ClientError, RejectedError
 from quorumbook.client.history.records import OrderState, PastOrder
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.venue.live_orders import live_orders, newest_live_orders
+from quorumbook.cluster.venue.live_orders import newest_live_orders
 from quorumbook.cluster.web.fairness.long_work import map_in_parts
 from quorumbook.cluster.web.forkast.signed_order import (
     DOMAIN_NAME,
@@ -22,7 +22,7 @@ from quorumbook.cluster.web.login.exchange_orders import OrderDomain
 from quorumbook.cluster.web.login.wallet_login import read_address
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
-from quorumbook.cluster.web.trading.acting import act, cancel_many, still_waiting
+from quorumbook.cluster.web.trading.acting import act, cancel_many, orders_to_cancel, still_waiting
 from quorumbook.cluster.web.trading.placing import place_order
 from quorumbook.cluster.web.venue.tokens import outcome_of, token_of
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
@@ -192,9 +192,9 @@ async def cancel_market(call: Call, query: MarketQuery) -> Cancelled:
 @operations.post("/forkast/v1/order/cancel-order/{outcome_id:int}/all", weight=Weight.CANCEL)
 async def cancel_outcome(call: Call) -> Cancelled:
     """Cancel all orders for one outcome."""
-    client, outcome_id = call.services.exchange.client, call.path["outcome_id"]
+    outcome_id = call.path["outcome_id"]
     market, _ = outcome_of(outcome_id)
-    found = (await live_orders(client.queries, call.account, market)).orders if market else []
+    found = await orders_to_cancel(call, market) if market else []
     if not found:
         await call.services.markets.load_markets([market])
         if market not in call.services.markets.markets:
@@ -234,7 +234,9 @@ def _row(call: Call, one: OrderRecord, past: PastOrder | None) -> OrderRow:
         orders_outcome_type=_token(one) % 2,
         orders_status=OPEN,
         orders_price=price_text(one.price),
-        orders_average_price=average_text(past.value, past.filled) if past else None,
+        orders_average_price=average_text(past.value, past.filled)
+        if past and past.filled == one.lots - one.leaves
+        else None,
         orders_amount=shares_text(one.lots),
         orders_filled_amount=shares_text(one.lots - one.leaves),
         orders_remaining_amount=shares_text(one.leaves),

@@ -96,6 +96,16 @@ def refused(code: str, message: str, *, http_status: int = 503, wait_ms: int = 0
     )
 
 
+class OverloadedError(NotConnectedError):
+    """A command or a query was not sent, because too many others wait."""
+
+
+def overloaded() -> Problem:
+    """Return the problem of a request for which the process or the exchange has no room."""
+    message = "the exchange is too busy, and has not executed this request"
+    return refused("overloaded", message, wait_ms=1_000)
+
+
 def invalid(field: str, message: str) -> Problem:
     """Return the problem of a request with a field that cannot be right."""
     return Problem(422, "field_invalid", message, field=field)
@@ -130,6 +140,8 @@ def problem_of(error: ClientError) -> Problem:
         return not_found("thing")
     if isinstance(error, CommandRefusedError):
         return Problem(422, "command_refused", "no node takes this command; nothing happened")
+    if isinstance(error, OverloadedError):
+        return overloaded()
     not_sent = (NotConnectedError, SessionOverError, LoginRefusedError, QueryRefusedError)
     if isinstance(error, not_sent):
         return refused("exchange_unavailable", "the exchange does not answer; nothing happened")

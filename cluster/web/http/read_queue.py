@@ -1,4 +1,4 @@
-"""Public reads take turns, so that a crowd of visitors delays no order and no cancel.
+"""Reads take turns, so that a crowd delays no order and no cancel.
 
 The event loop runs all that is ready before it reads the sockets again. So reads start one at a
 time, each after the loop has had room for other work.
@@ -18,6 +18,8 @@ VISITOR_WAIT_SECONDS: Final = WAIT_SECONDS / 2
 """New visitors are refused first, so that the others get a whole page."""
 WAITING_LEAST: Final = 32
 """While no more reads wait, none is refused."""
+WAITING_MAX: Final = 4_096
+"""Beyond this, a new read is refused at once."""
 OVERLOADED_SECONDS: Final = 30.0
 """For so long after a refusal, the process reports that it is overloaded."""
 _QUIET_SECONDS: Final = 0.002
@@ -56,7 +58,7 @@ class ReadQueue:
         """Count a refused read, and return its answer."""
         self.refusals += 1
         self._refused_at = self._clock()
-        message = "this server has too many visitors; orders and cancels still go through"
+        message = "this server is too busy for this read, because cancels and orders go first"
         return refused("overloaded", message, wait_ms=_RETRY_MS)
 
     async def turn_of_visitor(self, client: Hashable) -> None:
@@ -74,6 +76,8 @@ class ReadQueue:
             self._is_running = True
             loop.call_soon(self._next, self._processor_time(), 1)
             return
+        if self.waiting >= WAITING_MAX:
+            raise self.refusal()
         turn: _Turn = loop.create_future()
         self._of_client.setdefault(client, deque()).append(turn)
         self._by_age.append((self._processor_time(), client, turn))

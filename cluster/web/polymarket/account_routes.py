@@ -159,7 +159,7 @@ async def get_order(call: Call) -> OrderView:
         if record is not None:
             return (await _open_orders(call, [record], [record.order_id] if until_ns else []))[0]
     if name is not None and name.order_id:
-        await wait_for_account(services, call.account)
+        await services.history_lag.require_account(call.account)
         page = await services.past.ask_if_recorded(
             lambda history: history.orders(call.account, cursor=str(name.order_id + 1), limit=1)
         )
@@ -176,7 +176,8 @@ async def list_trades(call: Call, query: TradesQuery) -> Listed[TradeView]:
     services, wanted = call.services, _filter_of(call, query)
     if query.maker_address and read_address(query.maker_address) != call.caller.address:
         return Listed.of([], write_cursor(""))
-    await wait_for_account(services, call.account)
+    await services.history_lag.require_account(call.account)
+    await wait_for_account(services, call.account)  # The other sides are in the public feed.
     fills, cursor = await services.past.ask(
         lambda history: _find_fills(history, call.account, wanted, query)
     )

@@ -13,7 +13,7 @@ from quorumbook.client.history.queries import FOREVER_NS
 from quorumbook.client.history.records import EntryType, StatementEntry, TradeRecord
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket.data_positions import Json, market_labels, token_labels
-from quorumbook.cluster.web.polymarket.fills import wait_for_account, wait_for_recorder
+from quorumbook.cluster.web.polymarket.fills import wait_for_recorder
 from quorumbook.cluster.web.polymarket.identifiers import Token, side_of, token_of
 from quorumbook.cluster.web.polymarket.markets import SHARE, USDC
 from quorumbook.cluster.web.services import Services
@@ -124,7 +124,7 @@ async def own_activity(services: Services, account: int, search: Search) -> list
         entries = all_items(history.entries, account, market=only, **options)
         return search.take(_of_entry(one) for one in entries if one.kind in _TYPES)
 
-    await wait_for_account(services, account)
+    await services.history_lag.require_account(account)
     return await services.past.ask(read)
 
 
@@ -149,6 +149,7 @@ async def public_trades(services: Services, search: Search) -> list[Activity]:
         tickers = services.markets.tickers
         changed = max((tickers[one].log_index for one in markets if one in tickers), default=0)
         await wait_for_recorder(services, changed)
+        await services.history_lag.require_markets(markets)
         return await services.past.ask(read)
     feed = await services.market_feeds.of(next(iter(markets)))
     await feed.load_trades()
@@ -156,6 +157,7 @@ async def public_trades(services: Services, search: Search) -> list[Activity]:
     found = search.take(newest)
     if len(found) == search.count:
         return found
+    await services.history_lag.require_markets(markets)
     return await services.past.ask_if_recorded(read) or found
 
 

@@ -3,10 +3,11 @@
 import asyncio
 from typing import Any, NamedTuple
 
+from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.history.records import PositionCost
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.fairness.long_work import next_turn
-from quorumbook.cluster.web.polymarket.fills import wait_for_account
+from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text, token_text
 from quorumbook.cluster.web.polymarket.market_routes import moment_text, outcome_price, picture_url
 from quorumbook.cluster.web.polymarket.markets import SHARE, USDC, KnownMarket, known_market
@@ -23,7 +24,8 @@ class Holding(NamedTuple):
     size: float
     price: float
     cost: float | None
-    realized: float
+    realized: float | None
+    """None while the history is behind."""
     is_mergeable: bool
 
     @property
@@ -44,7 +46,9 @@ class Holding(NamedTuple):
     @property
     def total(self) -> float | None:
         """Return realized and unrealized profit together."""
-        return None if self.unrealized is None else round(self.unrealized + self.realized, 6)
+        if self.unrealized is None or self.realized is None:
+            return None
+        return round(self.unrealized + self.realized, 6)
 
     @property
     def percent(self) -> float | None:
@@ -69,20 +73,30 @@ async def read_holdings(services: Services, account: int) -> list[Holding]:
     records, _ = await asyncio.gather(
         services.exchange.client.queries.positions(account), services.fresh()
     )
-    await wait_for_account(services, account)
-    past, found = await services.past.costs(account, [one.market for one in records]), []
+    is_behind = False
+    try:
+        if records:
+            await services.history_lag.require_account(account)
+    except (Problem, DatabaseError):  # Bots need the sizes to trade, so only costs are left out.
+        is_behind = True
+    markets = [] if is_behind else [one.market for one in records]
+    past, found, nothing = (
+        await services.past.costs(account, markets),
+        [],
+        None if is_behind else 0.0,
+    )
     for record in records:
         await next_turn()
         lots = (record.yes_free + record.yes_locked, record.no_free + record.no_locked)
         before = past.get(record.market)
-        realized = before.profit / USDC if before else 0.0
+        realized = before.profit / USDC if before else nothing
         for is_yes, held in zip((True, False), lots, strict=True):
             if held:
                 token = Token(record.market, is_yes)
                 known = await known_market(services, record.market)
                 price, cost = outcome_price(services, known, token), _cost(before, token, held)
                 found.append(Holding(token, known, held / SHARE, price, cost, realized, all(lots)))
-                realized = 0.0  # It is known for the market, and must count once.
+                realized = nothing  # It is known for the market, and must count once.
     return found
 
 
@@ -180,8 +194,8 @@ def _common(services: Services, wallet: str, one: Holding) -> Json:
 
 
 def _cost(past: PositionCost | None, token: Token, lots: int) -> float | None:
-    """Return what shares have cost. The history may be some fills late."""
+    """Return what shares have cost; None if the history lacks some of their fills."""
     if past is None:
         return None
     recorded, cost = (past.yes, past.yes_cost) if token.is_yes else (past.no, past.no_cost)
-    return cost * lots // recorded / USDC if recorded else None  # Rounds down.
+    return cost / USDC if recorded == lots else None

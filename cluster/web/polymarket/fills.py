@@ -59,7 +59,7 @@ async def wait_for_account(services: Services, account: int) -> None:
     """Return when the history has the account's newest event, or after a second."""
     feed = await services.feed_of(account)
     if feed is not None and feed.events:
-        await wait_for_recorder(services, feed.events[-1].header.log_index)
+        await wait_for_recorder(services, feed.last_event_index)
 
 
 def recorded_matches(history: History, fills: Sequence[OwnFill]) -> dict[int, Match]:

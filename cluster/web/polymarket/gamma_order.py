@@ -98,6 +98,7 @@ class Order(NamedTuple):
 
 async def _load_day_lots(services: Services, rows: Sequence[Row]) -> None:
     since_ns, markets = time.time_ns() - DAY_NS, [one for row in rows for one in row.markets]
+    await services.history_lag.require_markets(markets)
     lots = await services.past.ask_if_recorded(lambda past: past.volumes(markets, since_ns))
     if lots is None:
         raise invalid("order", "volume24hr needs a history, and this exchange has none")

@@ -125,6 +125,7 @@ async def _prices(
     end = now if until is None else int(min(until, now))
     is_whole_life = start is None and interval not in _PERIODS
     begin = end - _PERIODS.get(interval, end) if start is None else int(start)
+    await services.history_lag.require_markets([token.market])
     return await services.past.ask(
         lambda history: _read(history, token, (begin, end), step, is_over=is_over and is_whole_life)
     )

@@ -11,7 +11,6 @@ from msgspec import Meta
 from msgspec.json import decode, encode
 
 from quorumbook.client import ClientError, RejectedError
-from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.cluster.web.fairness.long_work import gather_in_parts
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, explain, problem_of
 from quorumbook.cluster.web.polymarket.identifiers import (
@@ -26,7 +25,7 @@ from quorumbook.cluster.web.polymarket.markets import known_market
 from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_order
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Quota
-from quorumbook.cluster.web.trading.acting import act, still_waiting
+from quorumbook.cluster.web.trading.acting import act, orders_to_cancel, still_waiting
 from quorumbook.cluster.web.trading.placing import place_order
 from quorumbook.cluster.web.venue.delay_ends import StillWaitingError
 from quorumbook.cluster.web.views.amounts import SHARES_PLACES, read_amount
@@ -130,6 +129,8 @@ async def post_orders(
     call.use(Quota.WRITES, len(body) - 1)
     answer_by = time.monotonic() + ANSWER_SECONDS
     read = await gather_in_parts(lambda one: _attempt(_read(call, one)), body, 1)
+    if call.unsent is not None:
+        call.unsent.parts = sum(not isinstance(one, Problem) for one in read)
     return await asyncio.gather(*(_run_one(call, one, answer_by) for one in read))
 
 
@@ -177,8 +178,7 @@ async def cancel_market_orders(call: Call, body: OrdersOf) -> Canceled:
         token = read_token(call.services.key, body.asset_id)
         if body.market and read_condition(body.market) != token.market:
             raise Problem(400, "market_invalid", "this asset_id belongs to another market")
-        queries = call.services.exchange.client.queries
-        found, _ = await live_orders(queries, call.account, token.market)
+        found = await orders_to_cancel(call, token.market)
         own = [one.order_id for one in found if token_of(one.intent, one.market) == token]
         return await _cancel(call, map(order_text, own))
     market = read_condition(body.market or "")

@@ -69,6 +69,13 @@ class EarlierOrders:
             self._knows_all = True
         return await self.answer(order, is_own_id=is_own_id)
 
+    def unless_sent(self, order: Order, refusal: Problem) -> Problem:
+        """Return a refusal, or `unknown` for a retry whose first attempt may still be executed."""
+        if self._searched and self._searched.recent_orders.is_on_its_way(order.client_order_id):
+            message = "this order was sent before, and its result is not known yet: ask again"
+            return Problem(504, "outcome_unknown", message, status=UNKNOWN)
+        return refusal.copy()
+
     def note_sent(self, order: Order) -> None:
         """Note that this process sends an order."""
         if self.feed is not None:

@@ -94,6 +94,11 @@ class Retries:
                 feed = await self._feeds.of(account)
         return EarlierOrders(self._exchange, feed, may_repeat=may_repeat)
 
+    def has_recent_orders(self, account: int) -> bool:
+        """Return whether this process knows of any order that a request could repeat."""
+        feed = self._feeds.running(account)
+        return feed is not None and not feed.recent_orders.is_empty
+
     async def order_of_key(self, account: int, key: str, since_ns: int) -> Placed | None:
         """Return the first answer to the order with an idempotency key. Raises the same."""
         feed = await self._feeds.of(account)

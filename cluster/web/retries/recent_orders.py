@@ -58,6 +58,15 @@ class RecentOrders:
         start_ns = time.time_ns() - _WINDOW_NS
         return (self._is_loaded or self._began_ns < start_ns) and self._foreign_ns <= start_ns
 
+    @property
+    def is_empty(self) -> bool:
+        """Whether no recent order is known, or was sent."""
+        return not (self._orders or self._sent)
+
+    def is_on_its_way(self, client_order_id: int | None) -> bool:
+        """Return whether this process has sent an order of which no event has come."""
+        return client_order_id in self._sent
+
     def may_have_come_elsewhere(self, orders: Sequence[NewOrder], since_ns: int) -> bool:
         """Return whether another sender may have placed one of these orders since that time."""
         for count, past in enumerate(self._orders.newest_first()):

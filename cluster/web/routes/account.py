@@ -7,13 +7,13 @@ from typing import Final, NamedTuple
 import msgspec
 
 from quorumbook.client import ClientError
-from quorumbook.client.history.records import PositionCost
 from quorumbook.client.record_types.records import AccountRecord, PositionRecord
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.web.fairness.long_work import map_in_parts
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.venue.agent_worth import KeptPrices, worth_of
+from quorumbook.cluster.web.venue.position_costs import PositionCosts
 from quorumbook.cluster.web.views.amounts import money_text, share_price, shares_text
 from quorumbook.cluster.web.views.order_views import average_text
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -37,7 +37,7 @@ class Position(msgspec.Struct, frozen=True):
     """Shares in one market, including those set aside for sales.
 
     `value` is what they are worth at the market's price, and `profit` that less their cost. The
-    average price and the profit need the history, and are null without it.
+    average price and the profit need the history, and are null while it is missing or behind.
 
     For a key with a budget of its own, `value` is what other owners bid for the shares, or what a
     proposed result pays. `without_bid` of its shares count as 0.
@@ -91,21 +91,15 @@ async def read_balances(services: Services, account: int, *, linearizable: bool)
     )
     if record is None:
         raise ClientError(f"a node does not know account {account} yet")
-    return _balances(record, sum(one.amount for one in withdrawals))
+    return balances_of(record, sum(one.amount for one in withdrawals))
 
 
 async def read_positions(services: Services, account: int, *, linearizable: bool) -> list[Position]:
     """Return the shares of an account."""
     found = await services.exchange.client.queries.positions(account, linearizable=linearizable)
-    held = [one for one in found if _holds(one)]
-    past = await services.past.costs(account, [one.market for one in held])
-    tickers = services.markets.tickers
-    return await map_in_parts(
-        lambda one: _position(
-            one, _market_value(one, tickers.get(one.market)), past.get(one.market)
-        ),
-        held,
-    )
+    held = [one for one in found if has_shares(one)]
+    costs = await _costs(services, account, held)
+    return await map_in_parts(lambda one: valued_position(services, one, costs[one.market]), held)
 
 
 async def read_agent_positions(
@@ -115,10 +109,10 @@ async def read_agent_positions(
     queries = services.exchange.client.queries
     worth = await worth_of(queries, [account], linearizable=linearizable, kept=kept)
     held = worth[account].positions
-    past = await services.past.costs(account, [one.position.market for one in held])
+    costs = await _costs(services, account, [one.position for one in held])
     return [
         msgspec.structs.replace(
-            _position(one, value, past.get(one.market)), without_bid=shares_text(without_bid)
+            _position(one, value, costs[one.market]), without_bid=shares_text(without_bid)
         )
         for one, value, without_bid in held
     ]
@@ -137,19 +131,25 @@ async def read_holdings(
     )
 
 
-def _balances(record: AccountRecord, withdrawing: int) -> Balances:
+def balances_of(record: AccountRecord, withdrawing: int) -> Balances:
+    """Return an account's cash as the API shows it."""
     return Balances(
         money_text(record.cash_free), money_text(record.cash_locked), money_text(withdrawing)
     )
 
 
-def _holds(one: PositionRecord) -> bool:
+def has_shares(one: PositionRecord) -> bool:
+    """Return whether a position has any shares. One with only open orders has none."""
     return bool(one.yes_free or one.yes_locked or one.no_free or one.no_locked)
 
 
-def _position(one: PositionRecord, value: int | None, past: PositionCost | None) -> Position:
+def valued_position(services: Services, one: PositionRecord, cost: int | None) -> Position:
+    """Return a position with its value at the market's price."""
+    return _position(one, _market_value(one, services.markets.tickers.get(one.market)), cost)
+
+
+def _position(one: PositionRecord, value: int | None, cost: int | None) -> Position:
     yes, no = one.yes_free + one.yes_locked, one.no_free + one.no_locked
-    cost = _cost(past, yes, no)
     return Position(
         one.market,
         shares_text(yes),
@@ -162,16 +162,12 @@ def _position(one: PositionRecord, value: int | None, past: PositionCost | None)
     )
 
 
-def _cost(past: PositionCost | None, yes: int, no: int) -> int | None:
-    """Return what the shares have cost; the history may be some fills behind."""
-    if past is None:
-        return None
-    cost = 0
-    for lots, known, spent in ((yes, past.yes, past.yes_cost), (no, past.no, past.no_cost)):
-        if lots and not known:
-            return None
-        cost += spent * lots // known if lots else 0  # Rounds down.
-    return cost
+async def _costs(
+    services: Services, account: int, held: list[PositionRecord]
+) -> dict[int, int | None]:
+    return await PositionCosts(
+        services.past, services.history_lag, account, services.account_feeds.running(account)
+    ).of(held)
 
 
 def _market_value(one: PositionRecord, ticker: Ticker | None) -> int | None:

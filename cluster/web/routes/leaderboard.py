@@ -48,6 +48,7 @@ class Appearance(msgspec.Struct, frozen=True):
 async def list_leaders(call: Call, query: LeadersQuery) -> Page[Leader]:
     """List the traders who have chosen to appear, the best first."""
     season = await _season(call, query.season) if query.season else None
+    await call.services.history_lag.require_totals()
     ranked = await call.services.leaderboard.ranking(season)
     begin = query.cursor or 0
     end = begin + query.limit

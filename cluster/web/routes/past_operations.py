@@ -180,6 +180,7 @@ async def list_candles(call: Call, query: ManyCandlesQuery) -> ManyCandles:
 async def list_sparklines(call: Call, query: SparklinesQuery) -> Sparklines:
     """Get up to 50 prices of each market, from its first trade or for the last 30 days."""
     markets = {int(one) for one in query.markets.split(",")}
+    await call.services.history_lag.require_markets(markets)
     found = await call.services.past.ask(
         lambda history: {str(one): _sparkline(history, one) for one in markets}
     )
@@ -189,6 +190,7 @@ async def list_sparklines(call: Call, query: SparklinesQuery) -> Sparklines:
 @operations.get("/v1/profit", Access.READ)
 async def get_profit(call: Call, query: ProfitQuery) -> Profit:
     """Get the account's realized profit, and how it came about."""
+    await call.services.history_lag.require_account(call.account)
     course = await call.services.past.ask(
         lambda history: history.profits(call.account, since_ns=query.since * MS)
     )
@@ -203,6 +205,7 @@ async def list_fills(call: Call, query: PastQuery) -> Page[OwnFill]:
     `from` and `to` select a period, which includes `from` and excludes `to`.
     """
     since_ns, until_ns = query.period()
+    await call.services.history_lag.require_account(call.account)
     page = await call.services.past.ask(
         lambda history: history.fills(
             call.account,
@@ -223,6 +226,7 @@ async def list_activity(call: Call, query: ActivityQuery) -> Page[Activity]:
     `from` and `to` select a period, which includes `from` and excludes `to`.
     """
     since_ns, until_ns = query.period()
+    await call.services.history_lag.require_account(call.account)
     page = await call.services.past.ask(
         lambda history: history.entries(
             call.account,
@@ -246,6 +250,7 @@ async def _candles(
     if (until - since) // width > CANDLES_MAX:
         raise invalid("from", f"ask for up to {CANDLES_MAX} intervals at once")
     period = {"since_ns": since * MS, "until_ns": max(since, until) * MS}
+    await call.services.history_lag.require_markets(markets)
     found = await call.services.past.ask(
         lambda history: {one: history.candles(one, width * MS, **period) for one in markets}
     )

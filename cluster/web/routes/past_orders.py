@@ -1,6 +1,5 @@
 """Operations that say what became of an account's orders."""
 
-import asyncio
 from collections.abc import Callable
 from typing import Final, Literal
 
@@ -9,7 +8,7 @@ import msgspec
 from quorumbook.client.history import History
 from quorumbook.client.history.records import OrderState, PastOrder
 from quorumbook.cluster.web.http.lists import Page
-from quorumbook.cluster.web.http.problems import not_found, refused
+from quorumbook.cluster.web.http.problems import not_found
 from quorumbook.cluster.web.routes.past_operations import PastQuery
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.views.account_events import reason_name
@@ -31,8 +30,6 @@ _STATES: Final[dict[int, State]] = {
     OrderState.FILLED: "filled",
     OrderState.CLOSED: "closed",
 }
-_PAUSES_SECONDS: Final = (0.0, 0.05, 0.1, 0.2, 0.4, 0.8, 1.6)
-"""Before each look at a history that is behind the exchange."""
 
 
 class PastOrdersQuery(PastQuery, frozen=True, rename={"since": "from", "until": "to"}):
@@ -69,6 +66,7 @@ class RecordedOrder(msgspec.Struct, frozen=True):
 async def list_past_orders(call: Call, query: PastOrdersQuery) -> Page[RecordedOrder]:
     """List the account's orders, closed ones too, the newest first."""
     since_ns, until_ns = query.period()
+    await call.services.history_lag.require_account(call.account)
     page = await call.services.past.ask(
         lambda history: history.orders(
             call.account,
@@ -110,16 +108,11 @@ async def _current(call: Call, find: Callable[[History], PastOrder | None]) -> R
 
 async def current_order(call: Call, find: Callable[[History], PastOrder | None]) -> PastOrder:
     """Return an order once the history has caught up: a bot takes 404 for "never placed"."""
-    past = call.services.past
-    needed = (await call.services.exchange.client.queries.status(linearizable=True)).log_index
-    for pause in _PAUSES_SECONDS:
-        await asyncio.sleep(pause)
-        if await past.ask(History.recorded_index) >= needed:
-            found = await past.ask_if_recorded(find)
-            if found is None:
-                raise not_found("order")
-            return found
-    raise refused("history_behind", "the history has not recorded the newest orders yet")
+    await call.services.history_lag.require_account(call.account)
+    (found,) = await call.services.past.ask(lambda history: [find(history)])
+    if found is None:
+        raise not_found("order")
+    return found
 
 
 def _shown(one: PastOrder) -> RecordedOrder:

@@ -29,7 +29,7 @@ from quorumbook.cluster.web.http.lists import (
     PageQuery,
     Search,
 )
-from quorumbook.cluster.web.http.problems import not_found
+from quorumbook.cluster.web.http.problems import Problem, not_found
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Call, Operations
 from quorumbook.cluster.web.views.about import About, with_correction
@@ -365,6 +365,12 @@ async def list_trades(call: Call, query: TradesQuery) -> Page[Trade]:
     missing = query.limit - len(newest)
     if not missing:
         return Page(newest, cursor)
+    try:
+        await call.services.history_lag.require_markets([market])
+    except Problem as problem:
+        if not newest or problem.code != "history_behind":
+            raise
+        return Page(newest, cursor)  # The next page says that the history is behind.
     older = await call.services.past.ask_if_recorded(
         lambda history: history.trades(market, cursor=cursor, limit=missing)
     )

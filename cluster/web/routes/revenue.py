@@ -79,6 +79,7 @@ async def get_revenue(call: Call, query: RevenueQuery) -> RevenueView:
     services = call.services
     maker = await asyncio.to_thread(_maker, services.settings)
     since_ns = time.time_ns() - (query.days - 1) * DAY_NS
+    await services.history_lag.require_totals()
     found = await services.past.ask(
         lambda history: history.revenue(since_ns, maker=maker, limit=query.markets)
     )

@@ -149,6 +149,7 @@ async def name_referrer(call: Call, body: Referrer) -> Referred:
         raise _refusal("unknown", "there is no referral link with this code")
     if referrer == friend:
         raise _refusal("own", "this is your own referral link")
+    await services.history_lag.require_account(own)
 
     def link(transaction: Transaction) -> None:
         if reward_terms.referral_of(transaction, friend) is None and _has_traded(transaction, own):

@@ -48,6 +48,7 @@ async def get_statement(call: Call, query: StatementQuery) -> StatementLines:
         raise invalid("cursor", "this is not a `next_cursor` of this statement")
     if not await services.past.ask(lambda history: history.source().is_current):
         raise refused("history_unavailable", "the history is behind, so trades would be missing")
+    await services.history_lag.require_account(int(account))
     page = await services.past.ask(
         lambda history: history.scan(
             StatementEntry, account=int(account), limit=query.limit, cursor=cursor

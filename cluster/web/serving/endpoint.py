@@ -13,11 +13,12 @@ import msgspec
 import structlog
 from starlette.types import Receive, Scope, Send
 
-from quorumbook.client import ClientError, trace_context
+from quorumbook.client import ClientError, NotConnectedError, trace_context
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.web.fairness.long_work import end_long_step, next_turn
 from quorumbook.cluster.web.fairness.metering import REFUSAL_SECONDS, Meter
 from quorumbook.cluster.web.fairness.shares import Share
+from quorumbook.cluster.web.fairness.unsent_orders import Unsent
 from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, invalid, problem_of, refused
 from quorumbook.cluster.web.http.shared_answers import Content
@@ -30,10 +31,12 @@ from quorumbook.cluster.web.tracing import RequestTracer
 Headers = list[tuple[bytes, bytes]]
 _KEY: Final = re.compile(rb"[!-~]{1,64}")
 _BEFORE_ORDERS: Final = re.compile(
-    r"/v1/time|/forkast/rpc|/polymarket/"
+    r"/v1/time|/v1/placed-order|/forkast/rpc|/polymarket/"
     r"(time|version|auth/.+|(tick-size|neg-risk|fee-rate|clob-markets|markets-by-token)(/.+)?)"
 )
-"""Reads without a login that clients need to sign an order or a cancel. They never queue."""
+"""Reads that clients need to sign a command or to learn its result. They never queue."""
+_OF_ORDERS: Final = re.compile(r"/(orders?|quotes?|cancel-[a-z-]+|trigger)(/|$)")
+"""In the paths of all three APIs that place, change or cancel orders."""
 _IN_USDC: Final = re.compile(r"\w+ /(forkast|polymarket)/.*|POST /v1/(deposit|relay|withdrawal).*")
 """Not with play money. The formats of other exchanges would call it USDC."""
 _ID_LENGTH_MAX: Final = 66
@@ -66,6 +69,11 @@ class Endpoint:
         self._is_write = operation.weight is not Weight.READ
         self._needs_login = operation.access is not Access.PUBLIC
         self._may_queue = not (self._is_write or _BEFORE_ORDERS.fullmatch(operation.path))
+        is_of_orders = bool(_OF_ORDERS.search(operation.path))
+        self._is_order = is_of_orders and operation.weight is Weight.WRITE
+        self._is_cancel = is_of_orders and operation.weight is Weight.CANCEL
+        self._weight = operation.weight if self._is_cancel or self._may_queue else Weight.WRITE
+        """The priority of its queries. All other requests, such as heartbeats, count as orders."""
         self._is_session = operation.path == "/v1/session"
         is_private = operation.knows_caller or self._is_session
         self._is_public_get = self._may_queue and not is_private and operation.method != "POST"
@@ -107,6 +115,7 @@ class Endpoint:
         services, operation = self.services, self.operation
         meter = Meter.running
         assert meter is not None
+        meter.weight, unsent = self._weight, None
         try:
             peer = services.peer_of(headers, hop)
             if operation.knows_caller:
@@ -114,21 +123,25 @@ class Endpoint:
                 services.charge_to(caller, meter)
             else:
                 caller = Caller()
-            meter.had_turn = True
+            meter.had_turn, unsent = True, self.note_arrival(caller)
             if meter.processor.must_wait:
                 await meter.turn((self, caller.key or caller.session))
             self.admit(caller, headers, meter.share)
-            is_known = caller.access or (self._is_session and cookie_of(headers))
-            if self._may_queue and not is_known:
-                await services.read_queue.turn(meter.share.name)
+            if self._may_queue and not (self._is_session and cookie_of(headers)):
+                await self._read_turn(caller, meter.share)
             key = read_idempotency_key(headers.get(b"idempotency-key"))
-            call = Call(services, caller, parameters, key, peer, headers, extra, "", hop)
+            call = Call(
+                services, caller, parameters, key, peer, headers, extra, "", hop, unsent=unsent
+            )
             arguments = self._input.read(target.partition(b"?")[2], headers, body)
             if self._is_write and self._is_own_api and caller.key and caller.account:
                 call.signature = headers[b"x-signature"].lower().decode()
             content = await self.run(call, arguments)
         except Exception as error:  # noqa: BLE001 - every request gets an answer
             return self._failure(self.problem_for(error), extra)
+        finally:
+            if unsent is not None:
+                services.unsent_orders.remove(unsent)
         status = 200
         if self._is_public_get:
             public = Content(content)
@@ -136,6 +149,16 @@ class Endpoint:
             status, content = public.for_request(headers, extra)
         services.counters.count(operation.method, operation.path, status)
         return status, content
+
+    def note_arrival(self, caller: Caller, socket: object = None) -> Unsent | None:
+        """Make later cancels wait for this request if it has orders. Remove that at its end."""
+        if self._is_order and caller.account:
+            return self.services.unsent_orders.add(caller.account, socket)
+        return None
+
+    async def _read_turn(self, caller: Caller, share: Share) -> None:
+        if caller.access < Access.OPERATOR:  # Operators must be able to look at an overload.
+            await self.services.overload.read_turn(share.name, is_private=bool(caller.access))
 
     def identify(
         self, headers: Mapping[bytes, bytes], target: bytes, body: bytes, peer: str
@@ -161,6 +184,8 @@ class Endpoint:
         retries = self.services.retries
         if call.signature:  # A copy runs once, whatever its unsigned headers say.
             call.idempotency_key = retries.first_key(call.signature, call.idempotency_key)
+        if self._is_cancel:
+            await self.services.unsent_orders.wait(account, call.socket)
         if not (call.idempotency_key and self._is_write and account):
             return await self._call(call, arguments)
         # What was read, and not its bytes: a retry may come over REST after a WebSocket broke.
@@ -197,6 +222,8 @@ class Endpoint:
         return status, content
 
     async def _call(self, call: Call, arguments: Mapping[str, Any]) -> bytes:
+        if call.unsent is not None:
+            await self._order_turn(call.unsent)
         if self._is_write and self.services.tracer is not None:
             answer = await self._traced(self.services.tracer, call, arguments)
         elif self._is_write and b"traceparent" in call.headers:
@@ -207,6 +234,25 @@ class Endpoint:
         if not self._is_write:
             await end_long_step()  # A long answer is encoded in a step of its own.
         return answer if type(answer) is bytes else _encode(answer)
+
+    async def _order_turn(self, unsent: Unsent) -> None:
+        """Return when a new order may start. Raises Problem.
+
+        If the account has recent orders, this may be the retry of one, which must get its first
+        answer. So the request goes on, and the refusal comes only before it would send anything.
+        """
+        services = self.services
+        if services.exchange.is_stalled:
+            unsent.refusal = problem_of(NotConnectedError("the leader executes no commands"))
+        else:
+            try:
+                await services.overload.orders.turn(services.shares.of_account(unsent.account))
+            except Problem as problem:
+                unsent.refusal = problem.copy()
+        if unsent.refusal is not None:
+            services.unsent_orders.remove(unsent)
+            if not services.retries.has_recent_orders(unsent.account):
+                raise unsent.refusal.copy()
 
     async def _traced(
         self, tracer: RequestTracer, call: Call, arguments: Mapping[str, Any]

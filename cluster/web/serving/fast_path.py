@@ -19,8 +19,8 @@ from quorumbook.cluster.web.serving.routing import route_path
 
 BODY_BYTES_MAX: Final = 1 << 16
 """Longer bodies take the ordinary path, which has flow control and the limit."""
-_UNUSUAL: Final = frozenset({b"origin", b"expect", b"transfer-encoding"})
-"""Headers that the CORS middleware or uvicorn acts on."""
+_UNUSUAL: Final = frozenset({b"expect", b"transfer-encoding"})
+"""Headers that uvicorn acts on."""
 _NO_PARAMETERS: Final[Mapping[str, Any]] = {}
 _Pattern = tuple[re.Pattern[str], dict[str, Convertor[Any]], Endpoint]
 
@@ -70,6 +70,8 @@ class FastPath:
         """Return what answers a request; None if it takes the ordinary path."""
         if not _UNUSUAL.isdisjoint(headers):
             return None
+        if b"origin" in headers and headers.get(b"sec-fetch-site") != b"same-origin":
+            return None  # The CORS middleware may have to add its headers.
         if int(headers.get(b"content-length", 0)) > BODY_BYTES_MAX:
             return None
         endpoint = self._fixed.get((method, target))

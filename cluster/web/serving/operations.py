@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Final, TypeVar, get_type_hints
 
 from quorumbook.cluster.web.fairness.shares import Quota
+from quorumbook.cluster.web.fairness.unsent_orders import Unsent
 from quorumbook.cluster.web.http.callers import Access, Caller, Weight
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.tracing import RequestSpan
@@ -55,6 +56,10 @@ class Call:
     """Of a request on a WebSocket, whose commands keep their order."""
     span: RequestSpan | None = None
     """Of a request that is traced."""
+    unsent: Unsent | None = None
+    """Of a request with orders, which later cancels wait for."""
+    socket: object = None
+    """Stands for the WebSocket on which the request came."""
 
     @property
     def account(self) -> int:

@@ -16,7 +16,7 @@ from quorumbook.cluster.web.fairness.shares import Quota
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.endpoint import Endpoint, Headers
-from quorumbook.cluster.web.serving.operations import Call, Caller, Operation
+from quorumbook.cluster.web.serving.operations import Call, Caller, Operation, Weight
 from quorumbook.cluster.web.serving.request_input import RequestInput
 from quorumbook.cluster.web.venue.history_threads import asker
 
@@ -42,7 +42,7 @@ _FOR_TRADING: Final = frozenset(
         *("/v1/markets", "/v1/markets/{market}", "/v1/markets/{market}/book"),
     }
 )
-"""What traders read on their way to an order. With a login or a key, they do not queue for it."""
+"""What traders read on their way to an order. With a login or a key, these are private reads."""
 _AGE: Final = "How old the answer may be, in seconds. Caches may keep it for as long"
 
 
@@ -79,6 +79,7 @@ class SharedEndpoint(Endpoint):
         services, path, query = self.services, self.operation.path, target.partition(b"?")[2]
         meter = Meter.running
         assert meter is not None
+        meter.weight = Weight.READ
         try:
             peer = services.peer_of(headers, hop)
             is_paid = b"x-api-key" in headers and await self._charge_owner(
@@ -87,8 +88,9 @@ class SharedEndpoint(Endpoint):
             await meter.turn(self)
             if not is_paid:
                 self.admit(Caller(), headers, meter.share)
-            if not await self._skips_queue(target, headers, body, peer):
-                await services.read_queue.turn(meter.share.name)
+            if target != b"/v1/status":  # Programs take it for a health check.
+                is_private = await self._is_of_trader(target, headers, body, peer)
+                await services.overload.read_turn(meter.share.name, is_private=is_private)
             arguments = self._input.read(query, headers, body)
             max_age = 0
             if b"max_age" in query:
@@ -129,11 +131,9 @@ class SharedEndpoint(Endpoint):
                     return True
         return False
 
-    async def _skips_queue(
+    async def _is_of_trader(
         self, target: bytes, headers: Mapping[bytes, bytes], body: bytes, peer: str
     ) -> bool:
-        if target == b"/v1/status":  # Programs take it for a health check.
-            return True
         if self.services.read_queue.waiting and self.operation.path in _FOR_TRADING:
             with suppress(Problem, ClientError):
                 return bool((await self.identify(headers, target, body, peer)).access)

@@ -1,7 +1,8 @@
 """The private stream of an account: every event, in order, to each connection that follows."""
 
 import asyncio
-from functools import partial
+from contextlib import suppress
+from itertools import chain, repeat
 from typing import Final, Protocol
 
 from msgspec import UNSET
@@ -10,8 +11,9 @@ from quorumbook.client import ClientError
 from quorumbook.client.event_types.events import Event
 from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.cluster.web.fairness.long_work import map_in_parts
-from quorumbook.cluster.web.routes.account import read_holdings
+from quorumbook.cluster.web.routes.account import Holdings, read_holdings
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.stream.kept_holdings import KeptHoldings
 from quorumbook.cluster.web.stream.messages import AccountSnapshot, AccountUpdate, encode
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
 from quorumbook.cluster.web.venue.agent_worth import KeptPrices
@@ -22,6 +24,8 @@ from quorumbook.cluster.web.views.order_views import open_order
 
 PAST_MAX: Final = 10_000
 """Events; who has missed more gets the whole state."""
+_COST_PAUSES_SECONDS: Final = (2, 4, 8, 16, 32, 64)
+"""Before each new attempt to read a cost that the history did not have. The last one repeats."""
 
 
 class Reader(Protocol):
@@ -38,14 +42,21 @@ class AccountChannel:
     """Sends one connection what happens to its account."""
 
     def __init__(
-        self, services: Services, account: int, reader: Reader, *, is_agent: bool = False
+        self,
+        services: Services,
+        account: int,
+        reader: Reader,
+        *,
+        is_agent: bool = False,
+        changes_only: bool = False,
     ) -> None:
         """Prepare; `run` sends."""
         self._services = services
         self._account = account
         self._reader = reader
-        prices = KeptPrices() if is_agent else None
-        self._read_holdings = partial(read_holdings, services, account, prices)
+        self._agent_prices = KeptPrices() if is_agent else None
+        self._changes_only = changes_only
+        self._kept: KeptHoldings | None = None
         self._news = asyncio.Event()
 
     async def run(self, after: int | None) -> None:
@@ -57,6 +68,7 @@ class AccountChannel:
         while True:
             feed = await self._services.account_feeds.of(self._account)
             feed.listeners[self] = self._news.set
+            self._kept = None
             try:
                 if sequence is None or await self._is_unknown(feed, sequence):
                     sequence = await self._send_state(feed)
@@ -65,9 +77,30 @@ class AccountChannel:
                     if feed.sequence > sequence:
                         sequence = await self._send_events(feed, sequence)
                     else:
-                        await self._news.wait()
+                        await self._wait_for_news(sequence)
             finally:
                 feed.listeners.pop(self, None)
+
+    async def _wait_for_news(self, sequence: int) -> None:
+        """Meanwhile, send the average prices that a lagging history did not have."""
+        kept = self._kept if self._changes_only else None
+        for pause in chain(_COST_PAUSES_SECONDS, repeat(_COST_PAUSES_SECONDS[-1])):
+            if kept is None or not kept.without_cost:
+                break
+            with suppress(TimeoutError):
+                await asyncio.wait_for(self._news.wait(), pause)
+                return
+            found = await kept.read_after((), changes_only=True)
+            if found.positions:
+                update = AccountUpdate(sequence, sequence, [], *found, changes_only=True)
+                self._reader.send(encode(update))
+        await self._news.wait()
+
+    async def _read_all(self, feed: AccountFeed) -> Holdings:
+        if self._agent_prices is not None:  # Their values depend on other owners' orders.
+            return await read_holdings(self._services, self._account, self._agent_prices)
+        self._kept = KeptHoldings(self._services, feed)
+        return await self._kept.read_all()
 
     async def _is_unknown(self, feed: AccountFeed, sequence: int) -> bool:
         """Return whether the stream has not come so far, as after a restore from a backup."""
@@ -81,7 +114,7 @@ class AccountChannel:
         sequence = feed.sequence
         queries = self._services.exchange.client.queries
         orders, ends = await live_orders(queries, self._account, linearizable=False)
-        balances, positions = await self._read_holdings()
+        balances, positions = await self._read_all(feed)
         shown = await map_in_parts(open_order, [one for one in orders if one.order_id not in ends])
         waiting = [open_order(one, ends[one.order_id]) for one in orders if one.order_id in ends]
         state = sequence, sequence, balances, positions, shown
@@ -93,12 +126,15 @@ class AccountChannel:
         events = await self._behind(feed, sequence)
         if events is None:
             return await self._send_state(feed)
-        balances, positions = await self._read_holdings()
+        kept, is_partial = self._kept, self._changes_only and self._kept is not None
+        if kept is None:
+            holdings = await self._read_all(feed)
+        else:
+            holdings = await kept.read_after(events, changes_only=is_partial)
         states = await read_states(self._services.exchange.client.queries, feed, events)
         newest = events[-1].header.stream_sequence
-        self._reader.send(
-            encode(AccountUpdate(newest, sequence, describe(events, states), balances, positions))
-        )
+        update = newest, sequence, describe(events, states), *holdings
+        self._reader.send(encode(AccountUpdate(*update, changes_only=is_partial or UNSET)))
         return newest
 
     async def _behind(self, feed: AccountFeed, sequence: int) -> list[Event] | None:

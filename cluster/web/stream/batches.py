@@ -12,13 +12,14 @@ from typing import Final, Protocol
 from quorumbook.cluster.web.http.fragments import text_frame
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.stream.messages import Channel, Heartbeat, encode
+from quorumbook.cluster.web.stream.outbox import step_end
 from quorumbook.cluster.web.stream.watched import Watched, WatchedFeed, WatchedTicker
 
 BATCH_SECONDS: Final = 0.25
 _HEARTBEAT_SECONDS: Final = 0.9
 """So every fourth batch has a heartbeat, also if a timer is early."""
-_WRITES_AT_ONCE: Final = 40
-"""Requests are served between two such parts."""
+_WRITES_AT_ONCE: Final = 20
+"""Between two looks at the clock."""
 Name = tuple[Channel, int]
 Names = frozenset[Name]
 
@@ -77,7 +78,7 @@ class Batches:
         newcomers, self._needs_state = self._needs_state, set()
         wanted: set[Name] = set().union(*{self.names_of[one] for one in newcomers})
         states = {name: self._watched[name].state() for name in wanted}
-        work = 0
+        work, until = 0, step_end(time.thread_time())
         for names, viewers in [(names, set(group)) for names, group in self._groups.items()]:
             for messages, readers in ((news, viewers - newcomers), (states, viewers & newcomers)):
                 frame = _frame([*map(messages.get, names), heartbeat]) if readers else b""
@@ -89,7 +90,9 @@ class Batches:
                         self._needs_state.add(viewer)
                     if (work := work + 1) >= _WRITES_AT_ONCE:
                         work = 0
-                        await asyncio.sleep(0)
+                        if (paused_at := time.thread_time()) >= until:
+                            await asyncio.sleep(0)
+                            until = step_end(paused_at)
 
     def _start(self, channel: Channel, market: int) -> Watched:
         if channel == "tickers":

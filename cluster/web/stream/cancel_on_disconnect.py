@@ -56,7 +56,7 @@ class CancelOnDisconnect:
     def __init__(self, call: Call, peer: Peer, earlier: set[Turn]) -> None:
         """Act for the caller of `call`. The `earlier` requests have not asked for this."""
         self._account = call.account
-        self._call = replace(call, turn=None)
+        self._call = replace(call, turn=None, unsent=None)
         self._peer = peer
         self._earlier = earlier
         self._order_ids: set[int] = set()

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Coroutine, Mapping
+from time import thread_time
 from typing import Any, Final
 
 import msgspec
@@ -9,9 +10,15 @@ from picows import WSCloseCode, WSFrame, WSListener, WSMsgType, WSTransport, WSU
 
 from quorumbook.client import ClientError
 from quorumbook.cluster.web.fairness.long_work import next_turn
-from quorumbook.cluster.web.fairness.metering import FRAME_SECONDS, Meter
+from quorumbook.cluster.web.fairness.metering import (
+    BYTE_SECONDS,
+    FRAME_SECONDS,
+    MESSAGE_SECONDS,
+    WRITE_SECONDS,
+    Meter,
+)
 from quorumbook.cluster.web.fairness.shares import Quota
-from quorumbook.cluster.web.http.fragments import Fragments, FrameError
+from quorumbook.cluster.web.http.fragments import Fragments, FrameError, text_frame
 from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.problems import Problem, problem_of
 from quorumbook.cluster.web.serving.operations import Access, Caller
@@ -19,6 +26,7 @@ from quorumbook.cluster.web.stream.account_channel import AccountChannel
 from quorumbook.cluster.web.stream.batches import Names
 from quorumbook.cluster.web.stream.hub import Hub
 from quorumbook.cluster.web.stream.messages import Channel, ErrorMessage, Request, encode
+from quorumbook.cluster.web.stream.outbox import Outbox
 from quorumbook.cluster.web.websocket_upgrade import WebSocketProtocol
 
 CHANNELS_MAX: Final = 500
@@ -34,6 +42,8 @@ _TICKERS_A_READ: Final = 200
 """A snapshot of all tickers counts as more reads, up to those of one second."""
 _CHANNELS_AN_ACCOUNT: Final = 100
 """What an account's channel counts as in the owner's quota: each update queries the exchange."""
+_UNSENT_BYTES_MAX: Final = 1 << 16
+"""With more, messages are written without waiting for a turn."""
 _decode: Final = JsonDecoder(Request).decode
 
 
@@ -62,23 +72,59 @@ class StreamConnection(WSListener):
         self._writable.set()
         self._too_slow: asyncio.TimerHandle | None = None
         self._stop_watching: Callable[[], object] = lambda: None
+        self._unsent: list[bytes] = []
+        self._unsent_bytes = 0
+        self._is_in_debt = False
         self.is_slow = False
+        """Whether public topics skip it: it does not read, or its client has used up its share."""
         self.was_heard = False
         """Set by every frame."""
 
     # For topics and channels.
 
     def send(self, message: bytes) -> None:
-        """Send a message, unless the client is gone."""
-        if self._transport is not None:
-            self._transport.send(WSMsgType.TEXT, message)
+        """Send a message in this socket's next turn, unless the client is gone."""
+        if not self._unsent:
+            self._hub.outbox.add(self._meter.share, self._write_unsent)
+        self._unsent.append(message)
+        self._unsent_bytes += len(message)
+        if self._unsent_bytes > _UNSENT_BYTES_MAX:
+            self._write_unsent()
 
     def write(self, frame: bytes) -> None:
-        """Send a whole frame, unless the client is gone."""
-        if self._transport is not None:
-            transport = self._transport.underlying_transport
-            if not transport.is_closing():
-                transport.write(frame)
+        """Send whole frames now, after the messages that wait, unless the client is gone."""
+        seconds = WRITE_SECONDS
+        if self._unsent:
+            messages, self._unsent, self._unsent_bytes = self._unsent, [], 0
+            frame = b"".join([*map(text_frame, messages), frame])
+            seconds += len(messages) * MESSAGE_SECONDS
+        if self._transport is None:
+            return
+        transport, share = self._transport.underlying_transport, self._meter.processor
+        if not transport.is_closing():
+            transport.write(frame)
+        if share.charge_background(seconds + len(frame) * BYTE_SECONDS) and not self._is_in_debt:
+            self._is_in_debt = self.is_slow = True
+            share.call_in_turn(Outbox, self._end_debt)
+
+    def _write_unsent(self) -> None:
+        if self._unsent:
+            self.write(b"")
+
+    def _end_debt(self) -> None:
+        self._is_in_debt = False
+        self._catch_up()
+
+    def _catch_up(self) -> None:
+        """Send the newest state of what has changed while public topics skipped this client."""
+        self.is_slow = self._is_in_debt or not self._writable.is_set()
+        began = thread_time()
+        for name, topic in list(self._public.items()):
+            if self.is_slow:
+                break
+            topic.catch_up(self)
+            self._public[name] = self._public.pop(name)  # The others come first next time.
+        self._meter.processor.charge_background(thread_time() - began)
 
     async def writable(self) -> None:
         """Return when the client has read most of what was sent, and has processor time left."""
@@ -91,6 +137,7 @@ class StreamConnection(WSListener):
 
     def close(self, code: WSCloseCode, reason: str = "") -> None:
         """Send a close frame and nothing after it. `reason` has up to 123 bytes."""
+        self._write_unsent()
         transport, self._transport = self._transport, None
         if transport is not None:
             transport.send_close(code, reason.encode())
@@ -135,6 +182,7 @@ class StreamConnection(WSListener):
         if message is None:
             self._charge_frame()
         if frame.msg_type == WSMsgType.PING:
+            self._write_unsent()
             transport.send_pong(frame.get_payload_as_bytes())
         elif message is None and frame.msg_type == WSMsgType.CLOSE:
             is_valid = int.from_bytes(frame.get_payload_as_bytes()[:2]) <= _CLOSE_CODE_MAX
@@ -157,14 +205,11 @@ class StreamConnection(WSListener):
 
     def resume_writing(self) -> None:
         """Send the newest state of what has changed meanwhile."""
-        self.is_slow = False
         if self._too_slow is not None:
             self._too_slow.cancel()
         self._writable.set()
         self._socket.input.resume_reading()
-        for topic in list(self._public.values()):
-            if not self.is_slow:
-                topic.catch_up(self)
+        self._catch_up()
 
     def _identified(self, task: "asyncio.Task[Caller]") -> None:
         if not task.cancelled() and task.exception() is None:
@@ -226,6 +271,8 @@ class StreamConnection(WSListener):
             self._report(problem, request.channel, request.market)
 
     def _obey(self, request: Request) -> None:
+        if request.changes_only and (request.op, request.channel) != ("subscribe", "account"):
+            raise Problem(422, "request_invalid", "only the channel `account` has `changes_only`")
         if request.op == "watch":
             self._watch(request)
             return
@@ -297,7 +344,7 @@ class StreamConnection(WSListener):
         try:
             await self._meter.turn(StreamConnection)
             if channel == "account":
-                await self._follow_account(request.after)
+                await self._follow_account(request)
             else:
                 await self._follow(channel, request.market)
         except (Problem, ClientError) as error:
@@ -320,14 +367,20 @@ class StreamConnection(WSListener):
         if before is not None and before is not topic:
             before.remove(self)
 
-    async def _follow_account(self, after: int | None) -> None:
+    async def _follow_account(self, request: Request) -> None:
         caller = await asyncio.shield(self._caller)
         if caller.access is Access.PUBLIC:
             raise Problem(401, "login_required", "log in before you connect, or use an API key")
         if not caller.account:
             raise Problem(409, "account_missing", "this wallet has no account yet")
-        channel = AccountChannel(self._hub.services, caller.account, self, is_agent=caller.slot > 0)
-        self._run_account(channel, after)
+        channel = AccountChannel(
+            self._hub.services,
+            caller.account,
+            self,
+            is_agent=caller.slot > 0,
+            changes_only=request.changes_only,
+        )
+        self._run_account(channel, request.after)
 
     def _run_account(self, channel: AccountChannel, after: int | None) -> None:
         """Replace the connection's account channel. Raises Problem beyond the owner's quota."""

@@ -11,6 +11,7 @@ from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.stream.batches import Batches
 from quorumbook.cluster.web.stream.live_prices import LivePricesTopic
 from quorumbook.cluster.web.stream.messages import Channel, Heartbeat, encode
+from quorumbook.cluster.web.stream.outbox import Outbox
 from quorumbook.cluster.web.stream.scores import ScoresTopic
 from quorumbook.cluster.web.stream.topics import (
     BookTopic,
@@ -36,6 +37,7 @@ class Hub:
         self.connections: set[Follower] = set()
         self.trading: Final = Trading(services)
         self.batches: Final = Batches(services)
+        self.outbox: Final = Outbox()
         self._tickers = Tickers(services.markets)
         self._topics: dict[tuple[Channel, int], Topic] = {}
 

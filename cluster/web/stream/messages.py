@@ -32,6 +32,8 @@ class Request(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     book: tuple[_Market, ...] = ()
     trades: tuple[_Market, ...] = ()
     """For `watch`: the markets of each channel."""
+    changes_only: bool = False
+    """For the channel `account`: updates may leave out the positions that have not changed."""
 
 
 class TickersMessage(msgspec.Struct, frozen=True):
@@ -121,7 +123,10 @@ class AccountSnapshot(msgspec.Struct, frozen=True):
 
 
 class AccountUpdate(msgspec.Struct, frozen=True):
-    """What happened, and what the account has now."""
+    """What happened, and what the account has now.
+
+    With `changes_only`, `positions` has only those that changed, and one without shares is gone.
+    """
 
     sequence: int
     previous: int
@@ -130,6 +135,7 @@ class AccountUpdate(msgspec.Struct, frozen=True):
     positions: list[Position]
     type: Literal["update"] = "update"
     channel: Literal["account"] = "account"
+    changes_only: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class ErrorMessage(msgspec.Struct, frozen=True, omit_defaults=True):

@@ -107,7 +107,7 @@ class Trader:
 
     async def _run(self, command: Command, turn: Turn, meter: Meter) -> None:
         services, handshake, path = self._services, self._handshake, _PATHS[type(command)]
-        endpoint = self._trading.endpoints[orders.create_order]
+        endpoint, unsent = self._trading.endpoints[orders.create_order], None
         try:
             caller = handshake.known_trader() or await handshake.trader()
             services.charge_to(caller, meter)
@@ -118,6 +118,8 @@ class Trader:
             key = "" if given is None else read_idempotency_key(given.encode())
             peer, hop = handshake.peer, handshake.hop
             call = Call(services, caller, parameters, key, peer, headers, [], "", hop, turn)
+            call.unsent = unsent = endpoint.note_arrival(caller, self)
+            call.socket, meter.weight = self, endpoint.operation.weight
             if type(command) is StreamCancelOnDisconnect:
                 content = await self._set_timeout(call, turn, command.timeout_ms)
             else:
@@ -141,6 +143,8 @@ class Trader:
             self._peer.send_soon(_ANSWER % (encode(command.id), content))
         finally:
             meter.is_open = False
+            if unsent is not None:
+                services.unsent_orders.remove(unsent)
             if not turn.sent:
                 turn.leave()
             self._running.remove(turn)

@@ -18,9 +18,15 @@ from quorumbook.client import (
     Reply,
     SessionOverError,
 )
+from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.cluster.web.fairness.command_queue import PART_SIZE
 from quorumbook.cluster.web.fairness.metering import MISSED_CANCEL_SECONDS
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, code_name, explain
+from quorumbook.cluster.web.http.problems import (
+    UNKNOWN,
+    Problem,
+    code_name,
+    explain,
+)
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.web.views.order_views import SIDES, Order, Side
 from quorumbook.node.domain.codes import Code
@@ -28,6 +34,7 @@ from quorumbook.node.domain.terms import Scope
 
 if TYPE_CHECKING:
     from quorumbook.client.commands.order_entry import OrderEntry
+    from quorumbook.client.record_types.records import OrderRecord
     from quorumbook.cluster.web.serving.operations import Call
 
 _Result = TypeVar("_Result")
@@ -56,15 +63,18 @@ async def act(
     owner = services.shares.of_account(call.account)
     if turn is not None and not turn.is_first:
         await turn.wait()
-    if not queue.try_enter(owner, count):
-        await queue.enter(owner, count)
+    is_cancel = isinstance(action, str) and action.startswith(("cancel", "trigger"))
+    if not queue.try_enter(owner, count, is_cancel=is_cancel):
+        await queue.enter(owner, count, is_cancel=is_cancel)
     leave: Callable[[], None] = partial(queue.leave, owner, count)
     if may_be_delayed:
         leave = _also_after(_SENDING_SECONDS, leave)
     try:
+        if (turn or call.unsent) and not exchange.client.session.has_room:
+            await exchange.wait_for_room()
+        if call.unsent is not None:
+            services.unsent_orders.note_sending(call.unsent)
         if turn is not None:
-            if not exchange.client.session.has_room:
-                await exchange.wait_for_room()
             turn.sent = action
             turn.leave()  # The command is written before this task waits again.
         try:
@@ -93,6 +103,8 @@ async def act_many(
     actions: Sequence[Order | str],
 ) -> list[Reply | ClientError]:
     """Do the same for orders that are sent together, and return the result of each."""
+    if not actions:
+        return []
     replies = await act(call, commands, "", len(actions), may_be_delayed=True)
     for action, reply in zip(actions, replies, strict=True):
         if isinstance(reply, RejectedError):
@@ -139,6 +151,13 @@ async def act_once(
         if opens_position:
             await require_admission(call, action)
         return await act(call, command, action)
+
+
+async def orders_to_cancel(call: Call, market: int) -> list[OrderRecord]:
+    """Return the live orders in a market, with those that were sent just before this request."""
+    services = call.services
+    await services.commands.wait_for_replies(services.shares.of_account(call.account))
+    return (await live_orders(services.exchange.client.queries, call.account, market)).orders
 
 
 async def still_waiting(call: Call, market: int = 0, event: int = 0) -> list[int]:

@@ -54,7 +54,7 @@ async def place_order(
     With `answer_by`, a taker delay that lasts beyond that monotonic time raises StillWaitingError.
     """
     account = call.account
-    if last_edit is not None:
+    if last_edit is not None and not (call.unsent and call.unsent.refusal):
         await read_texts(call.services, [order.market])
     earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
     earlier.answer_by = answer_by
@@ -71,7 +71,9 @@ async def place_order(
         call.span.note_order(order.market, outcome.result if isinstance(outcome, Reply) else None)
     if isinstance(outcome, ClientError) or not outcome.is_waiting:
         return await _answer(earlier, order, outcome)
-    end = await delay_end(call.services.exchange, outcome, account, answer_by, is_new=True)
+    end = await delay_end(
+        call.services.exchange, outcome, account, answer_by, is_new=True, feed=earlier.feed
+    )
     outcome = outcome._replace(log_index=end.log_index, filled=end.filled)
     return after_delay(await _answer(earlier, order, outcome), end, order.time_in_force)
 
@@ -136,6 +138,8 @@ async def answer_without_sending(
     before = await earlier.answer(order, is_own_id=is_own_id)
     if before is not None:
         return before
+    if call.unsent is not None and call.unsent.refusal is not None:
+        raise earlier.unless_sent(order, call.unsent.refusal)
     refusal = order.lateness() if type(order) is OrderTerms and order.expiration else None
     if refusal is None and call.services.admission.has_rules:
         refusal = await refusal_of(call, order)

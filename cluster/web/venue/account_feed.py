@@ -4,19 +4,24 @@ import asyncio
 import time
 from collections import OrderedDict, deque
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from typing import Final
 
 import structlog
 
 from quorumbook.client import ClientError, NotConnectedError
 from quorumbook.client.event_types.events import Event, iterate_events
-from quorumbook.client.event_types.private_events import OrderFilled
+from quorumbook.client.event_types.private_events import DelayEnded, OrderFilled
 from quorumbook.client.streams.subscription import Subscription
+from quorumbook.cluster.web.fairness.metering import shared_task
 from quorumbook.cluster.web.venue.exchange import Exchange
+from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.views.meaning import Order
 
 KEPT_MAX: Final = 512
 """Events, for readers that are slow or come back. What is older is asked of the cluster."""
+KEPT_SECONDS: Final = 60.0
+"""Events stay for at least so long, and at most twice as long."""
 PLACED_MAX: Final = 2_048
 """Orders. A stream that is further behind asks the cluster for their terms."""
 FRESH_SECONDS: Final = 2.5
@@ -36,6 +41,13 @@ class AccountFeed:
         self._subscription = subscription
         self.sequence = subscription.last_sequence
         """The number of the newest event in the account's stream."""
+        self.log_index = subscription.last_log_index
+        """A node that has applied this log index knows the account with all these events."""
+        self.last_event_index = self.log_index if self.sequence else 0
+        """The log index of the newest event, or a later one if that is older than this feed."""
+        self._dropped_index = self.last_event_index
+        self._finding: asyncio.Task[None] | None = None
+        self._sweep: asyncio.TimerHandle | None = None
         self._catching_up: asyncio.Task[None] | None = None
         self.events: deque[Event] = deque(maxlen=KEPT_MAX)
         self.listeners: dict[object, Callable[[], None]] = {}
@@ -61,6 +73,13 @@ class AccountFeed:
         """The number of the oldest event that is kept; the next one's if none is."""
         return self.events[0].header.stream_sequence if self.events else self.sequence + 1
 
+    @property
+    def kept_after_index(self) -> int:
+        """The log index after which all of the account's events are kept."""
+        return (
+            self.events[0].header.log_index if len(self.events) == KEPT_MAX else self._dropped_index
+        )
+
     def after(self, sequence: int) -> list[Event]:
         """Return the kept events behind `sequence`, the oldest first."""
         found: list[Event] = []
@@ -84,7 +103,7 @@ class AccountFeed:
         Callers of the same moment share one query, and go on in the order of their calls.
         """
         if self._catching_up is None:
-            self._catching_up = asyncio.create_task(self._catch_up())
+            self._catching_up = shared_task(self._catch_up())
             # If all callers have timed out, asyncio would log the error as never retrieved.
             self._catching_up.add_done_callback(lambda one: one.cancelled() or one.exception())
         await asyncio.shield(self._catching_up)
@@ -116,6 +135,37 @@ class AccountFeed:
         except TimeoutError:
             pass
         return []
+
+    async def delay_end(self, order_id: int, log_index: int, seconds: float) -> DelayEnded | None:
+        """Return the end of a taker delay that began at a log index; None if it comes too late."""
+        seen = 0
+        with suppress(TimeoutError):
+            async with asyncio.timeout(seconds):
+                while not self.ended:
+                    for event in reversed(self.events):
+                        header = event.header
+                        if header.log_index < log_index or header.stream_sequence <= seen:
+                            break
+                        if isinstance(event, DelayEnded) and event.order_id == order_id:
+                            return event
+                    seen = self.sequence
+                    self._news.clear()
+                    await self._news.wait()
+        return None
+
+    async def find_last_event(self) -> None:
+        """Make `last_event_index` exact, if a node still has that event. It asks only once."""
+        if self._finding is None:
+            self._finding = asyncio.create_task(self._find_last_event())
+        await asyncio.shield(self._finding)
+
+    async def _find_last_event(self) -> None:
+        sequence = self.sequence
+        with suppress(ClientError, TimeoutError):
+            if sequence and not self.events:
+                found = await past_executions(self._exchange, self.account, sequence - 1, sequence)
+                if found and self.sequence == sequence:
+                    self.last_event_index = found[-1].header.log_index
 
     def _fills_at(self, order_id: int, log_index: int) -> list[OrderFilled]:
         found = []
@@ -149,6 +199,20 @@ class AccountFeed:
     def _take(self, events: Sequence[Event]) -> None:
         self.events.extend(events)
         self.sequence = events[-1].header.stream_sequence
+        self.log_index = self.last_event_index = events[-1].header.log_index
+        if self._sweep is None:
+            self._drop_up_to(0)
+
+    def _drop_up_to(self, sequence: int) -> None:
+        """Drop old events, so that the memory of a page does not grow while it is open."""
+        while self.events and self.oldest_sequence <= sequence:
+            event = self.events.popleft()
+            self._dropped_index = event.header.log_index
+            self.placed.pop(getattr(event, "order_id", 0), None)
+        self._sweep = None
+        if self.events:
+            loop = asyncio.get_running_loop()
+            self._sweep = loop.call_later(KEPT_SECONDS, self._drop_up_to, self.sequence)
 
     def _tell(self) -> None:
         self._news.set()

@@ -2,10 +2,15 @@
 
 import asyncio
 import time
+from typing import Final
 
 from quorumbook.client import Reply
 from quorumbook.client.record_types.records import DelayResultRecord
+from quorumbook.cluster.web.venue.account_feed import FILLS_SECONDS, AccountFeed
 from quorumbook.cluster.web.venue.exchange import Exchange
+
+_EARLY_SECONDS: Final = 0.1
+"""The delay began before its reply came."""
 
 
 class StillWaitingError(Exception):
@@ -18,11 +23,18 @@ class StillWaitingError(Exception):
 
 
 async def delay_end(
-    exchange: Exchange, reply: Reply, account: int, answer_by: float | None, *, is_new: bool
+    exchange: Exchange,
+    reply: Reply,
+    account: int,
+    answer_by: float | None,
+    *,
+    is_new: bool,
+    feed: AccountFeed | None = None,
 ) -> DelayResultRecord:
     """Return what a waiting order did. Raises OutcomeUnknownError.
 
     Raises StillWaitingError if that is not known by `answer_by`, a time of the monotonic clock.
+    With the account's `feed`, a node is asked only if the event is late.
     """
     least_s = reply.delay_ns / 1e9 if is_new else 0
     left_s = None if answer_by is None else answer_by - time.monotonic()
@@ -30,7 +42,14 @@ async def delay_end(
         raise StillWaitingError(reply.result)
     try:
         async with asyncio.timeout(left_s):
-            await asyncio.sleep(least_s)
+            await asyncio.sleep(max(0.0, least_s - _EARLY_SECONDS))
+            if feed and (end := await feed.delay_end(reply.result, reply.log_index, FILLS_SECONDS)):
+                order, result = (
+                    (end.order_id, end.client_order_id),
+                    (end.reason, end.filled, end.rested),
+                )
+                at = end.header.log_index, end.header.stamp_ns
+                return DelayResultRecord(*order, account, end.market, *result, *at)
             return await exchange.client.orders.result_of(reply, account=account)
     except TimeoutError as error:
         raise StillWaitingError(reply.result) from error

@@ -19,6 +19,8 @@ _log = structlog.get_logger()
 _AGAIN_SECONDS: Final = 1.0
 _LIMIT_SECONDS: Final = 10.0
 _ROOM_SECONDS: Final = 10.0
+STALLED_SECONDS: Final = 4
+"""The exchange stands still if the oldest command has had no reply for so long."""
 OTHER_CLIENTS_MAX: Final = 8
 """At one time. Each takes an open file here, and makes a node search its past events."""
 
@@ -26,13 +28,15 @@ OTHER_CLIENTS_MAX: Final = 8
 class Exchange:
     """A client with a broker's key that opens its session again whenever it is lost."""
 
-    def __init__(self, connect: Callable[[], Client]) -> None:
-        """`connect` makes a client; it is opened by `run`."""
+    def __init__(self, connect: Callable[[], Client], client: Client | None = None) -> None:
+        """`connect` makes clients. `run` opens `client`, or else the first of them."""
         self._connect = connect
-        self.client: Final = connect()
+        self.client: Final = client or connect()
         self.withdrawals: Final = UnsettledWithdrawals(self.client)
         self._opening = asyncio.Lock()
         self._other_clients = asyncio.Semaphore(OTHER_CLIENTS_MAX)
+        self._oldest_command = 0, 0
+        self._seconds_waited = 0
         self._rules = 0
         self._remembered_ids = 0
         self._limit_read_at = float("-inf")
@@ -55,6 +59,22 @@ class Exchange:
             except ClientError as error:
                 _log.warning("exchange_unavailable", reason=str(error))
             await asyncio.sleep(_AGAIN_SECONDS)
+            # Rounds are counted, and not time, so that a pause of this process blames nobody.
+            self._seconds_waited = self._seconds_waited + 1 if self._waits_for_same_command else 0
+            session = self.client.session
+            self._oldest_command = session.number, session.queue.base
+
+    @property
+    def is_stalled(self) -> bool:
+        """Whether a leader takes commands, but has executed none of them for seconds."""
+        is_long = self._seconds_waited >= STALLED_SECONDS
+        return is_long and self.is_connected and self._waits_for_same_command
+
+    @property
+    def _waits_for_same_command(self) -> bool:
+        session = self.client.session
+        is_same = self._oldest_command == (session.number, session.queue.base)
+        return is_same and session.queue.outstanding > 0
 
     async def _open(self) -> None:
         async with self._opening:  # Of many orders that find the session over, one opens the next.

@@ -8,6 +8,7 @@ from contextvars import ContextVar
 from typing import Final, TypeVar
 from weakref import WeakValueDictionary
 
+from quorumbook.cluster.web.fairness.metering import Meter, charged
 from quorumbook.cluster.web.http.problems import Problem
 
 THREADS: Final = 8
@@ -40,6 +41,11 @@ class HistoryThreads:
             own = self._turns.setdefault(asker.get(), asyncio.Semaphore(THREADS_PER_ASKER))
             await own.acquire()
             turns.callback(own.release)
+            if Meter.running is not None:
+                share = Meter.running.share.history
+                work = charged(work, share, with_waits=True)
+                if share.must_wait:
+                    await share.turn(HistoryThreads)
             if isinstance(asker.get(), str):
                 await self._await_public_thread()
                 turns.callback(self._public.release)

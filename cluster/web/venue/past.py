@@ -14,17 +14,20 @@ from quorumbook.client.history.database import (
     Database,
     DatabaseError,
     DatabaseUnavailableError,
+    Transaction,
     WaitLimits,
 )
 from quorumbook.client.history.log_marks import check_mark, read_mark
+from quorumbook.client.history.positions import read_costs
 from quorumbook.client.history.records import PositionCost
-from quorumbook.client.history.source import HistoryMismatchError
+from quorumbook.client.history.source import HistoryMismatchError, require_readable
 from quorumbook.client.streams.reader import Reader
 from quorumbook.cluster.catalogue.store import Store, too_slow
 from quorumbook.cluster.web.fairness.metering import shared_task
 from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.venue.history_threads import HistoryThreads
+from quorumbook.cluster.web.venue.history_threads import HistoryThreads, asker
 from quorumbook.cluster.web.venue.owners import Owners
+from quorumbook.node.protocol.messages import EXECUTIONS
 
 DAY_NS: Final = 86_400 * 10**9
 CHANGES_SECONDS: Final = 60.0
@@ -133,6 +136,28 @@ class Past:
         found = await self.try_ask(lambda history: history.costs(account, markets))
         return {one.market: one for one in found or ()}
 
+    async def recorded_costs(
+        self, account: int, markets: Sequence[int]
+    ) -> tuple[int, list[PositionCost]] | None:
+        """Return the same after the log index that they belong to; None without a history."""
+
+        def read(_: History) -> tuple[int, list[PositionCost]]:
+            with self._database.transaction(read_only=True) as transaction:
+                log_index = _recorded_indexes(transaction).get(EXECUTIONS, 0)
+                return log_index, read_costs(transaction, account, markets)
+
+        return await self.try_ask(read)
+
+    async def recorded_indexes(self) -> dict[int, int] | None:
+        """Return the log index up to which each feed is recorded; None without a history."""
+
+        def read(_: History) -> dict[int, int]:
+            with self._database.transaction(read_only=True) as transaction:
+                return _recorded_indexes(transaction)
+
+        asker.set(Past)  # It serves all requests, so it must not wait for one client's threads.
+        return await self.ask_if_recorded(read)
+
     async def changes(self, markets: Sequence[int]) -> dict[int, int | None]:
         """Return how far the price of YES has moved in a day; None where nothing has traded."""
         now = self._clock()
@@ -193,6 +218,11 @@ class Past:
         if mismatch and not self.mismatch:
             _log.error("history_mismatch", reason=mismatch)
         self._checked_for, self.mismatch = readings, mismatch
+
+
+def _recorded_indexes(transaction: Transaction) -> dict[int, int]:
+    require_readable(transaction)
+    return dict(transaction.rows("SELECT feed, complete_index FROM history_streams"))
 
 
 def _mismatch() -> Problem:

@@ -303,3 +303,40 @@ def test_signed_public_read_works_when_a_neighbour_has_used_up_the_address(
     with web.running():
         assert [Browser(web.url)("GET", "/v1/fees").status for _ in range(7)][-2:] == [200, 429]
         assert [at(web.url, bot)("GET", "/v1/fees").status for _ in range(3)] == [200, 200, 429]
+
+
+@pytest.mark.slow
+@pytest.mark.integration
+def test_leaked_sockets_skip_to_snapshots_while_another_client_gets_every_update(
+    venue: Venue, bot: Browser, tmp_path: Path
+) -> None:
+    small: dict[str, Any] = {"rates.processor": 0.02, "rates.burst_seconds": 2}
+    web, market = OtherWeb(venue.terminal.data, tmp_path, **small), venue.open_market("Leaked")
+    request = json.dumps({"op": "subscribe", "channel": "book", "market": market}).encode()
+    bid = {"market": market, "side": "buy", "outcome": "yes", "price": "0.01", "shares": "1"}
+
+    async def types_until(link: Connection, text: bytes) -> list[str]:
+        messages = [(await link.frame())[1]]
+        while text not in messages[-1]:
+            messages.append((await link.frame())[1])
+        return [json.loads(one)["type"] for one in messages if b"heartbeat" not in one]
+
+    async def follow(ending: ExitStack, source: str, user: Browser | None) -> Connection:
+        link = await opened(ending, web, source, user)
+        assert (await link.upgrade()).status == 101
+        link.writer.write(text_frame(request))
+        await types_until(link, b"snapshot")
+        return link
+
+    async def watch() -> list[list[str]]:
+        with ExitStack() as ending:
+            links = [await follow(ending, "127.0.0.2", None)]
+            links += [await follow(ending, f"127.0.2.{n % 200 + 1}", bot) for n in range(300)]
+            for _ in range(100):
+                assert bot("POST", "/v1/orders", bid).status == 200
+            return [await types_until(one, b'"0.01","100"') for one in links]
+
+    with web.running():
+        honest, *leaked = asyncio.run(watch())
+    assert set(honest) == {"update"}
+    assert any("snapshot" in one for one in leaked)

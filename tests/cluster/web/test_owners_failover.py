@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Callable, Iterator
 from random import Random
 from secrets import token_bytes
+from typing import Any
 
 import pytest
 from nacl.signing import SigningKey
@@ -30,10 +31,10 @@ class CountingReader(Reader):
     whole_readings = 0
 
     async def ask_all(
-        self, subject: int, number: int = 0, identifier: int = 0, *, linearizable: bool = True
+        self, subject: int, number: int = 0, identifier: int = 0, **options: Any
     ) -> Answer:
         self.whole_readings += subject == ACCOUNTS
-        return await super().ask_all(subject, number, identifier, linearizable=linearizable)
+        return await super().ask_all(subject, number, identifier, **options)
 
 
 async def open_account(client: Client, address: bytes) -> int:

@@ -138,7 +138,7 @@ async def test_public_leaves_threads_of_the_history_to_accounts() -> None:
         try:
             assert await asyncio.create_task(ask(7))
             process.now += PUBLIC_WAIT_SECONDS
-            with pytest.raises(Problem, match="too many visitors"):
+            with pytest.raises(Problem, match="too busy"):
                 await ask("late")
         finally:
             may_end.set()

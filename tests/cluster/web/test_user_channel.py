@@ -15,6 +15,7 @@ from quorumbook.cluster.web.polymarket.account_views import Owner
 from quorumbook.cluster.web.polymarket.sockets import ClobSocket
 from quorumbook.cluster.web.polymarket.user_channel import UserChannel
 from quorumbook.cluster.web.settings import RateSettings
+from quorumbook.cluster.web.stream.outbox import Outbox
 from quorumbook.cluster.web.websocket_upgrade import WebSocketProtocol
 
 pytestmark = pytest.mark.integration
@@ -33,7 +34,10 @@ def test_user_channel_closes_when_its_event_feed_ends() -> None:
         services: Any = SimpleNamespace(account_feeds=SimpleNamespace(of=no_feed), shares=shares)
         streams: Any = SimpleNamespace(
             hub=SimpleNamespace(
-                services=services, connections=set(), batches=SimpleNamespace(watch=lambda *_: None)
+                services=services,
+                connections=set(),
+                outbox=Outbox(),
+                batches=SimpleNamespace(watch=lambda *_: None),
             ),
             topics=None,
             news=SimpleNamespace(remove=lambda _: None),

@@ -1,0 +1,174 @@
+"""The queues that put cancels before orders, and orders before reads."""
+
+import asyncio
+import time
+from collections.abc import Awaitable
+from functools import partial
+from typing import Any
+
+import pytest
+
+from quorumbook.cluster.web.fairness import command_queue, order_queue, query_queue, unsent_orders
+from quorumbook.cluster.web.fairness.command_queue import IN_FLIGHT_MAX, OF_OWNER_MAX, CommandQueue
+from quorumbook.cluster.web.fairness.metering import Meter
+from quorumbook.cluster.web.fairness.overload import Overload
+from quorumbook.cluster.web.fairness.query_queue import QueryQueue
+from quorumbook.cluster.web.fairness.shares import Shares
+from quorumbook.cluster.web.fairness.unsent_orders import UnsentOrders
+from quorumbook.cluster.web.http.callers import Weight
+from quorumbook.cluster.web.http.problems import OverloadedError, Problem, overloaded, problem_of
+from quorumbook.cluster.web.settings import RateSettings
+from quorumbook.cluster.web.stream import outbox
+from quorumbook.cluster.web.venue.history_threads import HistoryThreads
+from quorumbook.node.protocol.messages import MAX_QUERIES
+from tests.cluster.web.test_fair_shares import contended
+from tests.support.web.event_loop import in_event_loop
+
+
+async def started(*work: Awaitable[None]) -> list[asyncio.Task[Any]]:
+    """Start tasks, and let each take its first step."""
+    tasks = [*map(asyncio.ensure_future, work)]
+    await asyncio.sleep(0)
+    return tasks
+
+
+@in_event_loop
+async def test_reads_are_refused_while_orders_wait_and_then_the_orders_that_are_late() -> None:
+    now = [0.0]
+    overload = Overload(lambda: now[0])
+    orders = await started(*map(overload.orders.turn, range(500)))
+    with pytest.raises(Problem, match="too busy for this read"):
+        await overload.read_turn("reader", is_private=True)
+    assert overload.refused_orders == 0
+
+    now[0] += 1
+    refusals: list[Any] = [*filter(None, await asyncio.gather(*orders, return_exceptions=True))]
+    assert len(refusals) == 500 - order_queue.OWNERS_A_ROUND - order_queue.WAITING_LEAST
+    assert {(one.http_status, one.retry_after_ms) for one in refusals} == {(503, 1_000)}
+    assert overload.is_reported
+    await overload.read_turn("reader", is_private=True)
+
+
+@in_event_loop
+async def test_orders_of_a_few_busy_makers_never_wait() -> None:
+    orders = await started(*map(Overload(float).orders.turn, ["alice", "bob"] * 500))
+    assert [one.result() for one in orders] == [None] * 1_000
+
+
+@in_event_loop
+async def test_cancel_has_room_in_a_full_window_but_stays_behind_its_owners_orders() -> None:
+    queue, sent = CommandQueue(contended()), list[str]()
+    full = sum(queue.try_enter(owner, 1) for owner in range(IN_FLIGHT_MAX))
+
+    async def send(owner: str, kind: str) -> None:
+        await queue.enter(owner, 1, is_cancel=kind == "cancel")
+        sent.append(f"{owner} {kind}")
+
+    asked = [("alice", "order"), ("eve", "order"), ("alice", "cancel"), ("bob", "cancel")]
+    tasks = await started(*(send(*one) for one in asked))
+    assert sent == ["bob cancel"]
+    for owner in range(full):
+        queue.leave(owner, 1)
+    await asyncio.gather(*tasks)
+    assert sent == ["bob cancel", "alice order", "alice cancel", "eve order"]
+
+
+@in_event_loop
+async def test_full_queue_of_one_owner_refuses_only_its_orders(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(command_queue, "WAITING_MAX", 3)
+    queue = CommandQueue(contended())
+    assert queue.try_enter("eve", OF_OWNER_MAX)
+    tasks = await started(*(queue.enter("eve", 1) for _ in range(3)))
+    with pytest.raises(OverloadedError):
+        await queue.enter("eve", 1)
+    tasks += await started(queue.enter("eve", 1, is_cancel=True), queue.enter("alice", 1))
+    queue.leave("eve", OF_OWNER_MAX)
+    await asyncio.gather(*tasks)
+
+
+@in_event_loop
+async def test_cancel_waits_for_earlier_orders_and_refuses_those_that_take_too_long(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(unsent_orders, "WAIT_SECONDS", 0.01)
+    orders = UnsentOrders(overloaded)
+    quick, stuck, of_another = orders.add(1), orders.add(1, "socket"), orders.add(2)
+    (cancel,) = await started(orders.wait(1))
+    later = orders.add(1)
+    assert not cancel.done()
+    orders.remove(quick)
+    await cancel
+    assert [one for one in (quick, stuck, of_another, later) if one.refusal] == [stuck]
+    with pytest.raises(Problem, match="not executed"):
+        orders.note_sending(stuck)
+
+
+class Node:
+    """Answers the queries of a queue when the test says so."""
+
+    def __init__(self) -> None:
+        self.queue, self.asked, self.answers = QueryQueue(bool), list[str](), asyncio.Event()
+        self._shares = Shares(RateSettings(), lambda _: b"")
+
+    def ask(self, client: str, weight: Weight) -> Awaitable[None]:
+        async def query() -> None:
+            async with self.queue:
+                self.asked.append(client)
+                await self.answers.wait()
+
+        meter = Meter(self._shares.of_address(client))
+        meter.weight = weight
+        return meter.run(query())
+
+
+@in_event_loop
+async def test_queries_of_cancels_orders_and_other_readers_pass_a_flood_of_reads(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(query_queue, "READ_WAIT_SECONDS", 600)
+    node = Node()
+    others = [("reader", Weight.READ), ("order", Weight.WRITE), ("cancel", Weight.CANCEL)]
+    tasks = await started(*(node.ask(*one) for one in [("eve", Weight.READ)] * 200 + others))
+    usual = MAX_QUERIES - query_queue.RESERVED
+    assert node.asked == ["eve"] * usual + ["cancel"]
+    node.answers.set()
+    await asyncio.gather(*tasks)
+    assert node.asked[usual + 1 : usual + 4] == ["order", "eve", "reader"]
+
+
+@in_event_loop
+async def test_reads_behind_a_silent_node_are_refused_and_take_no_room(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(query_queue, "READ_WAIT_SECONDS", 0.01)
+    node, usual = Node(), MAX_QUERIES - query_queue.RESERVED
+    for rounds in (1, 2):
+        tasks = await started(*(node.ask("eve", Weight.READ) for _ in range(50)))
+        errors: list[Any] = await asyncio.gather(*tasks[usual:], return_exceptions=True)
+        assert {problem_of(one).code for one in errors} == {"overloaded"}
+        assert len(node.asked) == rounds * usual
+        for task in tasks:
+            task.cancel()
+        await asyncio.wait(tasks)
+
+
+@in_event_loop
+async def test_one_socket_is_written_before_the_many_of_another_client() -> None:
+    sockets, written = outbox.Outbox(), asyncio.Queue[str]()
+    for client in ["eve"] * 150 + ["alice"]:
+        sockets.add(client, partial(written.put_nowait, client))
+    assert [await written.get() for _ in range(151)].index("alice") == 1
+
+
+@in_event_loop
+async def test_time_in_the_database_delays_only_its_clients_queries() -> None:
+    shares = Shares(RateSettings(processor=0.001), lambda _: b"")
+    threads, eve = HistoryThreads(float, overloaded), shares.of_address("eve")
+    for work in (partial(time.sleep, 0.1), bool):
+        await Meter(eve, eve.streams).run(threads.run(work))
+    assert shares.activity.delays == 1
+    assert not eve.processor.must_wait
+    assert not shares.of_address("alice").history.must_wait
+    threads.pool.shutdown()
