@@ -2,12 +2,19 @@
 
 import time
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from typing import Final, Self
+
+SLOWNESS_MAX: Final = 4.0
 
 
 @dataclass(frozen=True, slots=True)
 class ClientTiming:
-    """Every wait of the client, in seconds."""
+    """Every wait of the client, in seconds.
+
+    Nodes with election timeouts of seconds ask for more patience. Those of `connect`, `login` and
+    `silence` that have their defaults then become up to four times as long.
+    """
 
     connect: float = 2.0
     """For a TCP connection, and again for its challenge. The first try at a node gets half."""
@@ -32,3 +39,12 @@ class ClientTiming:
     """
     wall_ns: Callable[[], int] = field(default=time.time_ns, repr=False)
     """The clock for signed writes, in nanoseconds since 1970. Simulations pass their own."""
+
+    def for_slow_nodes(self, slowness: float) -> Self:
+        """Return the timing for nodes that announce a heartbeat of `slowness` seconds."""
+        if slowness <= 1:
+            return self
+        usual, factor = ClientTiming(), min(slowness, SLOWNESS_MAX)
+        names = ("connect", "login", "silence")
+        unchanged = (one for one in names if getattr(self, one) == getattr(usual, one))
+        return replace(self, **{one: factor * getattr(usual, one) for one in unchanged})

@@ -35,6 +35,7 @@ from quorumbook.cluster.moderation.quotes import QuestionMaker
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.service.source import Source
+from quorumbook.cluster.service.steps import watched_step
 from quorumbook.cluster.venue.deposits import open_account
 from quorumbook.cluster.venue.play_money import play_currency
 from quorumbook.node.domain.codes import Code
@@ -113,9 +114,10 @@ class Granter:
         """Serve for ever. Raises DeploymentError if the exchange's money may be real."""
         while True:
             try:
-                await self._connect()
-                has_served = await self._serve()
-                await self._moderate()
+                with watched_step("a round of grants and moderation"):
+                    await self._connect()
+                    has_served = await self._serve()
+                    await self._moderate()
             except (ClientError, DatabaseError) as error:
                 if str(error) != self._status.failure:
                     _log.warning("granter_failed", reason=str(error))

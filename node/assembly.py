@@ -6,6 +6,7 @@ fails in `apply` ends the process.
 """
 
 import asyncio
+import math
 from collections.abc import Callable
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -35,6 +36,7 @@ from quorumbook.node.gateway.refusal_log import RefusalLog
 from quorumbook.node.machine import DivergenceAlarm, Machine, Stop, fail_stop
 from quorumbook.node.members_view import MembersView
 from quorumbook.node.membership.member_list import Address, Membership
+from quorumbook.node.progress_watch import ProgressWatch
 from quorumbook.node.proposer import LeadershipView, Proposer
 from quorumbook.node.rules_build import own_build
 from quorumbook.node.stall_notice import StallNotice
@@ -62,6 +64,10 @@ _LAST_ENTRIES_SECONDS: Final = 0.5
 """How long a node that stops still takes part, once signatures are required."""
 _INTERVALS_HELD: Final = 3
 """The journal may grow to so many intervals between snapshots for a peer that catches up."""
+_CLIENTS_WAIT_MS: Final = 1_500
+"""Clients wait at least so long for a silent node that announces the usual heartbeat."""
+_SLOWNESS_MAX: Final = 4
+"""A client that sends its own heartbeats at the announced period must still count as connected."""
 PEER_LINES_A_SECOND: Final = 2
 """Log lines per second for refused peers, which try to connect ten times a second."""
 
@@ -171,9 +177,7 @@ class Assembly:
         self.replica.guard.rules.required = lambda: self.machine.venue.rules_version
         self._proposer.stamp = self.replica.clock.next_stamp_ns
         self._proposer.in_flight = lambda: self.replica.in_flight
-        self._proposer.take = StallNotice(
-            self.machine, self.gateway, self._proposer.stamp, self._proposer.in_flight
-        ).take
+        self.progress = self._watch_progress()
         self._proposer.waiting = lambda: self.gateway.command_queue.count
         self.replica.has_group = self._proposer.has_group
         self.machine.publish = self.gateway.publish
@@ -226,6 +230,19 @@ class Assembly:
         self.machine.confirm = confirmations.applied
         self.machine.on_replaced = confirmations.state_replaced
         return confirmations
+
+    def _watch_progress(self) -> ProgressWatch:
+        progress = ProgressWatch(self.replica, self._timing, self.surroundings.monotonic)
+        proposer = self._proposer
+        notice = StallNotice(
+            self.machine,
+            self.gateway,
+            proposer.stamp,
+            proposer.in_flight,
+            lambda: progress.is_paused,
+        )
+        proposer.take, progress.on_resumed = notice.take, notice.end_long_pause
+        return progress
 
     def _open_tracer(self) -> Tracer | None:
         ground = self._ground
@@ -305,11 +322,13 @@ class Assembly:
         own = self._config.own
         self.confirmations.start(self.replica.guard)
         await self.replica.start()
+        self.progress.start()
         await self.gateway.start(own.host, own.client_port)
 
     async def stop(self) -> None:
         """Transfer the leadership, disconnect the clients, and finish pending writes."""
         loop = asyncio.get_running_loop()
+        self.progress.stop()
         deadline = loop.time() + _HAND_OVER_SECONDS
         self._proposer.is_closed = self.confirmations.is_required
         handing_over = self.replica.is_leader and self.replica.transfer_leadership()
@@ -343,7 +362,10 @@ class Assembly:
             self.gateway.leadership_lost()
         self._led = leads
         if leads and ready:
-            self.gateway.leadership_gained()
+            # If the log has a recent entry, only this node had paused.
+            quiet_seconds = (self.replica.clock.log_time_ns - self.machine.venue.stamp_ns) / 1e9
+            is_long = self.progress.begin_to_lead() and quiet_seconds > self.progress.long_seconds
+            self.gateway.leadership_gained(after_long_pause=is_long)
 
     def _replica_failed(self, error: BaseException) -> None:
         event = "node_removed" if isinstance(error, RemovedError) else "replica_failed"
@@ -430,11 +452,14 @@ def consensus_timing(config: NodeConfig) -> Timing:
 
 def _gateway_limits(config: NodeConfig) -> GatewayLimits:
     gateway = config.gateway
+    # Neither side of a connection should give up on a slow leader that its followers still keep.
+    slowness = min(_SLOWNESS_MAX, math.ceil(config.timing.election_max_ms / _CLIENTS_WAIT_MS))
     return GatewayLimits(
         connections=gateway.connections,
         connections_per_address=gateway.connections_per_address,
         connections_per_key=gateway.connections_per_key,
-        login_ms=gateway.login_ms,
+        login_ms=slowness * gateway.login_ms,
+        heartbeat_factor=slowness,
         idle_ms=gateway.idle_ms,
         pending_bytes=gateway.pending_bytes,
         pending_bytes_total=gateway.pending_bytes_total,

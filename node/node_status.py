@@ -24,6 +24,7 @@ from quorumbook.node.telemetry.readings import (
     ConsensusReading,
     GatewayReading,
     MembersReading,
+    ProgressReading,
     RaftStatus,
     Readings,
     RulesReading,
@@ -71,6 +72,7 @@ class NodeStatus:
         self.traces_dropped: Callable[[], int] = int
         """How many traces were dropped; none while there is no exporter."""
         self.confirmation: Callable[[], ConfirmationReading] = ConfirmationReading
+        self.progress: Callable[[], ProgressReading] = ProgressReading
         self._orders_counted = 0
         self._limits_in_use: dict[str, tuple[int, int]] = {}
         self._count_again_at = 0.0
@@ -103,6 +105,7 @@ class NodeStatus:
             traces_dropped=self.traces_dropped(),
             members=self._members(),
             confirmation=self.confirmation(),
+            progress=self.progress(),
         )
 
     def _members(self) -> MembersReading:

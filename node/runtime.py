@@ -127,6 +127,7 @@ class Runtime:
         self._status.certificates = self._expiry.ends_at
         self._status.diverged_peers = self._assembly.divergence.peers
         self._status.confirmation = self._assembly.confirmations.reading
+        self._status.progress = self._assembly.progress.reading
         self._status.disk_free_bytes = lambda: shutil.disk_usage(config.data).free
         if self._traces is not None:
             self._status.traces_dropped = self._traces.dropped

@@ -1,4 +1,4 @@
-"""Tells the engine that the leader has stalled while an order waited for a taker delay.
+"""Tells the engine that the leader has stalled: for long, or while a delayed order was due.
 
 A frozen process or disk is an outage too, even if no other node has taken over: makers could not
 cancel meanwhile. The engine cannot tell that from a quiet market, so the leader logs a RESUME.
@@ -7,6 +7,7 @@ cancel meanwhile. The engine cannot tell that from a quiet market, so the leader
 from collections.abc import Callable
 from typing import Final
 
+from quorumbook.node.domain.limits import RESUME_SECONDS
 from quorumbook.node.engine.records.waiting_order import CANCELLED
 from quorumbook.node.gateway.gateway import Gateway
 from quorumbook.node.machine import Machine
@@ -27,17 +28,26 @@ class StallNotice:
         gateway: Gateway,
         stamp: Callable[[], int],
         in_flight: Callable[[], int],
+        is_long_pause: Callable[[], bool] = bool,
     ) -> None:
         """`stamp` returns the next entry's timestamp, and `in_flight` how many are not applied."""
         self._machine = machine
         self._gateway = gateway
         self._stamp = stamp
         self._in_flight = in_flight
+        self._is_long_pause = is_long_pause
         self._taken_ns = 0
+
+    def end_long_pause(self) -> None:
+        """Give makers `resume_seconds` from now on, even if no command waits."""
+        if self._machine.venue.state.limits[RESUME_SECONDS]:
+            self._gateway.command_queue.add_internal(encode_resume())
 
     def take(self, max_bytes: int) -> tuple[list[bytes], int] | None:
         """Return the records for the next log entry. After a stall, they begin with a RESUME."""
         state = self._machine.venue.state
+        if state.limits[RESUME_SECONDS] and self._is_long_pause():
+            self.end_long_pause()  # The orders that have waited must not come first.
         if state.delays.markets.count and state.rules_version >= 6:
             now_ns = self._stamp()
             if self._has_stalled(now_ns):

@@ -59,19 +59,28 @@ class Tracer:
         await asyncio.to_thread(self._process.wait, _DETACH_SECONDS)
 
 
+def late_syncs(seconds: float) -> str:
+    """Return the injection for a disk that is slow while the process's event loop still runs.
+
+    A node syncs in a thread once `io_submit` has been slow, and only that thread is held up.
+    """
+    return f"io_submit:delay_exit=30000 fsync,fdatasync:delay_enter={int(seconds * 1e6)}"
+
+
 @asynccontextmanager
 async def tampering(
     pid: int, injection: str, folder: Path, resources: Resources
 ) -> AsyncIterator[Tracer]:
     """Change a process' system calls during the block.
 
-    `injection` is as in strace's `-e inject=`.
+    `injection` is as in strace's `-e inject=`. Spaces separate several.
     """
     output = folder / f"strace-{pid}.txt"
     output.unlink(missing_ok=True)
-    calls = injection.partition(":")[0]
+    calls = ",".join(one.partition(":")[0] for one in injection.split())
     words = ["strace", "-f", "-qq", "-p", str(pid), "-o", str(output)]
-    words += ["-e", f"trace={calls}", "-e", "signal=none", "-e", f"inject={injection}"]
+    words += ["-e", f"trace={calls}", "-e", "signal=none"]
+    words += [f"--inject={one}" for one in injection.split()]
     process, ticket = resources.start(f"strace of process {pid}", words)
     tracer = Tracer(process, output)
     try:

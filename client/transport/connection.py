@@ -84,10 +84,11 @@ class RefusedMessage(NamedTuple):
 class RedirectedError(Exception):
     """The node does not lead; `leader` is who does, if it knows."""
 
-    def __init__(self, leader: Address | None) -> None:
-        """Keep the address."""
+    def __init__(self, leader: Address | None, slowness: float = 1.0) -> None:
+        """Keep the address, and the node's `Connection.slowness`."""
         super().__init__(f"redirected to {leader}")
         self.leader = leader
+        self.slowness = slowness
 
 
 class LoginFailedError(Exception):
@@ -161,7 +162,9 @@ class Connection(asyncio.Protocol):
         self._taker: FrameTaker | None = None
         self._gone = asyncio.Event()
         self._beat: asyncio.TimerHandle | None = None
-        self._watch = SilenceWatch(timing.silence, lambda: self.write(_PING), self._give_up)
+        self._watch = self._new_watch()
+        self.slowness = 1.0
+        """The seconds between heartbeats that the node has announced."""
         self.fell_silent = False
         """Whether the connection was given up because the node did not answer."""
         self._beat_heard = b""
@@ -256,9 +259,12 @@ class Connection(asyncio.Protocol):
     ) -> Accepted:
         """Answer the challenge and return what the node says to that; errors as in `connect`."""
         challenge = await self._challenged()
-        oldest, newest, self.node, self.cluster, nonce, _, _ = formats.CHALLENGE.unpack_from(
+        oldest, newest, self.node, self.cluster, nonce, _, beat_ms = formats.CHALLENGE.unpack_from(
             challenge
         )
+        self.slowness = beat_ms / 1_000
+        self._timing = self._timing.for_slow_nodes(self.slowness)
+        self._watch = self._new_watch()
         version = choose_version(oldest, newest)
         if not version:
             raise LoginRefusedError(Refusal.VERSION_UNSUPPORTED, newest)
@@ -384,7 +390,7 @@ class Connection(asyncio.Protocol):
 
     def _reason(self, exc: Exception | None) -> Exception:
         if self.redirected is not None:
-            return RedirectedError(self.redirected if self.redirected.port else None)
+            return RedirectedError(self.redirected if self.redirected.port else None, self.slowness)
         if self.refused is not None:
             if self.refused.reason in _PERMANENT:
                 return LoginRefusedError(self.refused.refusal, self.refused.detail)
@@ -407,6 +413,9 @@ class Connection(asyncio.Protocol):
                 self.redirected = _leader_in(frame)
             if self._taker is not None:
                 self._taker.take_message(kind, frame)
+
+    def _new_watch(self) -> SilenceWatch:
+        return SilenceWatch(self._timing.silence, lambda: self.write(_PING), self._give_up)
 
     def _schedule_beat(self) -> None:
         self._beat = self._loop.call_later(self._timing.heartbeat, self._send_beat)

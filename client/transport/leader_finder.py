@@ -49,7 +49,7 @@ class LeaderFinder:
         """What was known when the order of `_addresses` was last brought up to date."""
         self._addresses = deque(self._taken)
         self._cluster_id = b""
-        self._timing = timing
+        self._timing = self._given_timing = timing
         self._hasty_timing = replace(timing, connect=timing.connect / 2)
         self.timing = timing
         """The timing for the next login.
@@ -79,6 +79,7 @@ class LeaderFinder:
 
     def follow_members(self, connection: Connection) -> None:
         """Ask the node that has let us in for the members, now and whenever they change."""
+        self._timing = self._given_timing.for_slow_nodes(connection.slowness)
         if self._known.follows:
             self._cluster_id = connection.cluster
             follow = messages.FOLLOW_MEMBERS
@@ -172,6 +173,10 @@ class LeaderFinder:
             try:
                 return await log_in(self._addresses[0])
             except RedirectedError as redirect:
+                if redirect.slowness > 1:  # This node still keeps its leader, however slow that is.
+                    self.timing = self._timing = self._given_timing.for_slow_nodes(
+                        redirect.slowness
+                    )
                 if redirect.leader is None:
                     raise LoginFailedError("the node knows no leader") from redirect
                 self.prefer(redirect.leader)

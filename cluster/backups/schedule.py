@@ -30,6 +30,8 @@ from quorumbook.node.audit.archive import back_up_live
 
 LATE_SECONDS: Final = 120.0
 """How long a job may run beyond its turn before the program is unhealthy."""
+_LOG_LATE_SECONDS: Final = 30.0
+"""Shorter for the log, because settlers wait for its copy."""
 _LOOK_SECONDS: Final = 60.0
 """Between two looks at the store for its newest backup and trial."""
 _AGAIN_SECONDS: Final = 3_600.0
@@ -140,7 +142,8 @@ class Schedule:
                 continue  # The others may take long. The backup's age is checked below.
             if not job.done_at:
                 return f"{job.name}: not copied yet"
-            if now - job.done_at > job.seconds + LATE_SECONDS:
+            late_seconds = _LOG_LATE_SECONDS if job is self._log_job else LATE_SECONDS
+            if now - job.done_at > job.seconds + late_seconds:
                 return f"{job.name}: not copied for {now - job.done_at:.0f} s"
         age = self.backup_age_seconds
         if math.isinf(age):

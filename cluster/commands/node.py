@@ -10,7 +10,7 @@ from typing import TextIO
 
 import click
 
-from quorumbook.cluster.commands import node_accept
+from quorumbook.cluster.commands import node_accept, node_ok_to_stop
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.local_nodes import folder_here
 from quorumbook.cluster.commands.options.questions import require_yes
@@ -37,6 +37,7 @@ def command() -> None:
 
 
 command.add_command(node_accept.command)
+command.add_command(node_ok_to_stop.command)
 
 
 @command.command("start", short_help="start a node in the background")

@@ -86,6 +86,12 @@ class Confirmation(msgspec.Struct, frozen=True):
     others: dict[int, int] = {}
 
 
+class Progress(msgspec.Struct, frozen=True):
+    """Why a node does not do its work; "" if it does, and from nodes up to 0.6.0."""
+
+    trouble: str = ""
+
+
 class NodeStatus(msgspec.Struct, frozen=True):
     """The part of `/status` that the command line uses; unknown fields are ignored."""
 
@@ -107,6 +113,7 @@ class NodeStatus(msgspec.Struct, frozen=True):
     """None from version 0.1.0, which knows only rules 1."""
     members: Members = Members()
     confirmation: Confirmation = msgspec.field(default_factory=Confirmation)
+    progress: Progress = Progress()
 
     @property
     def words(self) -> str:
@@ -118,6 +125,8 @@ class NodeStatus(msgspec.Struct, frozen=True):
             notes.append("recovering")
         if not self.leader:
             notes.append("knows no leader")
+        elif self.progress.trouble not in {"", "starting"} and not self.recovering:
+            notes.append(self.progress.trouble)
         return ", ".join(notes)
 
 

@@ -23,26 +23,29 @@ OPEN_SECONDS: Final = 4
 class Turns:
     """The other machines that do the same work as this one."""
 
-    def __init__(self, deployment: Deployment, file: ExchangeFile, units: Collection[str]) -> None:
-        """Take the units that will be stopped here."""
+    def __init__(
+        self, deployment: Deployment, file: ExchangeFile | None, units: Collection[str]
+    ) -> None:
+        """Take the units that will be stopped here. Without a file, no web process counts."""
         self._deployment = deployment
         self._commit_index = 0
         nodes = {one.number: one.host for one in deployment.members}
-        web = dict(enumerate(file.hosts.web, 1))
+        web = dict(enumerate(file.hosts.web if file else (), 1))
         self._nodes = {*numbers_of(NODE, units), *numbers_of(SETTLER, units)}
         own_web = numbers_of(WEB, units)
+        has_settlers = file is not None or bool(numbers_of(SETTLER, units))
         self._checks = {
             f"web process {number}": Endpoint(host, WEB.port_of(file.base_port, number))
             for number, host in web.items()
-            if own_web and number not in own_web
+            if file and own_web and number not in own_web
         } | {
             f"settler {number}": settler_address(deployment, number)
             for number in deployment.voters
-            if self._nodes and number not in self._nodes
+            if self._nodes and has_settlers and number not in self._nodes
         }
         self._hosts = list(dict.fromkeys([*nodes.values(), *web.values()]))
         own = [*map(nodes.get, sorted(self._nodes)), *map(web.get, own_web)]
-        self._host = next(filter(None, own), "") if self._checks else ""
+        self._host = next(filter(None, own), "") if self._checks or self._nodes else ""
 
     def open_turn(self, now: float) -> int | None:
         """Return the number of the turn, if this machine may begin to stop now."""
@@ -77,6 +80,8 @@ class Turns:
             return "knows no leader"
         if status.recovering or status.applied_index < needed:
             return "is catching up"
+        if status.progress.trouble:
+            return f"is not ready ({status.progress.trouble})"
         if status.members.changing:
             return "is changing the members"
         return "does not confirm the log" if status.confirmation.waits_for else ""

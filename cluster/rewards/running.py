@@ -18,6 +18,7 @@ from quorumbook.cluster.output.visible_text import visible
 from quorumbook.cluster.rewards.calculator import Calculator
 from quorumbook.cluster.rewards.status import PayerStatus
 from quorumbook.cluster.service.running import until_stopped
+from quorumbook.cluster.service.steps import CHAIN_STUCK_SECONDS, watched_step
 
 EVERY_SECONDS: Final = 5.0
 _log = structlog.get_logger()
@@ -70,7 +71,8 @@ async def _repeat(name: str, step: Callable[[], Awaitable[bool]], status: PayerS
     while True:
         has_more, failure = False, ""
         try:
-            has_more = await step()
+            with watched_step(f"the task {name}", CHAIN_STUCK_SECONDS):
+                has_more = await step()
         except (ClientError, ChainError) as error:
             failure = visible(str(error))
         if failure and failure != status.failures[name]:

@@ -8,6 +8,7 @@ from prometheus_client import CollectorRegistry, make_wsgi_app, start_http_serve
 from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
+from quorumbook.cluster.service.steps import why_stuck
 from quorumbook.node.watchdog import stalled_seconds
 
 _HUNG_SECONDS: Final = 120.0
@@ -59,7 +60,7 @@ def _with_health(
         path = request["PATH_INFO"]
         if path not in {"/healthz", "/readyz", "/livez"}:
             return pages.get(path, metrics)(request, start)
-        reason = "" if path == "/livez" else trouble()
+        reason = "" if path == "/livez" else trouble() or why_stuck()
         if stalled_seconds() > _HUNG_SECONDS:
             reason = "the event loop is hung"
         status = "503 Service Unavailable" if reason else "200 OK"

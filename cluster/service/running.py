@@ -13,6 +13,7 @@ from quorumbook.cluster.service.health import Figures, serve
 from quorumbook.cluster.service.log_rotation import reopen_on_signal
 from quorumbook.cluster.service.memory import keep_freeing_memory
 from quorumbook.cluster.service.provider_metrics import ProviderMetrics
+from quorumbook.cluster.service.steps import StepMetrics
 from quorumbook.config import Endpoint
 from quorumbook.node.passing_errors import wait_out
 from quorumbook.node.stop_signals import stopping_with
@@ -49,7 +50,9 @@ async def until_stopped(
     """Do work until SIGTERM or SIGINT, and serve metrics, health and `pages`. Raises OSError."""
     with ExitStack() as ending:
         if metrics is not None:
-            listen = partial(serve, figures, *metrics, figures.trouble, pages, [ProviderMetrics()])
+            listen = partial(
+                serve, figures, *metrics, figures.trouble, pages, [ProviderMetrics(), StepMetrics()]
+            )
             ending.callback(patiently(listen, metrics))
 
         async def logged() -> None:

@@ -62,6 +62,14 @@ groups:
           summary: "Node {{ $labels.peer }} is {{ $value }} log entries behind the leader"
           runbook_url: docs/on-call/runbook.md#a-node-lags-behind
 
+      - alert: QuorumbookNodeMakesNoProgress
+        expr: quorumbook_making_progress == 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} runs, but is behind or waits for its disk. Restart no other node"
+          runbook_url: docs/on-call/runbook.md#a-node-makes-no-progress
+
       - alert: QuorumbookNodeRecovers
         expr: quorumbook_recovering == 1
         for: 1m
@@ -163,6 +171,15 @@ groups:
 
   - name: quorumbook-trading
     rules:
+      - alert: QuorumbookTradingStandsStill
+        # Without a leader that answers, QuorumbookNoLeader fires instead.
+        expr: min by (cluster) (quorumbook_standstill_seconds and on (job, instance) quorumbook_is_leader == 1) > 0
+        for: 5s
+        labels: { severity: critical }
+        annotations:
+          summary: "A node leads, but executes no commands"
+          runbook_url: docs/on-call/runbook.md#trading-stands-still
+
       - alert: QuorumbookCommandsSlow
         expr: histogram_quantile(0.99, rate(quorumbook_stage_seconds_bucket{stage="total"}[5m])) > 0.25
         for: 5m
@@ -600,7 +617,7 @@ groups:
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "Web process {{ $labels.instance }} is overloaded and refuses visitors. Orders and cancels go on"
+          summary: "Web process {{ $labels.instance }} is overloaded and refuses some reads or new orders. Cancels go on"
           runbook_url: docs/on-call/runbook.md#a-web-process-fails
 
       - alert: QuorumbookWebWithoutDatabase
@@ -647,6 +664,14 @@ groups:
         annotations:
           summary: "Prometheus and Alertmanager work"
           runbook_url: docs/on-call/machines.md#the-heartbeat-has-stopped
+
+      - alert: QuorumbookProgramStuck
+        expr: quorumbook_program_stuck == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.job }} at {{ $labels.instance }} runs, but does not finish its work"
+          runbook_url: docs/on-call/runbook.md#a-program-is-stuck
 
       - alert: QuorumbookMachineDown
         expr: up{job="quorumbook-machine"} == 0

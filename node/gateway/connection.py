@@ -112,7 +112,7 @@ class Connection(asyncio.Protocol):
                 services.identity.cluster_id,
                 self.nonce,
                 limits.login_ms,
-                limits.heartbeat_ms,
+                limits.heartbeat_factor * limits.heartbeat_ms,
             )
         )
         used = 0.0 if self._since is None else services.loop.time() - self._since

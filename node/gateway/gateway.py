@@ -181,9 +181,9 @@ class Gateway:
                 else:
                     self._services.opening.control(event)
 
-    def leadership_gained(self) -> None:
+    def leadership_gained(self, *, after_long_pause: bool = True) -> None:
         """Record the new leadership in the log before any command, if the venue needs it."""
-        if self._view.resume_seconds > 0 or self._view.has_delays_to_restart:
+        if (after_long_pause and self._view.resume_seconds > 0) or self._view.has_delays_to_restart:
             self.command_queue.add_internal(encode_resume())
 
     def leadership_lost(self) -> None:

@@ -93,6 +93,8 @@ class GatewayLimits:
     """Between two TICKERs of a market to the same reader."""
     read_age_ms: int = 5_000
     """The oldest state from which a query that is not linearizable is answered."""
+    heartbeat_factor: int = 1
+    """Clients are told a period so many times as long, so that they wait for a slow leader."""
 
     @property
     def pending_bytes_of_owner(self) -> int:

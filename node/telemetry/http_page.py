@@ -35,6 +35,7 @@ def status_of(now: Readings) -> dict[str, Any]:
         "rules": None if now.rules is None else asdict(now.rules),
         "members": asdict(now.members),
         "confirmation": asdict(now.confirmation),
+        "progress": asdict(now.progress),
         "latency_ns": {
             name: {"count": one.count, "p50": one.quantile(0.5), "p99": one.quantile(0.99)}
             for name, one in now.histograms.items()
@@ -86,7 +87,9 @@ class OperatorPage:
         now = self._read()
         if any(end * 10**9 <= self._wall_ns() for end in now.certificates.values()):
             return b"a certificate has expired\n"
-        return b"" if now.standing.leader else b"no leader\n"
+        if not now.standing.leader:
+            return b"no leader\n"
+        return f"{now.progress.trouble}\n".encode() if now.progress.trouble else b""
 
     def _answer_metrics(self, request: Request) -> Answer:
         """Have the client library choose the format, and whether to compress it."""

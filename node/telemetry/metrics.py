@@ -133,6 +133,20 @@ SCALARS: Final = (
         lambda now: now.consensus.backpressure_seconds,
     ),
     Scalar(
+        "quorumbook_making_progress",
+        _GAUGE,
+        "1 while the node keeps up with the log, and its disk answers",
+        "",
+        lambda now: float(not now.progress.trouble),
+    ),
+    Scalar(
+        "quorumbook_standstill_seconds",
+        _GAUGE,
+        "Time since the node last kept up with the log; 0 unless that is longer than a failover",
+        "",
+        lambda now: now.progress.standstill_seconds,
+    ),
+    Scalar(
         "quorumbook_recovering",
         _GAUGE,
         "1 while the node has lost data, and must catch up before its vote counts",

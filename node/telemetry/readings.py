@@ -110,6 +110,16 @@ class ConsensusReading:
 
 
 @dataclass(frozen=True, slots=True)
+class ProgressReading:
+    """Whether the node does its work."""
+
+    trouble: str = ""
+    """Why it does not; "" if it does."""
+    standstill_seconds: float = 0.0
+    """For how long it has not kept up with the log, once that is longer than a failover."""
+
+
+@dataclass(frozen=True, slots=True)
 class RulesReading:
     """Which trading rules apply, and the newest that this node and its peers support."""
 
@@ -179,3 +189,4 @@ class Readings:
     """Traces that were not recorded, or that no receiver has taken."""
     members: MembersReading = MembersReading()
     confirmation: ConfirmationReading = field(default_factory=ConfirmationReading)
+    progress: ProgressReading = ProgressReading()

@@ -35,6 +35,7 @@ FAULTS: Final[dict[Callable[[Watched], AbstractContextManager[None]], set[str]]]
         "QuorumbookCommandsWait",
         "QuorumbookSlowDisk",
     },
+    node_faults.hung_disks: {"QuorumbookNodeMakesNoProgress", "QuorumbookTradingStandsStill"},
     node_faults.new_node_that_never_starts: {"QuorumbookMemberChangeStuck"},
     node_faults.crowd: {"QuorumbookClientsRefused", "QuorumbookConnectionsNearlyFull"},
     node_faults.low_limit_of_keys: {"QuorumbookLimitNearlyUsed"},

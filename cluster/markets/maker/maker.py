@@ -25,6 +25,7 @@ from quorumbook.cluster.markets.maker.quoting import Group, Outcome, Quoter
 from quorumbook.cluster.markets.maker_settings import maker_settings
 from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls
 from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.service.steps import watched_step
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.protocol.refusals import Refusal
@@ -155,10 +156,11 @@ class Maker:
                 self._schedule(entry, 0)
             look_at = 0.0
             while not following.done():
-                if time.monotonic() >= look_at:
-                    await self._look()
-                    look_at = time.monotonic() + LOOK_SECONDS
-                await self._work(until=look_at)
+                with watched_step("a round of quoting"):
+                    if time.monotonic() >= look_at:
+                        await self._look()
+                        look_at = time.monotonic() + LOOK_SECONDS
+                    await self._work(until=look_at)
                 if watching.done():
                     watching.result()
             following.result()

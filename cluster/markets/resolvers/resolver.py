@@ -48,6 +48,7 @@ from quorumbook.cluster.markets.source import (
     source_in_use,
 )
 from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.service.steps import watched_step
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
@@ -154,8 +155,9 @@ class Resolver:
             group.create_task(self._matches.run())
             while True:
                 try:
-                    await self._client.open()
-                    await self._directory.refresh(self._client.queries)
+                    with watched_step("reading the markets"):
+                        await self._client.open()
+                        await self._directory.refresh(self._client.queries)
                     self.status.trouble = ""
                 except ClientError as error:
                     self._interrupted(error)

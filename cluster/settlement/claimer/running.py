@@ -11,6 +11,7 @@ from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.visible_text import visible
+from quorumbook.cluster.service.steps import CHAIN_STUCK_SECONDS, watched_step
 from quorumbook.cluster.settlement.claimer.claimer import Claimer
 from quorumbook.cluster.settlement.claimer.relayer import Relayer
 from quorumbook.contracts import deploy
@@ -58,7 +59,8 @@ def _follow(
     while not stopped.is_set():
         has_more = False
         try:
-            has_more = claimer.claim_due(vault, stopped.is_set)
+            with watched_step("a round of claims", CHAIN_STUCK_SECONDS):
+                has_more = claimer.claim_due(vault, stopped.is_set)
         except ChainError as error:
             _report(claimer, str(error))
         else:

@@ -12,6 +12,7 @@ import structlog
 from quorumbook.client.errors import ClientError
 from quorumbook.cluster.chain.recent_chain import RecentChain
 from quorumbook.cluster.chain.vault_chain import Chain, ChainError, Depth, GasTooExpensiveError
+from quorumbook.cluster.service.steps import CHAIN_STUCK_SECONDS, watched_step
 from quorumbook.cluster.settlement.alarms import Alarm, NoSignerAlarm, RemovedEntryAlarm
 from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
 from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
@@ -240,7 +241,8 @@ class Settler:
 
     async def _try(self, duty: str, step: Callable[[], Awaitable[None]]) -> bool:
         try:
-            await self._look_twice(duty, step)
+            with watched_step(f"the task {duty}", CHAIN_STUCK_SECONDS):
+                await self._look_twice(duty, step)
         except GasTooExpensiveError as error:
             self.unanswered.discard(duty)
             self.too_expensive[duty] = str(error)

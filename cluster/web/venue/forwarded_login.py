@@ -49,7 +49,10 @@ class ForwardedLogin:
         """Connect to the leader and take its challenge. Raises NotConnectedError."""
         try:
             async with asyncio.timeout(ANSWER_SECONDS):
-                reader, writer = await asyncio.open_connection(*leader, ssl=context_of(authorities))
+                reader, writer = await asyncio.open_connection(*leader)
+                # In one step, a timeout could make uvloop leave an exception that nobody retrieves.
+                if context := context_of(authorities):
+                    await writer.start_tls(context, server_hostname=leader.host)
                 login = cls(reader, writer, public_key)
                 frame = await login._next(messages.CHALLENGE)
         except (OSError, TimeoutError, EOFError) as error:

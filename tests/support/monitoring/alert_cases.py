@@ -75,6 +75,12 @@ CASES: Final[dict[str, Case]] = {
         'quorumbook_is_leader{cluster="c",instance="node-2",job="quorumbook"}': gauge(1, 1),
     },
     "QuorumbookNodeLags": {f'quorumbook_peer_lag_entries{{{_NODE},peer="3"}}': gauge(4, 101)},
+    "QuorumbookNodeMakesNoProgress": {f"quorumbook_making_progress{{{_NODE}}}": gauge(1, 0)},
+    "QuorumbookTradingStandsStill": {
+        f"quorumbook_standstill_seconds{{{_NODE}}}": gauge(0, 3),
+        f"quorumbook_is_leader{{{_NODE}}}": gauge(1, 1),
+    },
+    "QuorumbookProgramStuck": {f"quorumbook_program_stuck{{{_SETTLER}}}": gauge(0, 1)},
     "QuorumbookNodeRecovers": {f"quorumbook_recovering{{{_NODE}}}": gauge(0, 1)},
     "QuorumbookFrequentElections": {f"quorumbook_elections_total{{{_NODE}}}": counter(0, 1)},
     "QuorumbookMemberChangeStuck": {

@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from typing import Final
 
 from quorumbook.client import Client, SyncClient
+from quorumbook.client.timing import ClientTiming
 from quorumbook.cluster.load.bulk_session import BulkSession
 from quorumbook.cluster.load.delivery import frame_offsets
 from quorumbook.node.domain.terms import GTC, Intent
@@ -32,7 +33,7 @@ def trading(cluster: Terminal, pause_seconds: float = 0.005) -> Iterator[None]:
     """Fill small orders, one after the other: each changes what both accounts have."""
     buyers = [(cluster("account", "show", "alice")["account"], Intent.BUY_YES)]
     buyers.append((cluster("account", "show", "bob")["account"], Intent.BUY_NO))
-    with SyncClient(lambda: Client.local(cluster.data)) as venue:
+    with SyncClient(lambda: Client.local(cluster.data, timing=ClientTiming(reply=300))) as venue:
 
         def trade() -> None:
             for account, intent in buyers:

@@ -22,6 +22,7 @@ from quorumbook.chaos.mutants.mutant import Mutant
 from quorumbook.chaos.mutants.planting import planted
 from quorumbook.chaos.real import wrong_clock
 from quorumbook.chaos.real.clients import misbehaving_client
+from quorumbook.chaos.real.tracer import late_syncs
 from quorumbook.chaos.real.volume import Volume
 from quorumbook.client import Client, SyncClient
 from quorumbook.cluster.local.addresses import addresses_in_use
@@ -197,11 +198,25 @@ def new_node_that_never_starts(watched: Watched) -> Iterator[None]:
 @contextmanager
 def slow_disks(watched: Watched) -> Iterator[None]:
     """The disks of both followers are slow, so that orders wait for a majority."""
+    with flood(watched.cluster), _traced(watched, watched.followers(), _LATE):
+        yield
+
+
+@contextmanager
+def hung_disks(watched: Watched) -> Iterator[None]:
+    """No sync ends on both followers. Their event loops still run."""
+    with trading(watched.cluster), _traced(watched, watched.followers(), late_syncs(900)):
+        yield
+
+
+@contextmanager
+def _traced(watched: Watched, nodes: list[int], injection: str) -> Iterator[None]:
     if os.geteuid() != 0 or shutil.which("strace") is None:
         pytest.skip("a slow disk needs root and strace")
-    processes = [word for one in watched.followers() for word in ("-p", str(watched.process(one)))]
-    words = ["strace", "-f", "-qq", "-o", "/dev/null", "-e", "signal=none", "-e", f"inject={_LATE}"]
-    with flood(watched.cluster), subprocess.Popen([*words, *processes]) as tracer:
+    words = ["strace", "-f", "-qq", "-o", "/dev/null", "-e", "signal=none"]
+    words += [f"--inject={one}" for one in injection.split()]
+    processes = [word for one in nodes for word in ("-p", str(watched.process(one)))]
+    with subprocess.Popen([*words, *processes]) as tracer:
         try:
             yield
         finally:
