@@ -21,5 +21,5 @@ SOURCES: Final = Path(__file__).parents[2] / "cluster/web/page/src"
     ],
 )
 def test_only_one_file_uses(pattern: str, owner: str) -> None:
-    users = [file.name for file in SOURCES.glob("*.ts") if re.search(pattern, file.read_text())]
+    users = [file.name for file in SOURCES.rglob("*.ts") if re.search(pattern, file.read_text())]
     assert users == [owner]

@@ -32,7 +32,7 @@ class Appearance:
         self.preview: Final = self._preview()
         """The path of the picture for link previews."""
         self.tags: Final = self._tags(site)
-        """For the head of the page. page/src/site.ts reads the tag `site`."""
+        """For the head of the page. page/src/frame/site.ts reads the tag `site`."""
 
     def _preview(self) -> str:
         if "preview.jpg" in self.files:

@@ -12,7 +12,7 @@ _READABLE: Final = 4.5
 
 
 class Theme(NamedTuple):
-    """What a colour is shown on. `page` and `raised` are those of page/src/theme.css."""
+    """What a colour is shown on. `page` and `raised` are those of the page's theme.css."""
 
     page: Color
     raised: Color

@@ -1,26 +1,26 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
-import './access';
-import { elapsed } from './clock';
-import './connect-dialog';
-import type { ConnectDialog } from './connect-dialog';
-import './event-list';
-import './event-page';
-import { exchange } from './exchange';
-import './last-visit';
-import { memberNotice, memberPages, visitorButtons } from './member-parts';
-import { moderatorPages } from './moderator-parts';
-import { navigationView } from './navigation';
-import { logOut } from './notices';
-import { bare, playCurrency, shortAddress } from './numbers';
-import { lazyView, onDemand } from './on-demand';
-import { joining, playNotice } from './play';
-import './portfolio-page';
-import { linkReferrer } from './rewards';
-import { entitle, follow, go, parts } from './routes';
-import { footerView, isDark, logoView, site } from './site';
-import { stored } from './storage';
-import { redraw, redrawNow, View } from './view';
+import './frame/access';
+import { elapsed } from './state/clock';
+import './wallet/connect-dialog';
+import type { ConnectDialog } from './wallet/connect-dialog';
+import './front/event-list';
+import './event/event-page';
+import { exchange } from './state/exchange';
+import './frame/last-visit';
+import { memberNotice, memberPages, visitorButtons } from './play/member-parts';
+import { moderatorPages } from './moderator/moderator-parts';
+import { navigationView } from './frame/navigation';
+import { logOut } from './frame/notices';
+import { bare, playCurrency, shortAddress } from './text/numbers';
+import { lazyView, onDemand } from './parts/on-demand';
+import { joining, playNotice } from './play/play';
+import './portfolio/portfolio-page';
+import { linkReferrer } from './portfolio/rewards';
+import { entitle, follow, go, parts } from './frame/routes';
+import { footerView, isDark, logoView, site } from './frame/site';
+import { stored } from './state/storage';
+import { redraw, redrawNow, View } from './parts/view';
 
 const SHORT_NAME = 7; // a longer name of play money would cover the exchange's name on a phone
 const root = document.documentElement;
@@ -36,7 +36,7 @@ function takeDemoToken(): void {
 if (demo) {
   takeDemoToken();
   addEventListener('hashchange', takeDemoToken);
-  onDemand(import('./demo-strip')).catch(() => undefined);
+  onDemand(import('./frame/demo-strip')).catch(() => undefined);
 }
 
 function changeTheme(): void {
@@ -118,20 +118,20 @@ export class Page extends View {
     if (page === 'leaderboard')
       return lazyView(
         page,
-        () => import('./leaderboard-page'),
+        () => import('./account/leaderboard-page'),
         () => html`<leaderboard-page></leaderboard-page>`,
       );
     if (page === 'portfolio') return html`<portfolio-page></portfolio-page>`;
     if (page === 'agents')
       return lazyView(
         page,
-        () => import('./agents-page'),
+        () => import('./agents/agents-page'),
         () => html`<agents-page></agents-page>`,
       );
     if (page === 'operator')
       return lazyView(
         'operator',
-        () => import('./operator-page'),
+        () => import('./operator/operator-page'),
         () => html`<operator-page></operator-page>`,
       );
     if (page === 'events') return html`<event-list></event-list>`;

@@ -1,1 +1,0 @@
-import{d as a,e as b}from"./chunk-B6DZZ6VK.js";import"./chunk-WOKPA2I7.js";import"./chunk-JXB3BNV2.js";import"./chunk-X3FGRMSB.js";import"./chunk-KIW2QMXF.js";export{a as answer,b as answerWithSecret};

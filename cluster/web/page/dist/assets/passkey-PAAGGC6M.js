@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-YDY23C3M.js";import"./chunk-B6DZZ6VK.js";import"./chunk-XAHHQRK6.js";import"./chunk-WOKPA2I7.js";import"./chunk-JXB3BNV2.js";import"./chunk-X3FGRMSB.js";import"./chunk-KIW2QMXF.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

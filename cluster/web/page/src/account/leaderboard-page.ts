@@ -1,0 +1,161 @@
+import { html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { get, getShared, post, put, reason, remove } from '../state/api';
+import type { Leader, List, PlayTerms, Schemas } from '../state/contract';
+import { exchange } from '../state/exchange';
+import { Loading } from '../parts/loading';
+import { giftList } from '../moderator/moderator-parts';
+import { bare, date, gain, playCurrency } from '../text/numbers';
+import { sentence } from '../ticket/order-words';
+import { entitle } from '../frame/routes';
+import { choice } from '../parts/tabs';
+import { View } from '../parts/view';
+
+const ORDERS = { profit: 'Profit', volume: 'Money traded' };
+const SHOWN = 100;
+const RELOAD_MS = 10_000;
+const OWN = '/v1/leaderboard/me';
+
+/** The traders who have chosen to appear, and the form to join or leave them. */
+@customElement('leaderboard-page')
+export class LeaderboardPage extends View {
+  @state() private sort: keyof typeof ORDERS = 'profit';
+  @state() private trouble = '';
+  #hasChanged = false; // who has joined or left must see that at once
+  #account?: number | null;
+  #timer?: ReturnType<typeof setInterval>;
+  #seasons: PlayTerms['seasons'] = [];
+  #season?: number; // 0 is all time
+  readonly #leaders = new Loading(async () => {
+    if (playCurrency) this.#seasons = (await getShared<PlayTerms>('/v1/play', 5)).seasons;
+    const season = (this.#season ??= this.#seasons.find(({ ended_at: end }) => !end)?.id);
+    const query = `sort=${this.sort}&limit=${SHOWN}${season ? `&season=${season}` : ''}`;
+    return getShared<List<Leader>>(`/v1/leaderboard?${query}`, this.#hasChanged ? 0 : 5);
+  });
+  readonly #own = new Loading(() => get<Schemas['Appearance']>(OWN));
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    void this.#leaders.start();
+    this.#timer = setInterval(() => document.hidden || this.#leaders.start(), RELOAD_MS);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    clearInterval(this.#timer);
+  }
+
+  protected override willUpdate(): void {
+    const account = exchange.session?.account;
+    if (account === this.#account) return;
+    this.#account = account;
+    this.#own.value = undefined;
+    if (account) void this.#own.start();
+  }
+
+  protected override render(): TemplateResult {
+    entitle('Leaderboard');
+    return html`<div class="split">
+      <div>
+        <section>
+          <div class="bar">
+            <h1>Leaderboard</h1>
+            ${choice('sort', 'Rank by', ORDERS, this.sort, (sort) => {
+              this.sort = sort;
+              void this.#leaders.start();
+            })}
+          </div>
+          ${this.#seasons.length ? this.#seasonChoice() : ''}
+          <p class="soft">
+            Profit counts when shares are sold or paid out, after fees. It includes a trader’s agents.
+            ${playCurrency && `Amounts are in ${playCurrency}.`}
+          </p>
+          ${this.#leaders.show(({ data }) => this.#table(data))}
+        </section>
+        ${this.#account ? giftList() : ''}
+      </div>
+      <section class="panel money" aria-labelledby="appear">
+        <h2 id="appear">Your place</h2>
+        ${this.#account ? this.#own.show(({ name }) => this.#form(name), 2) : html`<p>Only traders who choose to appear are listed. <a href="/portfolio">${playCurrency ? 'Get your play money' : 'Make a first deposit'}</a> to join them.</p>`}
+      </section>
+    </div>`;
+  }
+
+  #seasonChoice(): TemplateResult {
+    const choose = ({ target }: Event): void => {
+      this.#season = Number((target as HTMLSelectElement).value);
+      this.#leaders.value = undefined; // the old rows must not stand under the new name
+      void this.#leaders.start();
+      this.requestUpdate();
+    };
+    return html`<select class="seasons" aria-label="Season" @change=${choose}>
+      ${this.#seasons.map(
+        ({ id, name, began_at: start, ended_at: end }) =>
+          html`<option value=${id} .selected=${id === this.#season}>
+            ${name}, ${end ? `${date(start)} to ${date(end)}` : `since ${date(start)}`}
+          </option>`,
+      )}
+      <option value="0" .selected=${!this.#season}>All time</option>
+    </select>`;
+  }
+
+  #table(leaders: Leader[]): TemplateResult {
+    if (!leaders.length) return html`<p class="empty">Nobody has chosen to appear yet.</p>`;
+    const isOperator = exchange.session?.scopes.includes('operator');
+    return html`<table class="wide leaders">
+      <thead>
+        <tr>
+          <th>Rank</th>
+          <th>Trader</th>
+          <th>Profit</th>
+          <th>${playCurrency ? 'Traded' : ORDERS.volume}</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${leaders.map(({ rank, name, profit, volume }) => {
+          const { text, tone } = gain(profit, bare);
+          const takeOff = () => this.#change(post('/v1/operator/leaderboard/remove', { name }));
+          return html`<tr>
+            <td>${rank}</td>
+            <td>
+              <b><bdi>${name}</bdi></b> ${name === this.#own.value?.name ? html`<span class="soft">(you)</span>` : ''}
+              ${isOperator ? html`<button class="plain link" @click=${takeOff}>Remove</button>` : ''}
+            </td>
+            <td class=${tone}>${text}</td>
+            <td>${bare(volume)}</td>
+          </tr>`;
+        })}
+      </tbody>
+    </table>`;
+  }
+
+  #form(name: string | null): TemplateResult {
+    const submit = (event: SubmitEvent): void => {
+      event.preventDefault();
+      void this.#change(put(OWN, { name: this.querySelector<HTMLInputElement>('#name')!.value }));
+    };
+    return html`<p>
+        ${
+          name
+            ? html`You appear as <b><bdi>${name}</bdi></b
+                >.`
+            : 'You do not appear.'
+        }
+        Others see a name, its profit and how much it has traded, but not your wallet. You can leave at any time.
+      </p>
+      <form @submit=${submit}>
+        <label for="name"><b>Public name</b></label>
+        <input type="text" id="name" required maxlength="24" autocomplete="off" .value=${name ?? ''} />
+        <button class="main">${name ? 'Change the name' : 'Join the leaderboard'}</button>
+        <p class="down" role="alert">${this.trouble}</p>
+      </form>
+      ${name ? html`<button @click=${() => this.#change(remove(OWN))}>Leave the leaderboard</button>` : ''}`;
+  }
+
+  async #change(request: Promise<unknown>): Promise<void> {
+    this.trouble = '';
+    await request.catch((error) => (this.trouble = sentence(reason(error))));
+    this.#hasChanged = true;
+    await Promise.all([this.#leaders.start(), this.#account && this.#own.start()]);
+  }
+}

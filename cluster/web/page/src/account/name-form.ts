@@ -1,0 +1,39 @@
+import { html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { ActingView } from '../parts/acting-view';
+import { get, put } from '../state/api';
+import type { Schemas } from '../state/contract';
+import { Loading } from '../parts/loading';
+
+const OWN = '/v1/leaderboard/me';
+
+/** Asks a member without a name for one. It stands inside the order's form, so it has no form of its own. */
+@customElement('name-form')
+export class NameForm extends ActingView {
+  @state() private saved: string | null = null;
+  readonly #own = new Loading(() => get<Schemas['Appearance']>(OWN));
+
+  protected override firstUpdated(): void {
+    void this.#own.start();
+  }
+
+  protected override render(): TemplateResult | string {
+    if (this.saved) return html`<p>You are on the leaderboard as <bdi>${this.saved}</bdi>.</p>`;
+    if (this.#own.value?.name !== null) return '';
+    const save = async (): Promise<void> => {
+      this.saved = (await put<Schemas['Appearance']>(OWN, { name: this.field('own-name').value })).name;
+    };
+    const keep = (event: Event): void => event.stopPropagation(); // the order has not changed
+    return html`<label for="own-name" class="soft">Your name on the public leaderboard (optional)</label>
+      <p class="with-button" @input=${keep} @change=${keep}>
+        <input
+          type="text"
+          id="own-name"
+          autocomplete="nickname"
+          @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && !event.isComposing && this.act(save)(event)}
+        />
+        ${this.button('Save', save)}
+      </p>
+      ${this.alert()}`;
+  }
+}

@@ -1,0 +1,200 @@
+import { html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { keyed } from 'lit/directives/keyed.js';
+import { repeat } from 'lit/directives/repeat.js';
+import './agent-form';
+import './agent-setup';
+import { type Agent, agents, isRunning, nameOf, type NewKey, replaceKey } from './agents';
+import { get, reason } from '../state/api';
+import { approvals, endApproval, loadApprovals } from '../wallet/approvals';
+import type { Schemas } from '../state/contract';
+import { exchange } from '../state/exchange';
+import { bars } from '../parts/loading';
+import { closing, dollars, gain, playCurrency, shares, when } from '../text/numbers';
+import { sentence } from '../ticket/order-words';
+import { entitle } from '../frame/routes';
+import { View } from '../parts/view';
+
+type Refusal = Schemas['RefusedAttempt'];
+
+const EVERY_MS = 3_000;
+const REASONS: Record<string, string> = {
+  agent_spend_exceeded: 'That is above its budget.',
+  agent_order_too_large: 'That is above its largest order.',
+  agent_market_not_allowed: 'It may not trade in that market.',
+  agent_may_only_tighten: 'It cannot raise its own limits.',
+  approval_ended: 'It had ended.',
+  insufficient_funds: 'It has not enough cash.',
+  owner_required: 'An agent may only trade.',
+  terms_not_accepted: 'You have not accepted the exchange’s current terms. Any market’s order form shows them.',
+};
+
+/** The user's agents with their results, and the form for a new one. */
+@customElement('agents-page')
+export class AgentsPage extends View {
+  @state() private made?: NewKey;
+  @state() private ended?: Agent; // the one to start again
+  @state() private busy = 0; // the slot that a button works on
+  @state() private trouble = { slot: 0, text: '' };
+  @state() private outdated = '';
+  readonly #refusals = new Map<number, Refusal[]>();
+  #account?: number | null;
+  #timer?: ReturnType<typeof setTimeout>;
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    clearTimeout(this.#timer);
+  }
+
+  protected override willUpdate(): void {
+    entitle('Agents');
+    if (exchange.session?.account === this.#account) return;
+    this.#account = exchange.session?.account;
+    this.made = this.ended = undefined;
+    this.#refusals.clear();
+    void this.#look();
+  }
+
+  async #look(): Promise<void> {
+    if (!this.#account) return;
+    try {
+      await loadApprovals();
+      for (const agent of agents() ?? []) {
+        if (!isRunning(agent) && this.#refusals.has(agent.slot)) continue;
+        this.#refusals.set(
+          agent.slot,
+          (await get<Schemas['RefusedAttempts']>(`/v1/approvals/${agent.slot}/refusals`)).data,
+        );
+      }
+      this.outdated = '';
+    } catch (error) {
+      this.outdated = `This list is not up to date. ${sentence(reason(error))}`;
+    }
+    this.requestUpdate();
+    clearTimeout(this.#timer);
+    if (this.isConnected) this.#timer = setTimeout(() => this.#look(), EVERY_MS);
+  }
+
+  protected override render(): TemplateResult {
+    return html`<h1>Agents</h1>
+      <p class="agents-intro">
+        Let an AI agent trade with cash of its own. It never sees your wallet, and it cannot lose more than you give it.
+      </p>
+      <p class="soft" role="status">${this.outdated}</p>
+      ${this.#content()}`;
+  }
+
+  #content(): TemplateResult {
+    const [{ session }, all, { made }] = [exchange, agents(), this];
+    const connect = (): boolean => this.dispatchEvent(new Event('connect', { bubbles: true }));
+    if (session && !session.address)
+      return html`<p class="empty">
+        <button class="main" @click=${connect}>${playCurrency ? 'Join' : 'Connect a wallet'} to create an agent</button>
+      </p>`;
+    if (session && !session.account)
+      return html`<p class="empty">
+        <a href="/portfolio">${playCurrency ? 'Get your play money' : 'Deposit cash'}</a> first. An agent gets a part of
+        it.
+      </p>`;
+    if (!all) return bars(4);
+    if (!approvals()!.available) return html`<p class="empty">This exchange does not offer agents yet.</p>`;
+    return html`<div class="split agents">
+      <div>
+        ${made && keyed(made, html`<agent-setup .made=${made} @done=${() => (this.made = undefined)}></agent-setup>`)}
+        ${all.length ? '' : html`<p class="panel empty">You have no agents yet.</p>`}
+        ${repeat(
+          all,
+          (agent) => agent.slot,
+          (agent) => this.#card(agent),
+        )}
+      </div>
+      <agent-form
+        .ended=${this.ended}
+        @cancel=${() => (this.ended = undefined)}
+        @key=${({ detail }: CustomEvent<NewKey>) => ([this.made, this.ended] = [detail, undefined])}
+      ></agent-form>
+    </div>`;
+  }
+
+  #card(agent: Agent): TemplateResult {
+    const { slot, subaccount: money } = agent;
+    const [name, result, runs] = [nameOf(agent), gain(money.result), isRunning(agent)];
+    const figure = (term: string, value: string, tone = ''): TemplateResult =>
+      html`<div>
+        <dt>${term}</dt>
+        <dd class=${tone}>${value}</dd>
+      </div>`;
+    return html`<article class="panel agent" aria-labelledby="agent-${slot}">
+      <div class="bar">
+        <div>
+          <h2 id="agent-${slot}">${name}</h2>
+          <small>${runs ? `Runs until ${closing(agent.expires_at)}` : 'Ended'} · got ${dollars(money.deposited)}</small>
+        </div>
+        <div class="actions">${this.#buttons(agent, name)}</div>
+      </div>
+      <dl class="totals">
+        ${figure('Result', result.text, result.tone)}
+        ${runs ? figure('Cash', dollars(money.cash)) : figure('Returned to you', dollars(money.returned))}
+        ${figure('In shares', dollars(money.positions_value))}
+        ${runs ? figure('Budget left', dollars(agent.remaining)) : ''}
+      </dl>
+      ${Number(money.shares_without_bid) ? html`<p>Nobody else bids for ${shares(money.shares_without_bid)} of its shares now, so they count as nothing.</p>` : ''}
+      ${this.#advice(agent)} ${this.#refused(this.#refusals.get(slot))}
+      ${this.trouble.slot === slot ? html`<p role="alert">${this.trouble.text}</p>` : ''}
+    </article>`;
+  }
+
+  #buttons(agent: Agent, name: string): TemplateResult {
+    const { slot } = agent;
+    const again = (): void => {
+      this.ended = agent;
+      this.querySelector<HTMLElement>('#agent-amount')?.focus();
+    };
+    const newKey = async (): Promise<void> => {
+      if (agent.keys.length && !confirm(`The key that ${name} has now will stop working.`)) return;
+      this.made = await replaceKey(agent, name);
+    };
+    const stop = async (): Promise<void> => {
+      await endApproval(slot);
+      if (this.made?.slot === slot) this.made = undefined;
+    };
+    if (!isRunning(agent)) return html`<button @click=${again}>Start again</button>`;
+    return html`<button ?disabled=${this.busy === slot} @click=${() => this.#run(slot, newKey)}>New key</button>
+      <button class="main" ?disabled=${this.busy === slot} @click=${() => this.#run(slot, stop)}>Stop</button>`;
+  }
+
+  #advice(agent: Agent): TemplateResult | string {
+    if (agent.state === 'other_broker')
+      return html`<p>It cannot trade, because the exchange has replaced its key. Stop it, and its cash returns.</p>`;
+    if (isRunning(agent))
+      return agent.keys.length
+        ? ''
+        : html`<p><b>It has no key yet.</b> Choose “New key” to finish, or “Stop” to get its cash back.</p>`;
+    return Number(agent.subaccount.positions_value) || Number(agent.subaccount.shares_without_bid)
+      ? html`<p>Its shares pay out to you when their markets resolve. Start it again to have it sell them.</p>`
+      : '';
+  }
+
+  #refused(refusals?: Refusal[]): TemplateResult | string {
+    if (!refusals) return '';
+    if (!refusals.length) return html`<small>No refused attempts.</small>`;
+    return html`<details>
+      <summary>${refusals.length} refused ${refusals.length === 1 ? 'attempt' : 'attempts'}</summary>
+      <ul>
+        ${refusals.map(
+          ({ at, action, code, message }) =>
+            html`<li>
+              <small>${when(at)}</small><br />Tried to ${action}. <b>${REASONS[code] ?? sentence(message)}</b>
+            </li>`,
+        )}
+      </ul>
+    </details>`;
+  }
+
+  async #run(slot: number, work: () => Promise<void>): Promise<void> {
+    this.busy = slot;
+    this.trouble = { slot: 0, text: '' };
+    await work().catch((error) => (this.trouble = { slot, text: `${sentence(reason(error))} Try again.` }));
+    this.busy = 0;
+  }
+}

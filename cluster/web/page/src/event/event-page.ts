@@ -1,0 +1,312 @@
+import { html, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import { getShared } from '../state/api';
+import '../operator/catalogue-editor';
+import { elapsed } from '../state/clock';
+import type { Event, Market, Outcome, Series } from '../state/contract';
+import './event-chart';
+import { leaderOf, resultView, withImpliedProposals } from './event-result';
+import { rulesView, summaryView } from './event-rules';
+import { evidenceView } from './evidence';
+import { exchange, RELOAD_MS } from '../state/exchange';
+import { holdingsView } from './holdings';
+import { Loading } from '../parts/loading';
+import {
+  priceText,
+  chanceView,
+  isOutdated,
+  isOver,
+  likeliestFirst,
+  pictureView,
+  sideName,
+  subtitleOf,
+  timeWords,
+  titleOf,
+  tradedIn,
+} from '../text/market-words';
+import { type MatchResult, resultsOf, scoreboard } from './match';
+import { moderatorActions, questionHistory } from '../moderator/moderator-parts';
+import { closing, playCurrency, shares, shortTime } from '../text/numbers';
+import '../portfolio/open-orders';
+import './order-book';
+import '../ticket/order-ticket';
+import type { OrderTicket } from '../ticket/order-ticket';
+import { peopleView } from './question-people';
+import { entitle, eventPath, parameter, seriesPath } from '../frame/routes';
+import { loadSeries, periodView, resultLinks, seriesOf } from './series';
+import '../parts/share';
+import { draftOf, keepDraft } from '../state/storage';
+import { changesView, lastEditOf } from './text-changes';
+import { choice } from '../parts/tabs';
+import { View } from '../parts/view';
+
+/** How often an open event is read again, for edited texts. Moderators edit more often than operators. */
+const REREAD_MS = { play: 5_000, real: 20_000 };
+type Chosen = { market: number; outcome: Outcome };
+
+/** One event: its answers, the chart, the book and the trades of the chosen answer, and the order ticket. */
+@customElement('event-page')
+export class EventPage extends View {
+  @property({ attribute: false }) slug = '';
+  /** Whether `slug` names a series, whose present period is shown. */
+  @property({ type: Boolean }) follows = false;
+  #chosen = 0;
+  #outcome: Outcome = 'yes';
+  #leave?: () => void;
+  #timer?: ReturnType<typeof setInterval>;
+  #hasEdited = false;
+  #readAt = 0;
+  readonly #event = new Loading(() => this.#load());
+  readonly #reload = (): void => {
+    this.#hasEdited = true;
+    void this.#event.start();
+  };
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    addEventListener('texts-changed', this.#reload);
+    this.#timer = setInterval(() => this.#refresh(), RELOAD_MS);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    removeEventListener('texts-changed', this.#reload);
+    clearInterval(this.#timer);
+    this.#leave?.();
+    this.#leave = undefined;
+  }
+
+  protected override willUpdate(changes: PropertyValues<this>): void {
+    if (!changes.has('slug')) return this.#moveOn();
+    this.#event.value = undefined;
+    this.#outcome = (parameter('side') || this.#draft?.outcome) === 'no' ? 'no' : 'yes';
+    void this.#event.start();
+  }
+
+  /** What was chosen when the user left this page. A link to another answer comes first. */
+  get #draft(): Chosen | undefined {
+    const draft = draftOf<Chosen>(`event ${this.slug}`);
+    return [0, draft?.market].includes(Number(parameter('market'))) ? draft : undefined;
+  }
+
+  /** Shows the newest that is known of a series, which may be its next period. */
+  #moveOn(): void {
+    const shown = this.#event.value;
+    const current = shown && this.follows && seriesOf(this.slug)?.current;
+    if (!current) return;
+    this.#event.value = current;
+    if (current.id === shown.id) return;
+    const next = current.markets[shown.markets.findIndex(({ id }) => id === this.#chosen)] ?? current.markets[0];
+    if (next) this.#choose(next.id);
+  }
+
+  async #fetch(): Promise<Event> {
+    this.#readAt = elapsed();
+    const isEditor = this.#hasEdited || exchange.session?.scopes.includes('operator'); // who must see what was just saved
+    if (this.follows) return (await loadSeries(this.slug, isEditor ? 0 : 1)).current;
+    const path = `/v1/events/${encodeURIComponent(this.slug)}`;
+    const event = await getShared<Event>(path, isEditor ? 0 : 2);
+    // A link to a new market must not open another one.
+    const named = Number(parameter('market'));
+    return named && !event.markets.some(({ id }) => id === named) ? getShared<Event>(path, 0) : event;
+  }
+
+  /** Loads edited texts, closing times, proposals and results. A failure leaves the page as it is. */
+  async #refresh(): Promise<void> {
+    const shown = this.#event.value;
+    if (this.follows || !shown) return;
+    const isDue = !document.hidden && elapsed() - this.#readAt > REREAD_MS[playCurrency ? 'play' : 'real'];
+    if (!shown.markets.some((market) => (isDue && !isOver(market)) || isOutdated(market, exchange.fresh(market))))
+      return;
+    const event = await this.#fetch().catch(() => shown);
+    if (this.#event.value === shown) this.#event.value = event;
+    this.requestUpdate();
+  }
+
+  async #load(): Promise<Event> {
+    const event = await this.#fetch();
+    const wanted = this.#event.value ? this.#chosen : Number(parameter('market')) || this.#draft?.market;
+    const first = event.markets.find(({ id }) => id === wanted) ?? likeliestFirst(event.markets)[0];
+    if (first && this.isConnected) this.#choose(first.id);
+    return event;
+  }
+
+  #choose(market: number, outcome = this.#outcome): void {
+    this.#outcome = outcome;
+    keepDraft(`event ${this.slug}`, { market, outcome });
+    if (market !== this.#chosen || !this.#leave) {
+      this.#leave?.();
+      this.#leave = exchange.follow(market);
+      this.#chosen = market;
+    }
+    this.requestUpdate();
+  }
+
+  protected override render(): TemplateResult {
+    return this.#event.show((event) => this.#view(event));
+  }
+
+  protected override updated(): void {
+    const ticket = this.querySelector<OrderTicket>('order-ticket');
+    if (!ticket || !parameter('side')) return;
+    const side = parameter('deal') === 'sell' ? 'sell' : 'buy';
+    history.replaceState(null, '', location.pathname); // opened once
+    void ticket.updateComplete.then(() => ticket.open(side));
+  }
+
+  #view(event: Event): TemplateResult {
+    entitle(titleOf(event));
+    const markets = withImpliedProposals(event.markets.map((market) => exchange.fresh(market)));
+    const market = markets.find(({ id }) => id === this.#chosen);
+    if (!market)
+      return html`<h1>${event.name}</h1>
+        <p class="empty">This event has no answers yet.</p>`;
+    const results = resultsOf(event.name, markets);
+    const isOperator = exchange.session?.scopes.includes('operator');
+    const series = event.series ? seriesOf(event.series.name) : undefined;
+    // The ticket stays while a series changes periods, with what was written into it.
+    const isDone = isOver(market) && !(this.follows && market.result === null);
+    const ticket = html`<order-ticket
+      .market=${market}
+      .outcome=${this.#outcome}
+      .lastEdit=${lastEditOf(event)}
+      @outcome=${({ detail }: CustomEvent<Outcome>) => this.#choose(market.id, detail)}
+    ></order-ticket>`;
+    const editor = html`<catalogue-editor .about=${event} .market=${market} @saved=${this.#reload}></catalogue-editor>`;
+    return html`<div class="split">
+        <div>
+          ${this.#heading(event, markets, market)} ${event.series ? periodPanel(event, market, series) : ''}
+          ${results ? html`<section class="panel match">${scoreboard(event, results)}${isDone ? '' : this.#picks(results)}</section>` : ''}
+          <event-chart .markets=${markets} .chosen=${market}></event-chart>
+          ${
+            markets.length > 1 && (!results || isDone)
+              ? html`<ul class="outcomes">
+                  ${markets.map((answer) => this.#answer(answer))}
+                </ul>`
+              : ''
+          }
+          ${holdingsView(market, (outcome) => this.#trade(market.id, outcome, 'sell'))}
+          <open-orders .markets=${markets}></open-orders>
+          ${this.follows && series ? [earlierHoldings(series), resultLinks(series.past, market)] : ''}
+          ${evidenceView(market.evidence ? market : (leaderOf(markets) ?? market))} ${questionHistory(event)}
+          ${this.#bookAndTrades(market, markets.length > 1, isDone)} ${rulesView(event, market)}
+        </div>
+        ${isOperator ? editor : isDone ? resultView(market, markets) : ticket}
+      </div>
+      ${isDone || isOperator || results ? '' : this.#buyBar(market, markets.length > 1)}`;
+  }
+
+  #heading(event: Event, markets: Market[], market: Market): TemplateResult {
+    const category =
+      event.category && html`<a href="/?category=${encodeURIComponent(event.category)}">${event.category}</a>`;
+    const time = timeWords(event, markets, event.series && titleOf(event) !== event.name ? shortTime : closing);
+    const facts = [category, subtitleOf(event), time, peopleView(event) ?? tradedIn(markets)].filter(Boolean);
+    return html`<section>
+      <header class="heading">
+        ${pictureView(event)}
+        <div>
+          <small>${facts.map((fact, index) => [index ? ' · ' : '', fact])}</small>
+          <h1>${titleOf(event)}</h1>
+        </div>
+      </header>
+      ${summaryView(event, market)}
+      <div class="links">
+        <a href="#rules">Full rules</a>
+        <share-button
+          .name=${titleOf(event)}
+          .path=${this.follows ? seriesPath(this.slug) : eventPath(event.slug)}
+        ></share-button>
+      </div>
+      ${changesView(event, market)} ${moderatorActions(event, market, this.#reload)}
+    </section>`;
+  }
+
+  #picks(results: MatchResult[]): TemplateResult {
+    return html`<div class="picks">
+      ${results.map(({ name, market, outcome, look }) => html`<button class="button ${look}" aria-pressed=${market.id === this.#chosen && outcome === this.#outcome} @click=${() => this.#trade(market.id, outcome, 'buy')}><span>${name}</span> <b class="live">${priceText(market, outcome)}</b></button>`)}
+    </div>`;
+  }
+
+  #bookAndTrades(market: Market, hasOthers: boolean, isDone: boolean): TemplateResult {
+    const sides = { yes: sideName(market, 'yes'), no: sideName(market, 'no') };
+    return html`<div class="pair">
+      <section ?hidden=${isDone}>
+        <div class="bar">
+          <h2>Order book${hasOthers ? ` of ${market.name}` : ''}</h2>
+          ${choice('book', 'Show prices of', sides, this.#outcome, (outcome) => this.#choose(market.id, outcome))}
+        </div>
+        <order-book .market=${market} .outcome=${this.#outcome}></order-book>
+      </section>
+      <section>
+        <div class="bar"><h2>Recent trades</h2></div>
+        <recent-trades .market=${market}></recent-trades>
+      </section>
+    </div>`;
+  }
+
+  /** On phones, it opens the ticket. */
+  #buyBar(market: Market, hasOthers: boolean): TemplateResult {
+    return html`<div class="buy">
+      ${hasOthers ? html`<p>${market.name}</p>` : ''}
+      ${(['yes', 'no'] as const).map(
+        (outcome) =>
+          html` <button class="button ${outcome}" @click=${() => this.#trade(market.id, outcome, 'buy')}>
+            Buy ${sideName(market, outcome)} <b class="live">${priceText(market, outcome)}</b>
+          </button>`,
+      )}
+    </div>`;
+  }
+
+  #trade(market: number, outcome: Outcome, side: 'buy' | 'sell'): void {
+    this.#choose(market, outcome);
+    void this.updateComplete.then(() => this.querySelector<OrderTicket>('order-ticket')?.open(side));
+  }
+
+  #answer(market: Market): TemplateResult {
+    const chosen = market.id === this.#chosen;
+    return html`<li class="event" ?data-chosen=${chosen}>
+      <h2>
+        <button class="plain" aria-pressed=${chosen} @click=${() => this.#choose(market.id)}>${market.name}</button>
+      </h2>
+      ${chanceView(market)}
+      ${
+        isOver(market)
+          ? ''
+          : (['yes', 'no'] as const).map(
+              (outcome) =>
+                html`<button
+                  class="button ${outcome}"
+                  aria-label=${`Buy ${outcome.toUpperCase()} of ${market.name}`}
+                  @click=${() => this.#trade(market.id, outcome, 'buy')}
+                >
+                  ${outcome.toUpperCase()} <b class="live">${priceText(market, outcome)}</b>
+                </button>`,
+            )
+      }
+    </li>`;
+  }
+}
+
+/** Shares of past periods that wait for their answer. */
+function earlierHoldings({ past }: Series): TemplateResult[] {
+  void exchange.learn(exchange.positions.map(({ market }) => market)).catch(() => undefined);
+  return exchange.positions.flatMap((position) => {
+    const period = past.find(({ event }) => event === exchange.markets.get(position.market)?.event);
+    const outcomes = (['yes', 'no'] as const).filter((outcome) => Number(position[outcome]));
+    if (!period || !outcomes.length) return [];
+    const held = outcomes
+      .map((outcome) => `${shares(position[outcome])} ${sideName(exchange.markets.get(position.market), outcome)}`)
+      .join(' and ');
+    return html`<p class="panel">
+      <b>Your ${held}</b> of the period that ended at ${shortTime(period.ends_at)} wait for the answer.
+    </p>`;
+  });
+}
+
+function periodPanel(event: Event, market: Market, series?: Series): TemplateResult {
+  const rule = `${sideName(market, 'yes')} wins if the price ends above the price to beat, ${sideName(market, 'no')} if below.`;
+  return html`<section class="panel bar">
+    ${periodView(event, market)}
+    ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>Go to the present period</a>` : html`<p class="soft">${rule}</p>`}
+  </section>`;
+}

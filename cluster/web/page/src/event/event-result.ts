@@ -1,0 +1,67 @@
+// What stands in place of the ticket when trading is over: the proposed answer, or the final one and what it paid.
+import { html, type TemplateResult } from 'lit';
+import type { CardMarket, Described, Market } from '../state/contract';
+import { exchange } from '../state/exchange';
+import { answerOf, fullNameOf, isCancelled, sideName, winnerOf } from '../text/market-words';
+import { closing, dollars, playCurrency, shares } from '../text/numbers';
+import { refundOf, refundWords } from '../state/refunds';
+
+/** The answer of an exclusive event that has won, or is proposed to. Only its own market has the proposal. */
+export const leaderOf = <T extends CardMarket>(markets: T[]): T | undefined =>
+  markets.find(
+    ({ event_kind: kind, result, proposal }) =>
+      kind !== 'independent' && winnerOf(result ?? proposal?.price ?? null) === 'yes',
+  );
+
+/** Gives the other answers the proposal that follows from a proposed winner. */
+export function withImpliedProposals<T extends CardMarket>(markets: T[]): T[] {
+  const leader = leaderOf(markets);
+  const proposal = leader?.proposal && { ...leader.proposal, price: '0' };
+  return markets.map((market) =>
+    proposal && market.state === 'closed' && !market.proposal ? { ...market, proposal } : market,
+  );
+}
+
+export const sourceView = ({ source, source_url: url }: Described): TemplateResult | string =>
+  /^https?:/i.test(url) ? html`<a href=${url} rel="noreferrer nofollow" target="_blank">${source || url}</a>` : source;
+
+function explanation(market: Market): string {
+  const { state, result, proposal } = market;
+  const refund = refundOf(market);
+  if (refund) return `${refundWords(refund)}.`;
+  if (result !== null) {
+    if (state === 'resolved' && winnerOf(result))
+      return 'Shares of the right answer were paid out into the cash of their owners.';
+    const [yes, no] = [dollars(100 * Number(result)), dollars(100 - 100 * Number(result))];
+    return `Every 100 shares of ${sideName(market, 'yes')} paid ${yes}, and of ${sideName(market, 'no')} ${no}, whatever they had cost.`;
+  }
+  if (state !== 'closed') return 'The answer is final. One moment…';
+  if (!proposal) return 'Trading is over. The answer has not been proposed yet.';
+  if (proposal.disputed)
+    return playCurrency
+      ? 'This result was stopped. A moderator decides again.'
+      : 'The proposed answer is disputed. Somebody else decides.';
+  const unless = !playCurrency
+    ? ', unless this is disputed or corrected'
+    : proposal.cancels
+      ? ''
+      : ', unless a moderator corrects it';
+  return `${proposal.cancels ? 'All bets are refunded' : 'It becomes final'}${proposal.final_at ? ` on ${closing(proposal.final_at)}` : ''}${unless}.`;
+}
+
+export function resultView(market: Market, markets: Market[]): TemplateResult {
+  const position = exchange.position(market.id);
+  const held = (['yes', 'no'] as const)
+    .filter((outcome) => Number(position?.[outcome]))
+    .map((outcome) => `${shares(position![outcome])} ${sideName(market, outcome)}`);
+  const leader = markets.length > 1 && !isCancelled(market) && leaderOf(markets);
+  return html`<section class="panel answer outcome" aria-label="Answer">
+    <small>${fullNameOf(market)}</small>
+    <h2>${answerOf(market)}</h2>
+    ${leader ? html`<p>${leader.result ? 'Winner' : 'Proposed winner'}: <b>${leader.name}</b></p>` : ''}
+    <p>${explanation(market)}</p>
+    ${held.length ? html`<p>You hold ${held.join(' and ')}.</p>` : ''}
+    ${market.source ? html`<small>Source: ${sourceView(market)}</small>` : ''}
+    <a class="button" href="/portfolio">Your portfolio</a>
+  </section>`;
+}

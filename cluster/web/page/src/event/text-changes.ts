@@ -1,0 +1,64 @@
+import { html, type TemplateResult } from 'lit';
+import type { Event, Market, TextChange } from '../state/contract';
+import { closing } from '../text/numbers';
+
+const NAMES = {
+  title: 'title',
+  description: 'description',
+  rules: 'rules',
+  source: 'source',
+  source_url: 'address of the source',
+} as const;
+
+/** When a text of an event or of any of its answers was last edited; 0 if never. */
+export const lastEditOf = (event: Event): number =>
+  Math.max(0, ...[event, ...event.markets].flatMap((one) => one.text_changes.map(({ changed_at: at }) => at)));
+
+/** The last edit that the user has read, on a card or on the event's page, by the event's number. */
+export const readEdits = new Map<number, number>();
+
+/** The changes of an event and of all its answers, without those that only repeat the event's. */
+function allChanges({ text_changes: own, markets }: Event): (TextChange & { answer?: string })[] {
+  const isNew = (one: TextChange): boolean =>
+    !own.some(
+      ({ field, before, previous }) => field === one.field && before === one.before && previous === one.previous,
+    );
+  const ofAnswers = markets.flatMap(({ name, text_changes: changes }) =>
+    changes.filter(isNew).map((one) => ({ ...one, answer: markets.length > 1 ? name : '' })),
+  );
+  return [...own, ...ofAnswers];
+}
+
+/** Tells traders which texts were edited after trading began, and what they were. */
+export function changesView(event: Event, market: Market): TemplateResult | string {
+  const changes = allChanges(event);
+  const fields = new Set(changes.map(({ field }) => NAMES[field]));
+  if (market.rules_changed) fields.add('rules');
+  if (!fields.size) return '';
+  return html`<details class="changes">
+    <summary>Changed since trading began: ${[...fields].join(', ')}</summary>
+    ${changes.map(
+      ({ field, before, previous, restored, changed_at: at, answer }) =>
+        html`<small
+            >The ${NAMES[field]} ${answer && html`of <bdi>${answer}</bdi>`} at first,
+            ${restored ? 'changed back' : 'last changed'} ${closing(at)}:</small
+          >
+          <p class="text">${before || 'None.'}</p>
+          ${
+            previous === null || previous === before
+              ? ''
+              : html`<small>In between:</small>
+                  <p class="text">${previous || 'None.'}</p>`
+          }`,
+    )}
+    ${changes.length ? '' : html`<p>These rules differ from those that were recorded before the market opened.</p>`}
+  </details>`;
+}
+
+/** The rules of an event and of its market. An import gives both one text: after a correction, the old copy is left out. */
+export function rulesOf(event: Event, market: Market): string {
+  const changes = [...event.text_changes, ...market.text_changes];
+  const replaced = changes.filter(({ field, restored }) => field === 'rules' && !restored).map(({ before }) => before);
+  const current = [...new Set([event.rules, market.rules])].filter((text) => text && !replaced.includes(text));
+  return (event.markets.length > 1 ? current.join('\n\n') : current.at(-1)) || market.rules || event.rules;
+}

@@ -1,0 +1,128 @@
+// Who may trade: the exchange's terms, and the notice for users who may only sell and withdraw.
+import { html, nothing, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { Failure, get, post, reason } from '../state/api';
+import type { Schemas } from '../state/contract';
+import { openDialog } from '../parts/dialogs';
+import { exchange } from '../state/exchange';
+import { Loading } from '../parts/loading';
+import { View } from '../parts/view';
+
+export const NEEDS_TERMS = 'terms_not_accepted';
+
+const BLOCKED: Record<string, string> = {
+  country_blocked: 'You can’t buy or deposit from your location.',
+  country_unknown: 'We can’t tell where you are, so you can’t buy or deposit. A VPN or Tor can cause this.',
+  network_blocked: 'You can’t buy or deposit from this network.',
+  on_break: 'You are taking a break, so you can’t buy or deposit.',
+  wallet_blocked: 'You can’t buy or deposit with this wallet.',
+};
+
+/** Whether a code says that this user may only cancel, sell and withdraw. */
+export const isBlocked = (code: string): boolean => code in BLOCKED;
+
+/** Stands above every page while its user is blocked. */
+@customElement('access-notice')
+export class AccessNotice extends View {
+  @state() private code = '';
+  #askedFor?: string | null;
+
+  protected override firstUpdated(): void {
+    addEventListener('access-changed', () => {
+      this.#askedFor = undefined;
+      this.requestUpdate();
+    });
+  }
+
+  protected override updated(): void {
+    const address = exchange.session?.address;
+    if (address === this.#askedFor) return;
+    this.#askedFor = address;
+    get<Schemas['Standing']>('/v1/access').then(
+      ({ code }) => address === this.#askedFor && (this.code = code),
+      () => undefined, // an order's preview says it too
+    );
+  }
+
+  protected override render(): TemplateResult | typeof nothing {
+    if (!isBlocked(this.code)) return nothing;
+    return html`<p class="restriction" role="status">
+      <b>${BLOCKED[this.code]}</b> You can still cancel orders, sell your shares and withdraw your cash.
+    </p>`;
+  }
+}
+
+/** Shows the terms, and records that they were accepted. */
+@customElement('terms-dialog')
+export class TermsDialog extends View {
+  @state() private waits = false;
+  @state() private trouble = '';
+  closed: (isAccepted: boolean) => void = () => undefined;
+  #isAccepted = false;
+  readonly #terms = new Loading(() => get<Schemas['TermsOfUse']>('/v1/terms'));
+
+  protected override firstUpdated(): void {
+    openDialog(this.querySelector('dialog')!);
+    void this.#terms.start();
+  }
+
+  protected override render(): TemplateResult {
+    return html`<dialog class="panel terms" aria-labelledby="terms" @close=${this.#leave}>
+      <div class="bar">
+        <h2 id="terms">Terms of use</h2>
+        <button class="close" aria-label="Close" @click=${this.#close}>✕</button>
+      </div>
+      ${this.#terms.show(
+        ({ version, text }) =>
+          html`<p class="soft">Version ${version}. You need to accept them before you buy or deposit.</p>
+            <div class="text" role="region" aria-label="Text of the terms" tabindex="0" .textContent=${text}></div>
+            <button class="main" ?disabled=${this.waits} @click=${() => this.#accept(version)}>
+              I accept the terms
+            </button>`,
+      )}
+      <p class="soft" role="alert">${this.trouble}</p>
+    </dialog>`;
+  }
+
+  readonly #close = (): void => this.querySelector('dialog')!.close();
+
+  readonly #leave = (): void => {
+    this.remove();
+    this.closed(this.#isAccepted);
+  };
+
+  async #accept(version: string): Promise<void> {
+    this.waits = true;
+    try {
+      await post('/v1/terms', { version });
+      this.#isAccepted = true;
+      this.#close();
+    } catch (error) {
+      const hasChanged = error instanceof Failure && error.code === 'terms_changed';
+      this.trouble = hasChanged ? 'The terms have just changed. Please read them again.' : reason(error);
+      if (hasChanged) await this.#terms.start();
+    }
+    this.waits = false;
+  }
+}
+
+/** Opens the dialog, and returns whether the terms were accepted when it closes. */
+export const askTerms = (): Promise<boolean> =>
+  new Promise((resolve) => {
+    const dialog = new TermsDialog();
+    dialog.closed = resolve;
+    document.body.append(dialog);
+  });
+
+/** Does something that may need the terms. If it does, shows them and tries again. */
+export async function withTerms<T>(work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    if (isBlocked(error.code)) throw new Error(BLOCKED[error.code]);
+    if (error.code !== NEEDS_TERMS) throw error;
+    if (!(await askTerms())) throw new Error('You have not accepted the terms. No money was moved.');
+    return work();
+  }
+}

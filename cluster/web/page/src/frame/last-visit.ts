@@ -1,0 +1,124 @@
+// Results that came while the user was away. The browser remembers what it has shown to each wallet.
+import { html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { get } from '../state/api';
+import type { Activity, List, Schemas } from '../state/contract';
+import { exchange } from '../state/exchange';
+import { answerOf, fullNameOf, payoutWords } from '../text/market-words';
+import { playCurrency } from '../text/numbers';
+import { refundWords } from '../state/refunds';
+import { onWake, resumptions } from '../state/resuming';
+import { listIn, stored } from '../state/storage';
+import { View } from '../parts/view';
+
+const MOST_READ = 50;
+const MOST_SHOWN = 5;
+const ASK_AGAIN_MS = 15_000;
+
+/** A refund needs no payout: the shares may have been sold, or paid out days before. */
+type Kind = 'payouts' | 'refunds';
+type Result = Pick<Activity, 'market' | 'amount' | 'time'> & { kind: Kind };
+
+const fromName = (kind: Kind): string => `${kind} from ${exchange.session?.address}`;
+const shownName = (): string => `payouts shown ${exchange.session?.address}`;
+
+/** Notes that a notice has shown a market's payout. */
+export function noteShown(market: number): void {
+  stored[shownName()] = JSON.stringify([...listIn(stored[shownName()]), market].slice(-MOST_READ));
+}
+
+/** Returns what this browser has not shown. On a first visit there is nothing. */
+async function newOfKind(kind: Kind, address: string): Promise<Result[]> {
+  const from = stored[fromName(kind)];
+  const path = kind === 'refunds' ? '/v1/play/refunds/me?' : `/v1/activity?kind=redeem&limit=${from ? MOST_READ : 1}&`;
+  const { data } = await get<List<Activity> | Schemas['OwnRefunds']>(`${path}from=${Number(from) || 0}`);
+  if (address !== exchange.session?.address) return [];
+  const all = data.map((one) => ({ ...one, kind }));
+  const shown = kind === 'payouts' ? listIn(stored[shownName()]) : [];
+  const found = from ? all.filter(({ market }) => !shown.includes(market)) : [];
+  stored[fromName(kind)] ||= '0';
+  if (!found.length) noteSeen(all);
+  return found;
+}
+
+async function newResults(address: string): Promise<Result[]> {
+  const kinds: Kind[] = playCurrency ? ['payouts', 'refunds'] : ['payouts'];
+  const found = await Promise.all(kinds.map((kind) => newOfKind(kind, address)));
+  return address === exchange.session?.address ? found.flat() : [];
+}
+
+function noteSeen(results: Result[]): void {
+  for (const { kind, time } of results)
+    if (time >= (Number(stored[fromName(kind)]) || 0)) stored[fromName(kind)] = String(time + 1);
+}
+
+/** The last result of each market, the newest first. */
+const lastOfEach = (results: Result[]): Result[] =>
+  results
+    .toSorted((a, b) => b.time - a.time)
+    .filter((one, place, all) => all.findIndex(({ market }) => market === one.market) === place);
+
+@customElement('last-visit')
+export class LastVisit extends View {
+  @state() private results: Result[] = [];
+  #address = '';
+  #readAt?: number;
+
+  readonly readAgain = (): void => {
+    this.#readAt = undefined;
+    this.requestUpdate();
+  };
+
+  protected override firstUpdated(): void {
+    onWake(this.readAgain);
+  }
+
+  protected override willUpdate(): void {
+    const address = (exchange.session?.account && exchange.session.address) || '';
+    if (address !== this.#address) [this.#address, this.#readAt, this.results] = [address, undefined, []];
+    if (!address || !exchange.status?.history || document.hidden || this.#readAt === resumptions()) return;
+    this.#readAt = resumptions();
+    newResults(address).then(
+      (found) => (this.results = [...found, ...this.results]),
+      () => setTimeout(this.readAgain, ASK_AGAIN_MS),
+    );
+  }
+
+  /** They count as seen only on the screen: a phone may wake scrolled down, or with the sheet open. */
+  protected override updated(): void {
+    const top = this.querySelector('section')?.getBoundingClientRect().top ?? -1;
+    if (top >= 0 && !document.hidden && !document.querySelector(':popover-open, dialog[open]')) noteSeen(this.results);
+  }
+
+  readonly #dismiss = (): void => {
+    noteSeen(this.results);
+    this.results = [];
+  };
+
+  protected override render(): TemplateResult | string {
+    if (!this.results.length) return '';
+    const all = lastOfEach(this.results);
+    const shown = all.slice(0, MOST_SHOWN);
+    exchange.learn(shown.map(({ market }) => market!)).catch(() => undefined);
+    return html`<section class="panel last-visit" aria-labelledby="last-visit">
+      <div class="bar">
+        <h2 id="last-visit">Since your last visit</h2>
+        <button class="close" aria-label="Dismiss" @click=${this.#dismiss}>✕</button>
+      </div>
+      <ul>
+        ${shown.map(resultView)}
+      </ul>
+      ${all.length > MOST_SHOWN ? html`<a href="/portfolio">More results are in your history</a>` : ''}
+    </section>`;
+  }
+}
+
+function resultView({ market: id, amount, kind }: Result): TemplateResult {
+  const market = exchange.markets.get(id!);
+  const answer = kind === 'refunds' ? 'Cancelled' : market?.result && answerOf(market);
+  const words = kind === 'refunds' ? refundWords(amount) : payoutWords(amount, market);
+  return html`<li>
+    ${market ? html`<a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>` : ''}
+    <p>${answer ? html`<b>${answer}.</b>` : ''} ${words}.</p>
+  </li>`;
+}

@@ -1,0 +1,97 @@
+import { html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { reason } from '../state/api';
+import { now } from '../state/clock';
+import type { Schemas } from '../state/contract';
+import { exchange } from '../state/exchange';
+import { type LastVisit, noteShown } from './last-visit';
+import { fullNameOf, payoutWords } from '../text/market-words';
+import { reloadNotice } from '../parts/on-demand';
+import { orderNotices } from '../ticket/sent-orders';
+import { canStore } from '../state/storage';
+import { redrawNow, View } from '../parts/view';
+
+const SHOWN_MS = 20_000;
+const OLD_MS = 30_000;
+const MOST_SHOWN = 3;
+
+type Payout = Schemas['PayoutEvent'];
+
+let logoutTrouble = '';
+
+function tellOfLogout(trouble = ''): void {
+  logoutTrouble = trouble;
+  redrawNow();
+}
+
+/** Logs out, or says that it has failed. */
+export const logOut = (): Promise<void> =>
+  exchange.leave().then(
+    () => tellOfLogout(),
+    (error) => tellOfLogout(reason(error)),
+  );
+
+const logoutNotice = (): TemplateResult | string =>
+  logoutTrouble &&
+  html`<div class="panel">
+    <p><b>You may still be logged in</b> ${logoutTrouble}</p>
+    <button class="close" aria-label="Dismiss" @click=${() => tellOfLogout()}>✕</button>
+  </div>`;
+
+function loginNotice(): TemplateResult | string {
+  if (!exchange.hasLostLogin) return '';
+  const dismiss = (): void => {
+    exchange.hasLostLogin = false;
+    redrawNow();
+  };
+  const logIn = ({ target }: Event): boolean => target!.dispatchEvent(new Event('connect', { bubbles: true }));
+  return html`<div class="panel">
+    <p>
+      <b>Your login has ended</b>
+      ${navigator.cookieEnabled && canStore() ? 'Your cash and shares are safe.' : 'Allow cookies for this site to stay logged in.'}
+      <button class="plain link" @click=${logIn}>Continue</button>
+    </p>
+    <button class="close" aria-label="Dismiss" @click=${dismiss}>✕</button>
+  </div>`;
+}
+
+/** What the user must learn on whichever page is open: results of orders, payouts, and what needs a tap. */
+@customElement('page-notices')
+export class PageNotices extends View {
+  @state() private payouts: Payout[] = [];
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    exchange.listeners.add((event) => {
+      if (event.kind !== 'payout') return;
+      // Nobody would see the notice, or the stream repeats what happened during sleep.
+      if (exchange.status?.history && (document.hidden || now() - event.time > OLD_MS))
+        return document.querySelector<LastVisit>('last-visit')?.readAgain();
+      const payout = event;
+      noteShown(payout.market);
+      this.payouts = [...this.payouts, payout].slice(-MOST_SHOWN);
+      setTimeout(() => this.#drop(payout), SHOWN_MS);
+    });
+  }
+
+  #drop(payout: Payout): void {
+    this.payouts = this.payouts.filter((other) => other !== payout);
+  }
+
+  protected override render(): TemplateResult {
+    return html`<div class="notices" role="status">
+      ${reloadNotice()}${loginNotice()}${logoutNotice()}${orderNotices()}
+      ${this.payouts.map((payout) => {
+        exchange.learn([payout.market]).catch(() => undefined);
+        const market = exchange.markets.get(payout.market);
+        return html`<div class="panel">
+          <p>
+            <b>${payoutWords(payout.amount, market)}</b>
+            ${market ? html`<a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>` : ''}
+          </p>
+          <button class="close" aria-label="Dismiss" @click=${() => this.#drop(payout)}>✕</button>
+        </div>`;
+      })}
+    </div>`;
+  }
+}

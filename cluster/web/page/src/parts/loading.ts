@@ -1,0 +1,80 @@
+import { html, type TemplateResult } from 'lit';
+import { Failure, reason } from '../state/api';
+import { resumptions } from '../state/resuming';
+import { redraw } from './view';
+
+const FIRST_PAUSE_MS = 1_000;
+const LONGEST_PAUSE_MS = 10_000;
+
+/** Holds the place of what is on its way. */
+export const bars = (rows: number): TemplateResult =>
+  html`<div class="bars" role="status" aria-label="Loading">
+    ${Array.from({ length: rows }, () => html`<span></span>`)}
+  </div>`;
+
+/** Something that was asked for: there, on its way, or failed. While it is shown, it recovers by itself. */
+export class Loading<T> {
+  value?: T;
+  #trouble = '';
+  #latest = 0;
+  #failures = 0;
+  #isDue = false;
+  #loadedAt?: number;
+
+  constructor(private readonly load: () => Promise<T>) {}
+
+  /** Whether the value is there, and the last request has not failed. */
+  get isKnown(): boolean {
+    return this.value !== undefined && !this.#failures;
+  }
+
+  /** Asks, or asks again; what was there stays until the answer comes. An answer that was overtaken is dropped. */
+  start(): Promise<void> {
+    this.#trouble = '';
+    return this.#ask(false);
+  }
+
+  /** With `isQuiet`, a failure does not replace a value that is shown. */
+  async #ask(isQuiet: boolean): Promise<void> {
+    const mine = ++this.#latest;
+    [this.#isDue, this.#loadedAt] = [false, resumptions()];
+    try {
+      const value = await this.load();
+      if (mine !== this.#latest) return;
+      [this.value, this.#trouble, this.#failures] = [value, '', 0];
+    } catch (error) {
+      if (mine !== this.#latest) return;
+      if (!isQuiet || this.value === undefined) this.#trouble = reason(error);
+      const pause = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** this.#failures++) * (0.5 + Math.random());
+      if (error instanceof Failure && error.status === 'refused')
+        setTimeout(
+          () => {
+            this.#isDue ||= mine === this.#latest;
+            redraw();
+          },
+          Math.max(pause, error.retryAfterMs),
+        );
+    }
+    redraw();
+  }
+
+  /** Returns the value, and asks again if the last request failed for a passing reason, or the page has resumed. */
+  current(): T | undefined {
+    if (this.#isDue || (this.#loadedAt ?? resumptions()) !== resumptions()) void this.#ask(true);
+    return this.value;
+  }
+
+  /** Shows the value, grey bars in its place, or why it is not there. */
+  show(view: (value: T) => TemplateResult, rows = 5): TemplateResult {
+    this.current();
+    if (this.#trouble) {
+      return html`<div class="empty" role="alert">
+        <p>This did not load. Your money and orders are safe.</p>
+        <small>${this.#trouble}</small>
+        <p><button type="button" @click=${() => this.start()}>Try again</button></p>
+      </div>`;
+    }
+    if (this.value !== undefined) return view(this.value);
+    return bars(rows);
+  }
+}

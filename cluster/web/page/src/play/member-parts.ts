@@ -1,0 +1,65 @@
+// Where the page shows what belongs to a member's account. Everybody downloads this file.
+import { html, type TemplateResult } from 'lit';
+import { exchange } from '../state/exchange';
+import { showLinkCodes } from '../state/link-codes';
+import { isModerator, role } from '../moderator/moderator-parts';
+import { playCurrency } from '../text/numbers';
+import { lazyView } from '../parts/on-demand';
+import { joining } from './play';
+
+const join = ({ target }: Event): boolean => target!.dispatchEvent(new Event('connect', { bubbles: true }));
+const logIn = (): void =>
+  void joining().then(
+    ({ openDialog }) => openDialog('', true),
+    () => undefined,
+  );
+
+/** In the header, for a visitor of an exchange with play money. */
+export const visitorButtons = (): TemplateResult =>
+  html`<span class="visitor"
+    ><button class="plain link" @click=${logIn}>Log in</button><button class="main" @click=${join}>Join</button></span
+  >`;
+
+/** At the top of every page. */
+export function memberNotice(): string {
+  showLinkCodes();
+  return '';
+}
+
+/** Below the result of an order that was placed. */
+export const afterBet = (): TemplateResult | string =>
+  playCurrency &&
+  lazyView(
+    'name',
+    () => import('../account/name-form'),
+    () => html`<name-form></name-form>`,
+  );
+
+/** Pages by the first part of their path. */
+export const memberPages: Record<string, () => TemplateResult | string> = {
+  account: () =>
+    exchange.session && exchange.status
+      ? lazyView(
+          'account',
+          () => import('../account/account-page'),
+          () => html`<account-page></account-page>`,
+        )
+      : '',
+  login: () =>
+    playCurrency && exchange.status
+      ? lazyView(
+          'login',
+          () => import('../account/login-page'),
+          () => html`<login-page></login-page>`,
+        )
+      : memberPages.account!(),
+  members: () =>
+    isModerator()
+      ? lazyView(
+          'members',
+          () => import('../moderator/members-page'),
+          () => html`<members-page .isFounder=${role() === 'founder'}></members-page>`,
+        )
+      : html`<h1>Members</h1>
+          <p>Only moderators see this page.</p>`,
+};

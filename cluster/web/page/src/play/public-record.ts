@@ -1,0 +1,125 @@
+// What members can check about moderators: the history of a question, and all gifts. Only play money loads this file.
+import { html, type TemplateResult } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import { get, getShared } from '../state/api';
+import type { Event, Schemas } from '../state/contract';
+import { sideName } from '../text/market-words';
+import { closing, count, dollars, duration, shares, shortTime } from '../text/numbers';
+import { PagedList } from '../parts/paged-list';
+import { View } from '../parts/view';
+
+type Action = Schemas['QuestionAction'];
+const RELOAD_MS = 10_000;
+const FIELDS = {
+  title: 'Question',
+  answer: 'Answer',
+  description: 'Details',
+  category: 'Category',
+  picture: 'Picture',
+  closes_at: 'End of betting',
+};
+const VERBS: Record<string, string> = {
+  ask: 'asked this question',
+  edit: 'edited it',
+  close: 'closed betting',
+  resolve: 'resolved it',
+  correct: 'corrected the result',
+  cancel: 'cancelled it',
+  suspend: 'dismissed a moderator, which stopped their result',
+};
+
+/** One field of an edit, before and after. `answer` is the place of an edited answer, from 1. */
+export function editView({ field, before, after }: Schemas['EditedField'], answer = 0): TemplateResult {
+  const write = (text: string | null, alt: string): TemplateResult | string => {
+    if (!text) return text === null ? '(hidden)' : '(none)';
+    if (field === 'picture') return html`<img class="picture" src="/v1/pictures/${text}" alt=${alt} />`;
+    return field === 'closes_at' ? closing(Number(text)) : text;
+  };
+  return html`<p class="edit">
+    ${FIELDS[field]}${answer ? ` ${answer}` : ''}: <del>${write(before, 'Before')}</del> →
+    <ins>${write(after, 'After')}</ins>
+  </p>`;
+}
+
+@customElement('question-history')
+export class QuestionHistory extends View {
+  @property({ attribute: false }) about!: Event;
+  readonly #actions = new PagedList<Action>((query) =>
+    getShared(`/v1/play/questions/${this.about.id}/history${query.size ? `?${query}` : ''}`, 2),
+  );
+  #timer?: ReturnType<typeof setInterval>;
+  #version = '';
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#timer = setInterval(() => document.hidden || this.#actions.load(), RELOAD_MS);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    clearInterval(this.#timer);
+  }
+
+  protected override willUpdate(): void {
+    const version = JSON.stringify(this.about.markets.map((one) => [one.id, one.name, one.state, one.proposal]));
+    if (version !== this.#version) this.#actions.load([]);
+    this.#version = version;
+  }
+
+  protected override render(): TemplateResult | string {
+    if (this.#actions.isEmpty) return '';
+    return html`<section id="history">
+      <h2>History</h2>
+      ${this.#actions.show((one) => this.#entry(one))}
+    </section>`;
+  }
+
+  #entry(entry: Action): TemplateResult {
+    const { time, by, action, market, winner, changes, hides_earlier: hides, held, returned, kept, terms } = entry;
+    const { markets, kind } = this.about;
+    const find = (id: number | null) => markets.find((one) => one.id === id);
+    const of = (id: number | null): string => (markets.length > 1 && id ? ` of ${find(id)?.name}` : '');
+    const answer =
+      kind === 'independent' ? sideName(find(market) ?? markets[0], winner ? 'yes' : 'no') : find(winner)?.name;
+    const stake = held?.map(
+      (one) => `${shares(one.shares)} ${sideName(find(one.market), one.outcome)}${of(one.market)}`,
+    );
+    return html`<li>
+      <p>
+        <b><bdi>${by}</bdi></b>
+        ${VERBS[action] ?? action}${market ? ` (${find(market)?.name})` : ''}${winner === null || action === 'suspend' ? '' : html`: <b>${answer}</b>`}${hides ? ', and hid its earlier texts' : ''}
+      </p>
+      ${changes.map((one) => editView(one, markets.findIndex(({ id }) => id === one.market) + 1))}
+      ${stake?.length ? html`<p class="stake">Held ${stake.join(' and ')} at that time</p>` : ''}
+      ${returned ? html`<p class="stake">Got a loss of ${dollars(returned)} back</p>` : ''}
+      ${kept ? html`<p class="stake">Winners kept ${dollars(kept)} that they had spent</p>` : ''}
+      ${terms ? html`<small>${kind === 'independent' ? `Starting chance ${terms.chance}% · ` : ''}Liquidity ${count(terms.liquidity)} · Time to correct ${duration(1_000 * terms.challenge_seconds)}</small>` : ''}
+      <small
+        >${shortTime(time)}${entry.is_complete ? '' : ' · not completed'}${stake?.length === 0 ? ' · held no shares' : ''}</small
+      >
+    </li>`;
+  }
+}
+
+@customElement('gift-list')
+export class GiftList extends View {
+  readonly #gifts = new PagedList<Schemas['Gift']>((query) => get(`/v1/play/gifts?${query}`));
+
+  protected override firstUpdated(): void {
+    this.#gifts.load();
+  }
+
+  protected override render(): TemplateResult | string {
+    if (this.#gifts.isEmpty) return '';
+    return html`<section>
+      <h2>Gifts from moderators</h2>
+      ${this.#gifts.show(
+        ({ time, by, to, amount, taken_back: back }) =>
+          html`<li>
+            <p><bdi>${by}</bdi> gave <b>${dollars(amount)}</b> to <bdi>${to}</bdi></p>
+            <small>${shortTime(time)}${Number(back) ? ` · ${dollars(back)} taken back` : ''}</small>
+          </li>`,
+      )}
+    </section>`;
+  }
+}

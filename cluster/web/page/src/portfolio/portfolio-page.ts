@@ -1,0 +1,243 @@
+import { html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { keyed } from 'lit/directives/keyed.js';
+import { activityView } from './activity';
+import { type Agent, agents } from '../agents/agents';
+import { get } from '../state/api';
+import { approvals, loadApprovals } from '../wallet/approvals';
+import { now as serverTime } from '../state/clock';
+import type { Activity, List, Outcome, Position, Profit, Schemas } from '../state/contract';
+import { exchange, RECORDED_MS } from '../state/exchange';
+import { Loading } from '../parts/loading';
+import { answerOf, bid, isOver, worthOf } from '../text/market-words';
+import '../money/money-panel';
+import { logOut } from '../frame/notices';
+import { average, bare, gain, playCurrency, shortAddress } from '../text/numbers';
+import { marketLink, sharesView } from './open-orders';
+import { joining } from '../play/play';
+import './profit-chart';
+import './public-positions';
+import './rewards';
+import { entitle } from '../frame/routes';
+import { tabs } from '../parts/tabs';
+import { View } from '../parts/view';
+
+type Tab = 'positions' | 'orders' | 'history';
+interface Holding {
+  market: number;
+  outcome: Outcome;
+  held: number;
+  paid: number | null;
+  now: number | null;
+}
+
+const AGENTS_MS = 10_000; // the account's stream does not report what agents do
+
+const valueOf = ({ subaccount }: Agent): number => Number(subaccount.cash) + Number(subaccount.positions_value);
+const readAgents = (): void => void loadApprovals().catch(() => undefined);
+
+/** What sales and payouts have brought. Cancelled questions do not count. */
+async function loadResults(): Promise<{ realized: number; refunds: Schemas['OwnRefund'][] }> {
+  const [{ realized }, refunds] = await Promise.all([
+    get<Profit>(`/v1/profit?from=${Math.round(serverTime())}`),
+    playCurrency ? get<Schemas['OwnRefunds']>('/v1/play/refunds/me') : undefined,
+  ]);
+  return { realized: Number(realized) + Number(refunds?.total ?? 0), refunds: refunds?.data ?? [] };
+}
+
+/** What the account holds, has ordered and has done, and its deposits and withdrawals. */
+@customElement('portfolio-page')
+export class PortfolioPage extends View {
+  @state() private tab: Tab = 'positions';
+  #agentsTimer?: ReturnType<typeof setInterval>;
+  #activity: Activity[] = [];
+  #next: string | null = null;
+  readonly #history = new Loading(() => this.#load(null));
+  readonly #results = new Loading(loadResults);
+  #account?: number | null;
+  #timer?: ReturnType<typeof setTimeout>;
+  readonly #heard = ({ kind }: { kind: string }): void => {
+    if (kind === 'transfer') readAgents();
+    if (this.#timer) return;
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      this.#readResults();
+      if (this.tab === 'history') void this.#history.start();
+    }, RECORDED_MS);
+  };
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    exchange.listeners.add(this.#heard);
+    if (approvals()) readAgents(); // otherwise the login does
+    this.#agentsTimer = setInterval(() => {
+      if (document.hidden) return;
+      if (agents()?.some(valueOf)) readAgents();
+      this.#readResults(); // the history may have been late
+    }, AGENTS_MS);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    exchange.listeners.delete(this.#heard);
+    clearInterval(this.#agentsTimer);
+  }
+
+  protected override willUpdate(): void {
+    const account = exchange.status?.history ? exchange.session?.account : null;
+    if (account === this.#account) return;
+    [this.#account, this.#results.value] = [account, undefined];
+    this.#readResults();
+  }
+
+  #readResults(): void {
+    if (this.#account) void this.#results.start();
+  }
+
+  async #load(cursor: string | null): Promise<true> {
+    const { data, next_cursor: next } = await get<List<Activity>>(
+      `/v1/activity${cursor ? `?cursor=${encodeURIComponent(cursor)}` : ''}`,
+    );
+    this.#activity = cursor ? [...this.#activity, ...data] : data;
+    this.#next = next;
+    this.requestUpdate();
+    return true;
+  }
+
+  protected override render(): TemplateResult {
+    entitle('Portfolio');
+    const { session, positions, orders } = exchange;
+    if (session && !session.address) {
+      return html`<h1>Portfolio</h1>
+        <p class="empty">
+          ${playCurrency ? 'Join or log in' : 'Connect a wallet'} to see your shares, orders and cash.<br /><br />
+          <button class="main" @click=${() => this.dispatchEvent(new Event('connect', { bubbles: true }))}>
+            ${playCurrency ? 'Join' : 'Connect wallet'}
+          </button>
+        </p>`;
+    }
+    if (playCurrency) joining().catch(() => undefined); // it has the panel
+    const named = [...positions, ...orders, ...this.#activity].flatMap(({ market }) => market ?? []);
+    void exchange.learn(named).catch(() => undefined);
+    const held = positions.flatMap(holdings);
+    return html`<div class="split">
+      <div>
+        <section>
+          <h1>Portfolio</h1>
+          ${totalsView(held, this.#results.current()?.realized)}
+          ${tabs('portfolio', 'Portfolio', { positions: `Positions ${held.length || ''}`, orders: `Open orders ${orders.length || ''}`, history: 'History' }, this.tab, (tab) => this.#show(tab))}
+          <div id="portfolio-panel" role="tabpanel" tabindex="0" aria-labelledby="portfolio-${this.tab}">
+            ${{ positions: () => positionsView(held), orders: () => html`<open-orders></open-orders>`, history: () => this.#historyView() }[this.tab]()}
+          </div>
+          ${this.tab === 'positions' && !playCurrency ? html`<public-positions></public-positions>` : ''}
+          ${session?.address ? html`<p class="links">${playCurrency ? '' : html`<span>Wallet ${shortAddress(session.address)}</span>`}<a href="/account">Your account</a><a href="/agents">Your agents</a><button class="plain link" @click=${logOut}>Log out</button></p>` : ''}
+        </section>
+      </div>
+      ${playCurrency ? html`<play-panel></play-panel>` : html`<money-panel></money-panel>`}
+      ${session?.account ? keyed(session.account, html`<rewards-panel></rewards-panel>`) : ''}
+    </div>`;
+  }
+
+  #show(tab: Tab): void {
+    this.tab = tab;
+    if (tab === 'history') void this.#history.start();
+  }
+
+  #historyView(): TemplateResult {
+    if (!exchange.status?.history) return html`<p class="empty">This exchange keeps no history.</p>`;
+    return this.#history.show(
+      () =>
+        html`${activityView(this.#activity, this.#results.value?.refunds ?? [])}
+        ${this.#next ? html`<p class="empty"><button @click=${() => this.#load(this.#next)}>Show more</button></p>` : ''}
+        ${/* The chart would count cancelled questions. */ this.#results.value?.refunds.length ? '' : html`<profit-chart></profit-chart>`}`,
+    );
+  }
+}
+
+/** The one profit figure adds what is realized to the gain on the shares that are still held. */
+function totalsView(held: Holding[], realized?: number): TemplateResult {
+  const { session, balances, status } = exchange;
+  const worth = held.reduce((sum, { held: count, now, paid }) => sum + count * (now ?? paid ?? 0), 0);
+  const open = held.reduce(
+    (sum, { held: count, now, paid }) => sum + (now !== null && paid !== null ? count * (now - paid) : 0),
+    0,
+  );
+  const profit = realized === undefined ? { text: '–', tone: '' } : gain(realized + open, bare);
+  const withAgents = (agents() ?? []).reduce((sum, agent) => sum + valueOf(agent), 0);
+  const [cash = 0, locked = 0, leaving = 0] = balances
+    ? [balances.cash, balances.locked, balances.withdrawing].map(Number)
+    : [];
+  const total = (name: string, value: string, look = ''): TemplateResult =>
+    html`<div>
+      <dt>${name}</dt>
+      <dd class=${look}>${balances || !session?.account ? value : '–'}</dd>
+    </div>`;
+  return html`<dl class="totals own">
+    ${total('All together', bare(cash + locked + leaving + worth + withAgents), 'live')}
+    ${status?.history ? total('Profit', profit.text, `${profit.tone} live`) : ''}
+    ${total('Cash to trade with', bare(cash))} ${locked ? total('Set aside in orders', bare(locked)) : ''}
+    ${withAgents ? total('With your agents', bare(withAgents)) : ''}
+  </dl>`;
+}
+
+function holdings(position: Position): Holding[] {
+  const known = exchange.markets.get(position.market);
+  const market = known && exchange.fresh(known);
+  const both = Number(position.yes) && Number(position.no);
+  return (['yes', 'no'] as const)
+    .filter((outcome) => Number(position[outcome]))
+    .map((outcome) => {
+      // In a market that never traded, YES and NO together are still worth $1.00.
+      const price = (market && worthOf(market, outcome)) ?? (both ? '0.5' : null);
+      return {
+        market: position.market,
+        outcome,
+        held: Number(position[outcome]),
+        paid: both || !position.average_price ? null : Number(position.average_price),
+        now: price ? Number(price) : null,
+      };
+    });
+}
+
+function positionsView(held: Holding[]): TemplateResult {
+  if (!held.length) return html`<p class="empty">You hold no shares yet. <a href="/">Find an event</a></p>`;
+  return html`<table class="wide">
+    <thead>
+      <tr>
+        <th>Your answer</th>
+        <th class="far">If right</th>
+        <th>Worth now</th>
+        <th><span class="hidden">Sell</span></th>
+      </tr>
+    </thead>
+    <tbody>
+      ${held.map(({ market, outcome, held: count, paid, now }) => {
+        const profit = paid !== null && now !== null ? gain(count * (now - paid), bare) : undefined;
+        const known = exchange.markets.get(market);
+        const fresh = known && exchange.fresh(known);
+        const over = fresh && isOver(fresh);
+        const hasBuyers = fresh && !over && bid(fresh, outcome);
+        const words = [
+          over && answerOf(fresh),
+          paid !== null && `bought at ${average(paid)}`,
+          now !== null && hasBuyers && `now ${average(now)}`,
+          now !== null && !hasBuyers && fresh?.last_price && !fresh.result && `last traded at ${average(now)}`,
+          fresh && !over && !hasBuyers && 'nobody buys at the moment',
+        ];
+        return html`<tr>
+          <td>
+            ${sharesView(known, outcome, count)} ${marketLink(known)}<small>${words.filter(Boolean).join(', ')}</small>
+          </td>
+          <td class="far">${bare(count)}</td>
+          <td>
+            <b class="live">${now === null ? '–' : bare(count * now)}</b
+            >${profit && html`<small class=${profit.tone}>${profit.text}</small>`}
+          </td>
+          <td>
+            ${over ? '' : html`<a class="button" href=${`/events/${known?.event ?? ''}?market=${market}&side=${outcome}&deal=sell`}>Sell</a>`}
+          </td>
+        </tr>`;
+      })}
+    </tbody>
+  </table>`;
+}

@@ -1,0 +1,48 @@
+// The transaction that has settled a trade. It is asked for on a tap, because that costs calls to the chain.
+import { html, type TemplateResult } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import { get } from '../state/api';
+import type { Schemas } from '../state/contract';
+import { exchange } from '../state/exchange';
+import { shortAddress } from '../text/numbers';
+import { View } from '../parts/view';
+
+type Settlement = Schemas['FillSettlement'];
+
+function shown({ state, batch, transaction, explorer_url: url }: Settlement): TemplateResult {
+  if (!transaction)
+    return html`${state === 'posted' || state === 'final' ? `Settled in batch ${batch}.` : 'Not on the chain yet.'}`;
+  return url
+    ? html`<a href=${url} title=${transaction} target="_blank" rel="noopener noreferrer"
+        >Transaction ${shortAddress(transaction)}</a
+      >`
+    : html`Transaction <code translate="no">${transaction}</code>`;
+}
+
+@customElement('settlement-link')
+export class SettlementLink extends View {
+  @property() order = '';
+  @property({ attribute: 'log-index' }) logIndex = '0';
+  @state() private answer?: { path: string; batches?: Settlement[] };
+
+  get #path(): string {
+    return `/v1/orders/${this.order}/settlements?log_index=${this.logIndex}`;
+  }
+
+  protected override render(): TemplateResult {
+    if (!exchange.status?.vault) return html``;
+    // A list reuses its rows for other trades.
+    const answer = this.answer?.path === this.#path ? this.answer : undefined;
+    const isSettled = answer?.batches?.length && answer.batches.every(({ transaction }) => transaction);
+    return html`<small aria-live="polite">
+      ${answer && (answer.batches?.map((one) => html`${shown(one)} `) ?? 'It cannot be read at the moment.')}
+      ${isSettled ? '' : html`<button class="plain link" @click=${this.#read}>${answer ? 'Check again' : 'Transaction'}</button>`}
+    </small>`;
+  }
+
+  readonly #read = async (): Promise<void> => {
+    const path = this.#path;
+    const fills = (await get<{ data: Settlement[] }>(path).catch(() => undefined))?.data;
+    this.answer = { path, batches: fills && [...new Map(fills.map((one) => [one.batch, one])).values()] };
+  };
+}

@@ -1,0 +1,150 @@
+// Requests to the server, and the three ways in which one can fail.
+import { elapsed, isClockSet, now, sleep } from './clock';
+import type { Schemas } from './contract';
+import { REJECTIONS } from '../text/rejections';
+import { visible } from '../text/visible-text';
+
+/**
+ * `rejected`: nothing happened, and the same request will not do better.
+ * `refused`: nothing happened; try again later.
+ * `unknown`: it may have happened. The same request with the same key runs once.
+ */
+export class Failure extends Error {
+  constructor(
+    readonly status: 'rejected' | 'refused' | 'unknown',
+    readonly code: string,
+    message: string,
+    readonly retryAfterMs = 0,
+  ) {
+    super(message);
+  }
+}
+
+const PATIENCE_MS = 10_000;
+/** How long after its tap a write may reach the server. */
+const WRITE_LASTS_MS = 20_000;
+/** After this long, a write without an answer has been executed or never will be. */
+export const SETTLED_MS = WRITE_LASTS_MS + 10_000;
+const MOST_TRIES = 6;
+const LONGEST_PAUSE_MS = { read: 30_000, write: 5_000 };
+const BUSY = ['overloaded', 'too_many_requests', 'http_429'];
+const OLD_LOGIN = ['login_required', 'csrf_token_invalid'];
+let token = '';
+let checkLogin = async (): Promise<boolean> => false;
+
+/** Sets what is called when the server doubts the login. It returns whether the same wallet is still logged in. */
+export const checkLoginWith = (check: () => Promise<boolean>): void => void (checkLogin = check);
+
+/** Sets what writes prove their origin with; the session has it. */
+export const proveOriginWith = (csrfToken: string): void => void (token = csrfToken);
+
+/** A key by which the server knows a request again. `crypto.randomUUID` is missing on plain http. */
+export const newKey = (): string =>
+  Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+
+/** Asks a busy server again: later each time, and not at the same moment as other browsers. */
+async function request<T>(
+  method: string,
+  path: string,
+  body?: object,
+  key = newKey(),
+  tappedAt = elapsed(),
+): Promise<T> {
+  for (let tries = 1; ; tries++) {
+    const usedToken = token;
+    try {
+      return await requestOnce<T>(method, path, body, key, tappedAt + WRITE_LASTS_MS - elapsed());
+    } catch (error) {
+      if (!(error instanceof Failure) || tries === MOST_TRIES) throw error;
+      // Another tab may have logged in again.
+      if (OLD_LOGIN.includes(error.code) && path !== '/v1/session' && (await checkLogin()) && token !== usedToken)
+        continue;
+      const longest = LONGEST_PAUSE_MS[method === 'GET' ? 'read' : 'write'];
+      if (!BUSY.includes(error.code) || error.retryAfterMs > longest) throw error;
+      await sleep(Math.min(longest, (error.retryAfterMs || 1_000) * (1 + tries * Math.random())));
+    }
+  }
+}
+
+async function requestOnce<T>(
+  method: string,
+  path: string,
+  body: object | undefined,
+  key: string,
+  leftMs: number,
+): Promise<T> {
+  const writes = method !== 'GET';
+  const headers = new Headers({ Accept: 'application/json' });
+  if (writes) {
+    // A sleeping phone, or a network, can hold a request for hours.
+    if (leftMs <= 0) throw new Failure('refused', 'request_too_late', REJECTIONS.request_too_late!);
+    if (isClockSet()) headers.set('X-Not-After', String(Math.round(now() + leftMs)));
+    headers.set('X-CSRF-Token', token);
+    headers.set('Idempotency-Key', key);
+  }
+  if (body) headers.set('Content-Type', 'application/json');
+  const lost = writes ? 'unknown' : 'refused';
+  let response: Response;
+  try {
+    response = await fetch(path, {
+      method,
+      headers,
+      body: body && JSON.stringify(body),
+      signal: AbortSignal.timeout(PATIENCE_MS),
+    });
+  } catch {
+    throw new Failure(lost, 'connection_lost', 'The connection broke.');
+  }
+  const answer = await response
+    .text()
+    .then((text) => JSON.parse(text, writes ? undefined : visible))
+    .catch(() => null);
+  if (response.ok && answer) return answer;
+  throw failureOf(response, answer, lost);
+}
+
+/** A proxy in between may answer in its own words. */
+function failureOf(
+  { status, headers }: Response,
+  answer: Schemas['ProblemAnswer'] | null,
+  lost: Failure['status'],
+): Failure {
+  const waitMs = answer?.retry_after_ms ?? (Number(headers.get('Retry-After')) * 1_000 || 0);
+  const kind = (['rejected', 'refused', 'unknown'] as const).find((one) => one === answer?.status);
+  if (answer && kind) return new Failure(kind, answer.code, REJECTIONS[answer.code] ?? answer.message, waitMs);
+  if (status === 429) return new Failure('refused', 'http_429', REJECTIONS.too_many_requests!, waitMs);
+  return new Failure(lost, `http_${status}`, 'The exchange did not answer.', waitMs);
+}
+
+export const get = <T>(path: string): Promise<T> => request<T>('GET', path);
+const asking = new Map<string, Promise<unknown>>();
+
+/** Gets a public answer that may be some seconds old, so that a cache can give it to everybody. */
+export function getShared<T>(path: string, seconds: number): Promise<T> {
+  if (!seconds) return get<T>(path);
+  const address = `${path}${path.includes('?') ? '&' : '?'}max_age=${seconds}`;
+  // Polls must not pile up while the server is overloaded.
+  const answer = asking.get(address) ?? get<T>(address).finally(() => asking.delete(address));
+  asking.set(address, answer);
+  return answer as Promise<T>;
+}
+
+/** Asks the process of `quorumbook demo`, which has an address of its own. It is never repeated. */
+export async function askDemo<T>(method: 'GET' | 'POST', url: string, token = ''): Promise<T> {
+  const headers = { Authorization: `Bearer ${token}` };
+  const response = await fetch(url, { method, headers, signal: AbortSignal.timeout(PATIENCE_MS) });
+  const answer = await response.json();
+  if (!response.ok) throw new Error(answer.message);
+  return answer;
+}
+
+/** Numbers as an address has them. Equal sets give equal addresses. */
+export const ascending = (numbers: number[]): number[] => numbers.toSorted((a, b) => a - b);
+
+export const post = <T>(path: string, body: object, key?: string, tappedAt?: number): Promise<T> =>
+  request<T>('POST', path, body, key, tappedAt);
+export const put = <T>(path: string, body: object): Promise<T> => request<T>('PUT', path, body);
+export const remove = <T>(path: string): Promise<T> => request<T>('DELETE', path);
+
+/** The words for an error of any kind. */
+export const reason = (error: unknown): string => (error instanceof Error && error.message) || 'Something went wrong.';

@@ -1,0 +1,154 @@
+// How events and markets are named, and what their prices mean in words.
+import { html, type TemplateResult } from 'lit';
+import { now } from '../state/clock';
+import type { Card, CardMarket, Event, Market, Outcome, Side, Ticker } from '../state/contract';
+import { localTitle } from './local-titles';
+import { cents, chance, complement, decimal, dollars, playCurrency, shortTime, volume } from './numbers';
+import { refundOf, refundWords } from '../state/refunds';
+import { initialOf } from './visible-text';
+
+/** YES and NO, Up and Down, or the teams of a match. */
+export const sideName = (market: Pick<Market, 'up_or_down' | 'sides'> | undefined, outcome: Outcome): string =>
+  market?.sides?.[outcome === 'yes' ? 0 : 1] ??
+  (market?.up_or_down ? { yes: 'Up', no: 'Down' }[outcome] : outcome.toUpperCase());
+
+/** The name of an event or a market, with its times in the visitor's zone. */
+export const nameOf = ({ name, series }: Pick<Card, 'name' | 'series'>): string => localTitle(name, series);
+
+/** Of an event with one market, the title is whichever name is a question. */
+export const titleOf = (event: Card): string =>
+  nameOf(event.markets.length === 1 && !/[?？؟]\p{Cf}*$/u.test(event.name.trim()) ? event.markets[0]! : event);
+
+/** The event's name, unless the market has the same. "Draw" means nothing without its match. */
+export const eventNameOf = ({
+  name,
+  event_name: event,
+  series,
+}: Pick<Market, 'name' | 'event_name'> & Partial<Market>): string =>
+  event === name ? '' : localTitle(event, series ?? null);
+
+/** The name that the title of an event with one market leaves out. */
+export const subtitleOf = (event: Event): string =>
+  (event.markets.length === 1 && [event, event.markets[0]!].map(nameOf).find((name) => name !== titleOf(event))) || '';
+
+/** What the markets of an event have traded. */
+export const tradedIn = (markets: Market[]): string =>
+  `${volume(markets.reduce((sum, market) => sum + Number(market.volume), 0))} traded`;
+
+/** "starts 18:30" for a match, else "closes 11 Mar" or "closed 11 Mar"; empty without a time. */
+export function timeWords(
+  { closes_at: end, series }: Card,
+  markets: CardMarket[],
+  write: (time: number) => string,
+): string {
+  if (markets.some((market) => market.postponed && !isOver(market))) return 'postponed';
+  const start = !series && markets.find((market) => !isOver(market))?.starts_at;
+  if (start) return `${start > now() ? 'starts' : 'started'} ${shortTime(start)}`;
+  return end ? `${markets.every(isOver) ? 'closed' : 'closes'} ${write(end)}` : '';
+}
+
+/** "Bergen v Oslo · Draw" */
+export const fullNameOf = (market: Market): string => [eventNameOf(market), nameOf(market)].filter(Boolean).join(' · ');
+
+/** The event's picture, or else its first letter. The title beside it says the same. */
+export function pictureView(event: Card): TemplateResult {
+  const picture = event.picture ?? event.markets.find((market) => market.picture)?.picture;
+  const hue = 160 + (((event.series?.name.length ?? event.id) * 83) % 220); // neighbours differ, and none is brown
+  return picture
+    ? html`<img class="picture" src=${picture} alt="" loading="lazy" />`
+    : html`<span class="picture" aria-hidden="true" .style=${`--hue: ${hue}`}
+        >${initialOf(event.category || titleOf(event))}</span
+      >`;
+}
+
+/** Markets that trade by their chance, then the others by their result. */
+export function likeliestFirst<T extends CardMarket>(markets: T[]): T[] {
+  const rank = (market: T): number =>
+    (isOver(market) ? 0 : 2) + Number(market.result ?? market.proposal?.price ?? chanceOf(market));
+  return markets.toSorted((a, b) => rank(b) - rank(a));
+}
+
+/** What a share costs now: what sellers ask. */
+export const ask = ({ bid, ask: offer }: Pick<Ticker, 'bid' | 'ask'>, outcome: Outcome): string | null =>
+  outcome === 'yes' ? offer : bid && complement(bid);
+
+/** What a share brings now: what buyers pay. */
+export const bid = ({ bid: offer, ask: other }: Pick<Ticker, 'bid' | 'ask'>, outcome: Outcome): string | null =>
+  outcome === 'yes' ? offer : other && complement(other);
+
+/** What a share is worth: its payout if that is final, else what buyers pay, else its last price. */
+export function worthOf(market: Market, outcome: Outcome): string | null {
+  const ofOutcome = (price: string | null): string | null => (price && outcome === 'no' ? complement(price) : price);
+  return ofOutcome(market.result) ?? (isOver(market) ? null : bid(market, outcome)) ?? ofOutcome(market.last_price);
+}
+
+/** The price at which an order would fill now. */
+export const offerText = (market: CardMarket, outcome: Outcome, side: Side = 'buy'): string => {
+  const price = (side === 'buy' ? ask : bid)(market, outcome);
+  return price ? cents(price) : '–';
+};
+
+/** The figure on a button that buys. Play money has prices in percent, and there the two sides must add up to 100. */
+export function priceText(market: CardMarket, outcome: Outcome): string {
+  const price = playCurrency && ask(market, outcome) && chanceOf(market);
+  if (!price) return offerText(market, outcome);
+  const yes = Math.min(0.99, Math.max(0.01, Math.round(100 * Number(price)) / 100));
+  return chance(outcome === 'yes' ? yes : 1 - yes);
+}
+
+/** The chance of YES: the last price, as far as present offers agree with it, or their middle before the first trade. */
+export function chanceOf({
+  last_price: last,
+  bid: low,
+  ask: high,
+}: Pick<Ticker, 'last_price' | 'bid' | 'ask'>): string | null {
+  if (last === null) return low && high ? decimal((Number(low) + Number(high)) / 2) : null;
+  if (low && Number(low) > Number(last)) return low;
+  return high && Number(high) < Number(last) ? high : last;
+}
+
+export const isOver = ({ state }: CardMarket): boolean => ['closed', 'resolved', 'voided'].includes(state);
+
+/** Whether a market must be loaded again. Tickers have its state, but no times, proposal or result. */
+export const isOutdated = (loaded: Market, fresh: Market): boolean =>
+  isOver(fresh) && (loaded.state !== fresh.state || loaded.result === null);
+
+/** The side that a result pays in full, if any. */
+export const winnerOf = (result: string | null): Outcome | undefined =>
+  result === null ? undefined : Number(result) === 1 ? 'yes' : Number(result) === 0 ? 'no' : undefined;
+
+export const isCancelled = (market: Pick<CardMarket, 'id' | 'state' | 'result'>): boolean =>
+  market.state === 'voided' || refundOf(market) !== undefined;
+
+/** What a market has come to, or is proposed to: YES, NO, or a price between them. */
+export const answerOf = (market: Omit<CardMarket, 'proposal'> & Partial<CardMarket>): string => {
+  const { result, proposal } = market;
+  if (isCancelled(market)) return 'Cancelled';
+  if (result === null && proposal?.cancels) return 'Being cancelled';
+  const price = result ?? proposal?.price;
+  if (!price) return 'Answer to come';
+  const winner = winnerOf(price);
+  const answer = winner ? sideName(market, winner) : `${cents(price)} for ${sideName(market, 'yes')}`;
+  return result === null ? `${proposal!.disputed ? 'Disputed' : 'Proposed'}: ${answer}` : answer;
+};
+
+export function payoutWords(amount: string, market?: Market): string {
+  const refund = market && refundOf(market);
+  if (refund) return refundWords(refund);
+  return Number(amount) ? `${dollars(amount)} was paid into your cash` : 'Your shares did not win';
+}
+
+export function chanceView(market: Market): TemplateResult {
+  if (isOver(market)) return html`<p class="chance"><b>${answerOf(market)}</b></p>`;
+  const price = chanceOf(market);
+  return html`<p class="chance"><b class="live">${price ? chance(price) : '–'}</b>${changeView(market)}</p>`;
+}
+
+/** How far the chance beside it has moved. That is not the last price if offers have moved since. */
+export function changeView(market: CardMarket): TemplateResult | string {
+  if (market.change_24h === null || market.last_price === null) return '';
+  const before = Number(market.last_price) - Number(market.change_24h);
+  const points = Math.round((Number(chanceOf(market)) - before) * 100);
+  if (!points) return '';
+  return html`<span class=${points > 0 ? 'up' : 'down'}>${points > 0 ? '+' : '−'}${Math.abs(points)} today</span>`;
+}

@@ -1,0 +1,192 @@
+// How numbers and times look and are read. Exact sums come from the server; what is computed here is only shown.
+import { now } from '../state/clock';
+// The examples are those of an American visitor: everything follows the browser's locale.
+const LOCALE = visitorsLocale();
+type Amount = string | number;
+
+/** With Latin digits, as in the English text around the numbers. */
+function visitorsLocale(): Intl.Locale {
+  try {
+    return new Intl.Locale(navigator.language, { numberingSystem: 'latn' });
+  } catch {
+    return new Intl.Locale('en-US'); // some systems report a name such as en-US@posix
+  }
+}
+
+/** Marks for text from right to left would reorder an English sentence, so they are left out. */
+function numberFormat(options: Intl.NumberFormatOptions): { format: (value: number) => string } {
+  const { format } = new Intl.NumberFormat(LOCALE, options);
+  return { format: (value) => format(value).replace(/[\u200e\u200f\u061c]/g, '') };
+}
+
+const USD = { style: 'currency', currency: 'USD', currencyDisplay: 'narrowSymbol' } as const;
+const whole = numberFormat({ maximumFractionDigits: 0 });
+const money = numberFormat(USD);
+const parts = numberFormat({ minimumFractionDigits: 2, maximumFractionDigits: 2 });
+const short = numberFormat({ notation: 'compact', maximumSignificantDigits: 3 });
+const percent = numberFormat({ style: 'percent' });
+const markOf = (type: string): string | undefined =>
+  new Intl.NumberFormat(LOCALE).formatToParts(12_345.6).find((part) => part.type === type)?.value;
+const [POINT = '.', GROUP] = [markOf('decimal'), markOf('group')];
+
+const minus = (text: string): string => text.replace('-', '−');
+
+/** 1234.5: a number for a field that people edit. `read` gives it back. */
+export const typed = (value: Amount): string => decimal(Number(value)).replace('.', POINT);
+
+/** 12.0 */
+export const fixed = (value: number, places: number): string => value.toFixed(places).replace('.', POINT);
+
+/** The name of the play money; empty if the money is USDC. */
+export let playCurrency = document.querySelector<HTMLMetaElement>('meta[name="play-money"]')?.content ?? '';
+export const usePlayCurrency = (name = ''): void => void (playCurrency = name);
+
+/** USDC, or the name of the play money. */
+export const currencyName = (): string => playCurrency || 'USDC';
+
+/** Play money has no cents. A price is the same number in percent. */
+const priceSign = (): string => (playCurrency ? '%' : '¢');
+
+/** $1,234.50, or 1,234.50 acorns */
+export const dollars = (value: Amount): string =>
+  playCurrency ? `${bare(value)} ${playCurrency}` : minus(money.format(Number(value)));
+
+/** An amount without the name of play money, where room is short and the name is near. */
+export const bare = (value: Amount): string => minus((playCurrency ? parts : money).format(Number(value)));
+
+/** 4,870 */
+export const count = (value: number): string => whole.format(value);
+
+/** 412 GB */
+export const bytes = (value: number): string => `${whole.format(value / 1e9)} GB`;
+
+/** A fee below a cent is not nothing. */
+export const fee = (value: Amount): string =>
+  Number(value) > 0 && Number(value) < 0.01 ? `<${dollars(0.01)}` : dollars(value);
+
+/** +$7.20, −$9.00 or $0.00, and the class that colours it. */
+export const gain = (value: Amount, write = dollars): { text: string; tone: string } => {
+  const cents = Math.round(Number(value) * 100) / 100;
+  if (!cents) return { text: write(0), tone: '' };
+  return { text: `${cents < 0 ? '' : '+'}${write(cents)}`, tone: cents < 0 ? 'down' : 'up' };
+};
+
+/** 845K shares: what a market has traded. The exchange counts that in shares, not in money. */
+export const volume = (value: Amount): string =>
+  `${(Number(value) < 1000 ? whole : short).format(Number(value))} shares`;
+
+/** 1,200 or 160.07 */
+export const shares = (value: Amount): string =>
+  (Number(value).toFixed(2).endsWith('.00') ? whole : parts).format(Number(value));
+
+/** Writes a column of shares: with decimals if one of them has some. */
+export const sharesLike = (column: Amount[]): ((value: Amount) => string) =>
+  column.every((value) => Number.isInteger(Number(value))) ? shares : (value) => parts.format(Number(value));
+
+const inCents = (price: Amount): number => Number((Number(price) * 100).toFixed(2));
+
+/** 62¢ or 62.5¢; with `places` decimals in columns. */
+export const cents = (price: Amount, places?: number): string =>
+  `${places ? fixed(inCents(price), places) : typed(inCents(price))}${priceSign()}`;
+
+/** How many decimals a column of these prices needs. */
+export const placesOf = (prices: Amount[]): number =>
+  Math.max(0, ...prices.map((price) => (String(inCents(price)).split('.')[1] ?? '').length));
+
+/** Averages have one decimal: 62.4¢ */
+export const average = (price: Amount): string => `${fixed(Number(price) * 100, 1)}${priceSign()}`;
+
+/** 62%, <1%, >99% */
+export const chance = (price: Amount): string => {
+  const share = Number(price);
+  if (share > 0 && share < 0.01) return `<${percent.format(0.01)}`;
+  return share > 0.99 && share < 1 ? `>${percent.format(0.99)}` : percent.format(share);
+};
+
+/** What NO costs where YES costs `price`. */
+export const complement = (price: string): string => decimal(1 - Number(price));
+
+/** The server's form of a number: no more than six decimals, without trailing zeros. */
+export const decimal = (value: number): string => value.toFixed(6).replace(/\.?0+$/, '');
+
+const PLAIN = /^(\d*)(?:[.,](\d*))?$/;
+// "10,5" read as 105 would be an expensive order: only groups of three, or of two as in India, may be separated.
+const GROUPED = /^([1-9]\d{0,2}([.,\s'’])(?:(?:\d{3}\2)*|(?:\d{2}\2)*)\d{3})(?:(?!\2)[.,](\d*))?$/;
+const EASTERN_DIGIT = /[٠-٩۰-۹]/g;
+
+/**
+ * Reads what a person wrote; undefined if it is no clear number. Both a point and a comma can begin the decimals,
+ * because a phone's keyboard has only one of them. Of "1,234", the locale decides.
+ */
+export const read = (text: string): number | undefined => {
+  const digits = text
+    .normalize('NFKC')
+    .replace(EASTERN_DIGIT, (digit) => String(digit.charCodeAt(0) % 16))
+    .replace('٫', POINT)
+    .trim()
+    .replace(/^\$\s*|\s*[$¢]$/g, '');
+  if (!/\d/.test(digits)) return undefined;
+  const [plain, grouped] = [PLAIN.exec(digits), GROUPED.exec(digits)];
+  if (grouped && (!plain || grouped[2] === GROUP))
+    return Number(`${grouped[1]!.replace(/\D/g, '')}.${grouped[3] ?? ''}`);
+  return plain ? Number(`${plain[1]}.${plain[2] ?? ''}`) : undefined;
+};
+
+/** Reads a price in cents or percent, or in dollars if it has their sign; undefined if it is none. */
+export const readPrice = (text: string): number | undefined => {
+  const value = read(text.replace(/%\s*$/, ''));
+  const price = value === undefined || text.includes('$') ? value : value / 100;
+  return price === undefined ? undefined : Number(decimal(price));
+};
+
+export const timeFormat = (options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat =>
+  new Intl.DateTimeFormat(LOCALE, options);
+const day = timeFormat({ day: 'numeric', month: 'short' });
+const dayOfYear = timeFormat({ day: 'numeric', month: 'short', year: 'numeric' });
+const clock = timeFormat({ timeStyle: 'short' });
+const clockWithZone = timeFormat({ hour: 'numeric', minute: '2-digit', timeZoneName: 'short' });
+const exactClock = timeFormat({ timeStyle: 'medium' });
+const fullDay = timeFormat({ dateStyle: 'long' });
+const isToday = (time: number): boolean => new Date(time).toDateString() === new Date(now()).toDateString();
+
+/** 2:03:21 PM today, Dec 22 2:03 PM before. */
+export const when = (time: number): string =>
+  isToday(time) ? exactClock.format(time) : `${day.format(time)} ${clock.format(time)}`;
+
+/** Mar 11, with the year if it is another one. */
+export const date = (time: number): string =>
+  (new Date(time).getFullYear() === new Date(now()).getFullYear() ? day : dayOfYear).format(time);
+
+/** March 11, 2027, 2:15 PM EST. It names the zone, because a title or the rules may use another. */
+export const closing = (time: number): string => `${fullDay.format(time)}, ${clockWithZone.format(time)}`;
+
+/** 2:15 – 2:20 PM */
+export const hourRange = (start: number, end: number): string => {
+  const text = clock.formatRange(start, end);
+  // A range within one day stays on one line.
+  return text.length > 20 ? text : text.replace(/\s*–\s*/, '\u2060–\u2060').replace(/\s/g, '\u00a0');
+};
+
+/** 2:15 PM */
+export const hour = (time: number): string => clock.format(time);
+
+/** 2:15 PM today, Dec 22 2:15 PM on other days. */
+export const shortTime = (time: number): string => `${isToday(time) ? '' : `${date(time)} `}${clock.format(time)}`;
+
+/** 0:42, 1:05:00 or 3 d 4 h */
+export function duration(ms: number): string {
+  const all = Math.ceil(ms / 1_000);
+  const [days, hours, minutes] = [Math.floor(all / 86_400), Math.floor(all / 3_600) % 24, Math.floor(all / 60) % 60];
+  const two = (value: number): string => String(value).padStart(2, '0');
+  return days ? `${days} d ${hours} h` : `${hours ? `${hours}:${two(minutes)}` : minutes}:${two(all % 60)}`;
+}
+
+/** 97,123.456: a reading of a source, with all its digits. */
+export function figure(text: string): string {
+  const [, sign, digits, decimals] = /^(-?)(\d+)(?:\.(\d+))?$/.exec(text) ?? [];
+  if (!digits) return text;
+  return `${sign && '−'}${whole.format(Number(digits))}${decimals ? POINT + decimals.padEnd(2, '0') : ''}`;
+}
+
+/** 0x71C4…09aE */
+export const shortAddress = (address: string): string => `${address.slice(0, 6)}…${address.slice(-4)}`;

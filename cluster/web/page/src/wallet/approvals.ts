@@ -1,0 +1,104 @@
+// Approvals: what the wallet allows this exchange's server to do for its account.
+import { Failure, get, post, remove } from '../state/api';
+import { now } from '../state/clock';
+import type { Schemas } from '../state/contract';
+import { exchange } from '../state/exchange';
+import { prepareWallet } from './network';
+import { pause, transact } from '../money/transfers';
+import { redrawNow } from '../parts/view';
+import { isContract, passkeyWallet, type Wallet } from './wallet';
+import { forgetWithdrawalKeys } from '../money/withdrawal-key';
+
+export type Approval = Schemas['Approval'];
+
+type Approvals = Schemas['Approvals'];
+
+type Prepared = Schemas['PreparedApproval'] & { typed_data: { message: Record<string, unknown> } };
+
+export const PROPOSED = { budget: 500, days: 90 };
+export const DAY_MS = 86_400_000;
+
+const SIGNED_PATIENCE_MS = 30_000;
+const CHAIN_PATIENCE_MS = 3_600_000;
+
+let known: { account: number; value: Approvals; request: number } | undefined;
+let requests = 0;
+
+/** The approvals of the account that is logged in, as they were last read. */
+export const approvals = (): Approvals | undefined =>
+  known?.account === exchange.session?.account ? known?.value : undefined;
+
+/** The approval under which this page trades, while it lasts. */
+export const pageApproval = (): Approval | undefined =>
+  approvals()?.data.find((one) => one.slot === 0 && one.state === 'active' && one.expires_at > now());
+
+export async function loadApprovals(): Promise<Approvals> {
+  const account = exchange.session!.account!;
+  const request = ++requests;
+  const value = await get<Approvals>('/v1/approvals');
+  // A late answer may be from before an approval.
+  if (request > (known?.request ?? 0)) known = { account, value, request };
+  if (value.available) forgetWithdrawalKeys();
+  redrawNow();
+  return value;
+}
+
+/** A passkey does not show what it signs, so the page checks that the server asks for no more than was entered. */
+function checkTerms(
+  message: Record<string, unknown>,
+  terms: { budget?: string; expires_at?: number; slot?: number | 'new'; deposit?: string },
+): void {
+  const isWithin =
+    message.account === 0 &&
+    (terms.slot === 'new' ? Number(message.slot) > 0 : message.slot === (terms.slot ?? 0)) &&
+    // No budget limits what is lost of a subaccount.
+    message.ownSubaccount === (terms.deposit !== undefined) &&
+    Number(message.moveToSubaccountUsdc) === Number(terms.deposit ?? 0) &&
+    Number(message.budgetUsdc) === Number(terms.budget) &&
+    Number(message.periodSeconds) * 1_000 >= DAY_MS &&
+    Math.abs(Number(message.expiry) / 1e6 - Number(terms.expires_at)) < 1_000;
+  if (!isWithin) throw new Error('The server has prepared another approval than yours. Nothing was signed.');
+}
+
+/**
+ * Has the wallet approve the terms of `POST /v1/approvals/prepare`: with one signature, or with a transaction if it is a
+ * contract. `sent` is called when that transaction waits for the exchange.
+ */
+export async function approve(wallet: Wallet, terms: object, sent?: () => void): Promise<Approval> {
+  const owner = exchange.session!.address!;
+  const prepared = await post<Prepared>('/v1/approvals/prepare', terms);
+  const { approval, chain_id: chain, transaction } = prepared;
+  if (wallet === passkeyWallet) checkTerms(prepared.typed_data.message, terms);
+  if (chain) await prepareWallet(wallet, owner, chain);
+  let signature: unknown;
+  if (chain && transaction && (await isContract(wallet, owner))) await transact(wallet, chain, [transaction], sent);
+  else
+    signature = await wallet.request({
+      method: 'eth_signTypedData_v4',
+      params: [owner, JSON.stringify(prepared.typed_data)],
+    });
+  const until = now() + (signature ? SIGNED_PATIENCE_MS : CHAIN_PATIENCE_MS);
+  for (;;) {
+    try {
+      const done = await post<Approval>('/v1/approvals', { approval, signature });
+      await loadApprovals();
+      return done;
+    } catch (error) {
+      // It counts once, so it is safe to send again.
+      if (!(error instanceof Failure) || error.status === 'rejected' || now() > until) throw error;
+      await pause();
+    }
+  }
+}
+
+/** The terms of the page's own approval. */
+export const pageTerms = (budget: number, days: number): object => ({
+  budget: budget.toFixed(2),
+  expires_at: now() + Math.round(days * DAY_MS),
+});
+
+/** Ends an approval, which cancels its orders. */
+export async function endApproval(slot: number): Promise<void> {
+  await remove(`/v1/approvals/${slot}`);
+  await loadApprovals();
+}

@@ -1,0 +1,137 @@
+import { html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { obtainApproval } from './approval-dialog';
+import { loadApprovals, pageApproval } from './approvals';
+import { exchange } from '../state/exchange';
+import { View } from '../parts/view';
+import { deposit } from '../money/transfers';
+import { codeOf } from './network';
+import { onDemand } from '../parts/on-demand';
+import {
+  hasPasskeys,
+  isTestWallet,
+  knowsPasskey,
+  logIn,
+  newPasskeyWallet,
+  passkeyWallet,
+  type Wallet,
+  wallets,
+  walletTrouble,
+} from './wallet';
+
+const PLAY_MONEY = '1000';
+
+/** Logs in. A test wallet is also made ready to trade. */
+export async function connect(wallet: Wallet): Promise<void> {
+  await logIn(wallet);
+  if (!isTestWallet(wallet)) return;
+  if (!exchange.session?.account) await deposit(wallet, PLAY_MONEY, () => undefined);
+  if ((await loadApprovals()).required && !pageApproval()) await obtainApproval();
+}
+
+/** Links that open this page in the browser of a wallet app. */
+function walletApps(): TemplateResult {
+  const here = encodeURIComponent(location.href);
+  const links = {
+    MetaMask: `https://metamask.app.link/dapp/${location.host}${location.pathname}`,
+    'Coinbase Wallet': `https://go.cb-w.com/dapp?cb_url=${here}`,
+    'Trust Wallet': `https://link.trustwallet.com/open_url?coin_id=60&url=${here}`,
+  };
+  return html`<p>On a phone, open this page in a wallet app. On a computer, install a wallet’s extension.</p>
+    ${Object.entries(links).map(([name, link]) => html`<a class="button" href=${link} rel="noreferrer">Open in ${name}</a>`)}`;
+}
+
+/** Why passkeys do not work in this browser, although the exchange offers them. */
+function withoutPasskeys(): TemplateResult {
+  const local = new URL(location.href);
+  local.hostname = 'localhost';
+  return ['127.0.0.1', '[::1]'].includes(location.hostname)
+    ? html`<p>Passkeys do not work at this address. <a href=${local.href}>Open the page on localhost</a> for them.</p>`
+    : html`<p>This browser cannot use passkeys here. Try Safari or Chrome, at an address with https and a name.</p>`;
+}
+
+/** Lets a person choose a wallet and log in with it. */
+@customElement('connect-dialog')
+export class ConnectDialog extends View {
+  @state() private waits = ''; // the name of the button that was pressed
+  @state() private isUnsupported = false;
+  @state() private trouble = '';
+
+  #account?: number | null;
+
+  /** This part is on every page, so it reads the approvals of whoever logs in. That deletes old withdrawal keys. */
+  protected override updated(): void {
+    const account = exchange.session?.account;
+    if (account && account !== this.#account) loadApprovals().catch(() => undefined);
+    this.#account = account;
+  }
+
+  open(): void {
+    this.trouble = '';
+    // Loaded now, so that the device's question follows the tap at once.
+    if (hasPasskeys()) onDemand(import('./passkey')).catch(() => undefined);
+    this.querySelector('dialog')?.showModal();
+  }
+
+  protected override render(): TemplateResult {
+    const all = wallets();
+    return html`<dialog class="panel connect" aria-labelledby="connect" @click=${this.#leave}>
+      <div class="bar">
+        <h2 id="connect">Connect a wallet</h2>
+        <button class="close" aria-label="Close" @click=${this.#close}>✕</button>
+      </div>
+      <p>Your wallet proves who you are. Connecting it costs nothing and moves no money.</p>
+      ${hasPasskeys() ? this.#passkeys() : exchange.status?.passkeys ? withoutPasskeys() : ''}
+      ${all.map((wallet) =>
+        this.#button(
+          wallet.name,
+          isTestWallet(wallet) ? 'Getting play money…' : 'Waiting for the wallet…',
+          () => wallet,
+          !hasPasskeys(),
+        ),
+      )}
+      ${exchange.status?.test_wallet ? html`<small>The test wallet has play money of this development chain. This browser keeps it.</small>` : ''}
+      <p class="note" role="alert">${this.trouble}</p>
+      ${this.isUnsupported || !(all.length || hasPasskeys()) ? walletApps() : ''}
+    </dialog>`;
+  }
+
+  #passkeys(): TemplateResult {
+    const [waiting, isKnown] = ['Waiting for the passkey…', knowsPasskey()];
+    const signUp = this.#button('Sign up with a passkey', waiting, newPasskeyWallet, !isKnown);
+    const back = this.#button('Log in with your passkey', waiting, () => passkeyWallet, isKnown);
+    return html`${isKnown ? [back, signUp] : [signUp, back]}
+      <small>
+        ${isKnown ? 'Signing up again makes another, empty wallet.' : 'A passkey makes a wallet with your fingerprint, face or PIN. You need no app.'}
+      </small>`;
+  }
+
+  #button(name: string, waiting: string, wallet: () => Wallet | Promise<Wallet>, isMain: boolean): TemplateResult {
+    return html`<button
+      class=${isMain ? 'main' : ''}
+      ?disabled=${Boolean(this.waits)}
+      @click=${() => this.#connect(name, wallet)}
+    >
+      ${this.waits === name ? waiting : name}
+    </button>`;
+  }
+
+  readonly #close = (): void => this.querySelector('dialog')?.close();
+
+  readonly #leave = (event: MouseEvent): void => {
+    if (event.target === event.currentTarget) this.#close(); // a click beside the dialog
+  };
+
+  async #connect(name: string, wallet: () => Wallet | Promise<Wallet>): Promise<void> {
+    this.waits = name;
+    this.trouble = '';
+    try {
+      await connect(await wallet());
+      this.#close();
+    } catch (error) {
+      this.trouble = walletTrouble(error);
+      this.isUnsupported ||= codeOf(error) === 'passkey_unsupported';
+    }
+    this.waits = '';
+  }
+}
