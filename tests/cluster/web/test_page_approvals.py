@@ -112,9 +112,11 @@ def test_order_button_stays_enabled_when_the_approvals_load_late(
     expect(page.get_by_role("button", name=BUY)).to_be_enabled()
     page.locator("form.ticket .send").evaluate(RECORD_TEXTS)
 
-    with page.expect_response("**/v1/orders/preview"), page.expect_response("**/v1/approvals"):
+    with page.expect_response("**/v1/approvals"):
         protected_visitor.release()
 
+    page.get_by_label("Amount", exact=True).fill("20")
+    expect(page.get_by_role("button", name="Buy YES for $20.00")).to_be_enabled()
     assert "One moment…" not in page.evaluate("texts")
 
 

@@ -97,7 +97,8 @@ def test_worst_price_follows_the_market_until_it_is_edited(phone: Visitor) -> No
 
     page.route("**/preview", lambda route: route.abort())
     offer(maker, market, "no", "0.41", "1")
-    expect(page.get_by_role("button", name="Waiting for the exchange")).to_be_disabled()
+    expect(worst).to_have_value("61¢")
+    expect(page.get_by_role("button", name="Buy YES for $30.00")).to_be_enabled()
     page.unroute("**/preview")
 
     page.get_by_role("button", name="Higher price").click()

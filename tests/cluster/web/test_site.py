@@ -113,7 +113,7 @@ def test_text_can_be_read_in_any_colour(color: colors.Color) -> None:
 
 
 def test_themes_are_those_of_the_style_sheet() -> None:
-    sheet = (PAGES.parent / "src" / "theme.css").read_text()
+    sheet = (PAGES.parent / "src/frame/theme.css").read_text()
     for name in ("page", "raised"):
         light, dark = (colors.written(getattr(one, name)) for one in (colors.LIGHT, colors.DARK))
         assert f"--{name}: light-dark({light}, {dark});" in sheet

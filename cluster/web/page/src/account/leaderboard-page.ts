@@ -10,6 +10,7 @@ import { sentence } from '../ticket/order-words';
 import { entitle } from '../frame/routes';
 import { choice } from '../parts/tabs';
 import { View } from '../parts/view';
+import { isInUse } from '../state/attention';
 
 const ORDERS = { profit: 'Profit', volume: 'Money traded' };
 const SHOWN = 100;
@@ -30,7 +31,7 @@ export class LeaderboardPage extends View {
     if (playCurrency) this.#seasons = (await getShared<PlayTerms>('/v1/play', 5)).seasons;
     const season = (this.#season ??= this.#seasons.find(({ ended_at: end }) => !end)?.id);
     const query = `sort=${this.sort}&limit=${SHOWN}${season ? `&season=${season}` : ''}`;
-    return getShared<List<Leader>>(`/v1/leaderboard?${query}`, this.#hasChanged ? 0 : 5);
+    return getShared<List<Leader>>(`/v1/leaderboard?${query}`, this.#hasChanged && isInUse() ? 0 : 5);
   });
   readonly #own = new Loading(() => get<Schemas['Appearance']>(OWN));
 

@@ -14,6 +14,7 @@ import { closing, dollars, gain, playCurrency, shares, when } from '../text/numb
 import { sentence } from '../ticket/order-words';
 import { entitle } from '../frame/routes';
 import { View } from '../parts/view';
+import { isInUse } from '../state/attention';
 
 type Refusal = Schemas['RefusedAttempt'];
 
@@ -71,8 +72,17 @@ export class AgentsPage extends View {
       this.outdated = `This list is not up to date. ${sentence(reason(error))}`;
     }
     this.requestUpdate();
+    this.#lookLater();
+  }
+
+  #lookLater(): void {
     clearTimeout(this.#timer);
-    if (this.isConnected) this.#timer = setTimeout(() => this.#look(), EVERY_MS);
+    if (!this.isConnected) return;
+    this.#timer = setTimeout(() => {
+      if (isInUse()) return void this.#look();
+      if (agents()?.some(isRunning)) this.outdated ||= 'Tap anywhere to bring this list up to date.';
+      this.#lookLater();
+    }, EVERY_MS);
   }
 
   protected override render(): TemplateResult {

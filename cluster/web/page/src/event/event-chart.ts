@@ -1,6 +1,6 @@
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { getShared } from '../state/api';
+import { getShared, isHistoryBehind } from '../state/api';
 import { elapsed, now as serverTime } from '../state/clock';
 import { coinChart } from './coin-chart';
 import type { Candle, Market } from '../state/contract';
@@ -12,6 +12,8 @@ import { resumptions } from '../state/resuming';
 import { choice, rangeChoice } from '../parts/tabs';
 import type { Point } from '../state/tickers';
 import { View } from '../parts/view';
+import { REJECTIONS } from '../text/rejections';
+import { withJitter } from '../state/overload';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 1_440 * MINUTE_MS;
@@ -40,6 +42,7 @@ export class EventChart extends View {
   #age = 0; // of the oldest point
   @state() private candles = NO_CANDLES;
   #wanted = '';
+  #isBehind = false;
 
   /** The chosen market and the most likely others. */
   get #shown(): Market[] {
@@ -54,8 +57,14 @@ export class EventChart extends View {
     this.#wanted = wanted;
     const end = endOf(this.chosen);
     void loadCandles(ids, end - RANGES[this.range], end, isOver(this.chosen) && end === this.chosen.closes_at)
-      .catch(() => {
-        if (exchange.status?.history) setTimeout(() => wanted === this.#wanted && (this.#wanted = ''), ASK_AGAIN_MS);
+      .then((candles) => {
+        this.#isBehind = false;
+        return candles;
+      })
+      .catch((error) => {
+        this.#isBehind = isHistoryBehind(error);
+        if (exchange.status?.history)
+          setTimeout(() => wanted === this.#wanted && (this.#wanted = ''), withJitter(ASK_AGAIN_MS));
         return NO_CANDLES; // the last trades are drawn
       })
       .then((candles) => wanted === this.#wanted && (this.candles = candles));
@@ -93,9 +102,11 @@ export class EventChart extends View {
       ${
         showsCoin
           ? coin
-          : lines.some(({ points }) => points.length)
-            ? html`<price-chart .lines=${lines}></price-chart>`
-            : html`<p class="empty">No trades yet</p>`
+          : this.#isBehind
+            ? html`<p class="empty" role="status">${REJECTIONS.history_behind}</p>`
+            : lines.some(({ points }) => points.length)
+              ? html`<price-chart .lines=${lines}></price-chart>`
+              : html`<p class="empty">No trades yet</p>`
       }
     </section>`;
   }

@@ -39,6 +39,7 @@ import { draftOf, keepDraft } from '../state/storage';
 import { changesView, lastEditOf } from './text-changes';
 import { choice } from '../parts/tabs';
 import { View } from '../parts/view';
+import { isInUse } from '../state/attention';
 
 /** How often an open event is read again, for edited texts. Moderators edit more often than operators. */
 const REREAD_MS = { play: 5_000, real: 20_000 };
@@ -102,7 +103,7 @@ export class EventPage extends View {
 
   async #fetch(): Promise<Event> {
     this.#readAt = elapsed();
-    const isEditor = this.#hasEdited || exchange.session?.scopes.includes('operator'); // who must see what was just saved
+    const isEditor = (this.#hasEdited && isInUse()) || exchange.session?.scopes.includes('operator'); // who must see what was just saved
     if (this.follows) return (await loadSeries(this.slug, isEditor ? 0 : 1)).current;
     const path = `/v1/events/${encodeURIComponent(this.slug)}`;
     const event = await getShared<Event>(path, isEditor ? 0 : 2);

@@ -21,6 +21,10 @@ const BLOCKED: Record<string, string> = {
 /** Whether a code says that this user may only cancel, sell and withdraw. */
 export const isBlocked = (code: string): boolean => code in BLOCKED;
 
+let standing = '';
+/** Why the user may not buy, as the server has last said. */
+export const accessCode = (): string => (isBlocked(standing) || standing === NEEDS_TERMS ? standing : '');
+
 /** Stands above every page while its user is blocked. */
 @customElement('access-notice')
 export class AccessNotice extends View {
@@ -38,8 +42,9 @@ export class AccessNotice extends View {
     const address = exchange.session?.address;
     if (address === this.#askedFor) return;
     this.#askedFor = address;
+    standing = '';
     get<Schemas['Standing']>('/v1/access').then(
-      ({ code }) => address === this.#askedFor && (this.code = code),
+      ({ code }) => address === this.#askedFor && (standing = this.code = code),
       () => undefined, // an order's preview says it too
     );
   }
@@ -96,6 +101,7 @@ export class TermsDialog extends View {
     try {
       await post('/v1/terms', { version });
       this.#isAccepted = true;
+      standing = '';
       this.#close();
     } catch (error) {
       const hasChanged = error instanceof Failure && error.code === 'terms_changed';

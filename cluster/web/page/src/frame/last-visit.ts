@@ -10,10 +10,11 @@ import { refundWords } from '../state/refunds';
 import { onWake, resumptions } from '../state/resuming';
 import { listIn, stored } from '../state/storage';
 import { View } from '../parts/view';
+import { withJitter } from '../state/overload';
 
 const MOST_READ = 50;
 const MOST_SHOWN = 5;
-const ASK_AGAIN_MS = 15_000;
+const ASK_AGAIN_MS = 5_000;
 
 /** A refund needs no payout: the shares may have been sold, or paid out days before. */
 type Kind = 'payouts' | 'refunds';
@@ -80,7 +81,7 @@ export class LastVisit extends View {
     this.#readAt = resumptions();
     newResults(address).then(
       (found) => (this.results = [...found, ...this.results]),
-      () => setTimeout(this.readAgain, ASK_AGAIN_MS),
+      () => setTimeout(this.readAgain, withJitter(ASK_AGAIN_MS)),
     );
   }
 

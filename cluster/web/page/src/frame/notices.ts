@@ -10,6 +10,7 @@ import { reloadNotice } from '../parts/on-demand';
 import { orderNotices } from '../ticket/sent-orders';
 import { canStore } from '../state/storage';
 import { redrawNow, View } from '../parts/view';
+import { hasDelay } from '../state/overload';
 
 const SHOWN_MS = 20_000;
 const OLD_MS = 30_000;
@@ -55,6 +56,18 @@ function loginNotice(): TemplateResult | string {
   </div>`;
 }
 
+function delayNotice(): TemplateResult | string {
+  if (hasDelay('busy'))
+    return html`<div class="panel passing">
+      <p><b>The exchange is busy</b> This page keeps trying. You can still cancel orders.</p>
+    </div>`;
+  return hasDelay('history')
+    ? html`<div class="panel passing">
+        <p><b>The history is behind</b> Lists and charts may lack the newest trades. You can still trade.</p>
+      </div>`
+    : '';
+}
+
 /** What the user must learn on whichever page is open: results of orders, payouts, and what needs a tap. */
 @customElement('page-notices')
 export class PageNotices extends View {
@@ -80,7 +93,7 @@ export class PageNotices extends View {
 
   protected override render(): TemplateResult {
     return html`<div class="notices" role="status">
-      ${reloadNotice()}${loginNotice()}${logoutNotice()}${orderNotices()}
+      ${delayNotice()}${reloadNotice()}${loginNotice()}${logoutNotice()}${orderNotices()}
       ${this.payouts.map((payout) => {
         exchange.learn([payout.market]).catch(() => undefined);
         const market = exchange.markets.get(payout.market);

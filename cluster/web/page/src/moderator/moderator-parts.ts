@@ -7,6 +7,7 @@ import { exchange } from '../state/exchange';
 import { bars, Loading } from '../parts/loading';
 import { playCurrency } from '../text/numbers';
 import { lazyView } from '../parts/on-demand';
+import { isInUse } from '../state/attention';
 
 type OwnRole = Schemas['OwnRole'];
 const loginNow = (): string => (playCurrency && exchange.session?.csrf_token) || '';
@@ -26,7 +27,7 @@ export function role(): OwnRole['role'] {
     askedAt.path = '';
   }
   // An appointment or a dismissal shows without a reload.
-  if (askedAt.path !== location.pathname || (askedFor && !document.hidden && elapsed() - askedAt.time > ROLE_KEPT_MS)) {
+  if (askedAt.path !== location.pathname || (askedFor && isInUse() && elapsed() - askedAt.time > ROLE_KEPT_MS)) {
     askedAt = { time: elapsed(), path: location.pathname };
     void own.start();
   }

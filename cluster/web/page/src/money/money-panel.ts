@@ -25,6 +25,7 @@ import {
 } from './transfers';
 import { currentWallet, isContract, isTestWallet, passkeyWallet, type Wallet, walletTrouble } from '../wallet/wallet';
 import { withdrawWithKey } from './withdrawal-key';
+import { isInUse } from '../state/attention';
 
 const STEPS = ['Wallet connected', 'Confirm in your wallet', 'The network confirms', 'The exchange books it'];
 /** With these answers nothing is signed yet, and the wallet can still pay its own gas. */
@@ -37,7 +38,7 @@ const NOT_RELAYED = [
 ];
 const PAID_SHOWN = 3;
 const EVERY_MS = 2_000;
-const APPROVALS_EVERY_MS = 15_000;
+const UNUSED_EVERY_MS = 30_000; // for money that is on its way while nobody uses the page
 const SERVER_EVERY_MS = 3_000;
 const SERVER_EVERY_MS_MAX = 30_000;
 const TERMS_EVERY_MS = 10_000;
@@ -103,10 +104,11 @@ export class MoneyPanel extends View {
   #holds?: number;
   #isElsewhere = false; // the wallet is on another network
   #isListOld = false;
-  #listedAt?: string; // the balances when the list was read
+  #listedFor?: number; // the account, until it has news of a withdrawal
   #terms?: Terms;
   #isContract?: boolean;
-  #approvalsDue = 0;
+  #approvalsAt?: string; // the cash when they were read
+  #listDue = 0;
   #termsDue = 0;
   #serverDue = 0;
   #serverLooks = 0;
@@ -117,13 +119,19 @@ export class MoneyPanel extends View {
   #paid: PaidWithdrawal[] = [];
   #timer?: ReturnType<typeof setTimeout>;
 
+  readonly #heard = ({ kind }: { kind: string }): void => {
+    if (kind.startsWith('withdraw')) this.#listedFor = undefined;
+  };
+
   override connectedCallback(): void {
     super.connectedCallback();
+    exchange.listeners.add(this.#heard);
     void this.#look();
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
+    exchange.listeners.delete(this.#heard);
     clearTimeout(this.#timer);
   }
 
@@ -134,7 +142,7 @@ export class MoneyPanel extends View {
       this.#readWithdrawals(),
       this.#readApprovals(),
       this.#loadForms(),
-      (!this.#terms || (this.tab === 'withdraw' && elapsed() >= this.#termsDue)) && this.#readTerms(),
+      (!this.#terms || (this.tab === 'withdraw' && isInUse() && elapsed() >= this.#termsDue)) && this.#readTerms(),
     ]);
     clearTimeout(this.#timer);
     if (this.isConnected) this.#timer = setTimeout(() => this.#look(), EVERY_MS);
@@ -166,7 +174,7 @@ export class MoneyPanel extends View {
 
   /** Asks the server only for what the wallet cannot tell, because that costs a call to the chain. */
   async #askServer(): Promise<void> {
-    const isWanted = this.#holds === undefined || unbooked().length;
+    const isWanted = (this.#holds === undefined && (isInUse() || !this.#serverLooks)) || unbooked().length;
     if (!isWanted || !this.#showsAddress() || this.works || document.hidden || elapsed() < this.#serverDue) return;
     this.#serverDue = elapsed() + Math.min(SERVER_EVERY_MS + 1_000 * this.#serverLooks++, SERVER_EVERY_MS_MAX);
     const view = await get<Schemas['WalletView']>('/v1/wallet').catch(() => undefined);
@@ -187,8 +195,10 @@ export class MoneyPanel extends View {
   }
 
   async #readApprovals(): Promise<void> {
-    if (!exchange.session?.account || elapsed() < this.#approvalsDue) return;
-    this.#approvalsDue = elapsed() + APPROVALS_EVERY_MS;
+    const cash = exchange.balances?.cash;
+    this.#approvalsAt ??= cash;
+    if (!cash || cash === this.#approvalsAt || !isInUse()) return;
+    this.#approvalsAt = cash;
     await loadApprovals().catch(() => undefined);
   }
 
@@ -218,19 +228,23 @@ export class MoneyPanel extends View {
     }
   }
 
-  /** Asks only while a withdrawal is open, and after a change of the cash, which may be a new one from elsewhere. */
+  /** Asks only while a withdrawal is open: the stream reports a new one, but not its way through the vault. */
   async #readWithdrawals(): Promise<void> {
     if (!exchange.session?.account || !exchange.status?.vault) return;
-    const balances = `${exchange.session.account} ${exchange.balances?.cash}`;
-    if (!this.#withdrawals.length && !this.#isListOld && !unsureUntil && balances === this.#listedAt) return;
+    const { account } = exchange.session;
+    const isOpen =
+      this.#withdrawals.some((one) => isInUse() || one.automatic || one.state !== 'payable') || this.#isListOld;
+    const isDue = unsureUntil || (isOpen && (isInUse() || (!document.hidden && elapsed() >= this.#listDue)));
+    if (account === this.#listedFor && !isDue) return;
     const askedAt = elapsed();
+    [this.#listedFor, this.#listDue] = [account, askedAt + UNUSED_EVERY_MS];
     const list = await get<Schemas['Withdrawals']>('/v1/withdrawals').catch(() => undefined);
     this.#withdrawals = list?.data ?? this.#withdrawals;
     if (this.tab === 'withdraw' && list?.paid[0] && list.paid[0].id !== this.#paid[0]?.id) this.done = '';
     this.#paid = list?.paid ?? this.#paid;
     if (list && askedAt > unsureUntil) unsureUntil = 0;
     this.#isListOld = !list;
-    this.#listedAt = balances;
+
     this.requestUpdate();
   }
 
@@ -382,7 +396,7 @@ export class MoneyPanel extends View {
         const shown = this.#terms!;
         if (await withdraw(wallet, session.address, decimal(amount), () => this.#checkFee(shown))) {
           this.amount = ''; // or one more click would withdraw it again
-          this.#listedAt = undefined;
+          this.#listedFor = undefined;
           await this.#readWithdrawals();
           this.done = `${dollars(amount - Number(this.#terms?.fee ?? 0))} will be paid out.`;
         }

@@ -25,10 +25,13 @@ import { View } from '../parts/view';
 import { currentWallet, isTestWallet, passkeyWallet, type Wallet, wallets, walletTrouble } from '../wallet/wallet';
 import './wallet-address';
 import { checksummed, isAddress } from '../wallet/wallet-keys';
+import { elapsed } from '../state/clock';
+import { isInUse } from '../state/attention';
 
 export { forgetNews, isPaying, pay } from './relays';
 
 const EVERY_MS = 3_000;
+const UNUSED_EVERY_MS = 15_000; // for a deposit that is on its way while nobody uses the page
 const TEST_USDC = 100;
 const TRANSFER = '0xa9059cbb';
 const owner = (): string => exchange.session!.address!;
@@ -219,6 +222,7 @@ function progress(payment: Payment): TemplateResult {
 @customElement('relay-progress')
 export class RelayProgress extends View {
   #timer?: ReturnType<typeof setTimeout>;
+  #readAt = 0;
   @state() private isOld = false;
 
   override connectedCallback(): void {
@@ -233,9 +237,10 @@ export class RelayProgress extends View {
 
   async #look(): Promise<void> {
     // Each look costs a request to the operator's chain node.
-    const isWanted =
-      isPaying() ||
-      (!document.hidden && (payments().length || document.querySelector('passkey-deposit, wallet-transfer')));
+    const hasForm = document.querySelector('passkey-deposit, wallet-transfer');
+    const isDue = isInUse() || !walletView() || (payments().length && elapsed() > this.#readAt + UNUSED_EVERY_MS);
+    const isWanted = isPaying() || (!document.hidden && isDue && (payments().length || hasForm));
+    if (isWanted) this.#readAt = elapsed();
     this.isOld =
       Boolean(isWanted) &&
       (await readWallet().then(

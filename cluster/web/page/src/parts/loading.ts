@@ -1,7 +1,9 @@
 import { html, type TemplateResult } from 'lit';
-import { Failure, reason } from '../state/api';
+import { Failure, isHistoryBehind, reason } from '../state/api';
 import { resumptions } from '../state/resuming';
 import { redraw } from './view';
+import { REJECTIONS } from '../text/rejections';
+import { withJitter } from '../state/overload';
 
 const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 10_000;
@@ -16,6 +18,7 @@ export const bars = (rows: number): TemplateResult =>
 export class Loading<T> {
   value?: T;
   #trouble = '';
+  #isBehind = false;
   #latest = 0;
   #failures = 0;
   #isDue = false;
@@ -26,6 +29,11 @@ export class Loading<T> {
   /** Whether the value is there, and the last request has not failed. */
   get isKnown(): boolean {
     return this.value !== undefined && !this.#failures;
+  }
+
+  /** Whether the value is missing or old because the history lags. */
+  get isBehind(): boolean {
+    return this.#isBehind;
   }
 
   /** Asks, or asks again; what was there stays until the answer comes. An answer that was overtaken is dropped. */
@@ -42,8 +50,10 @@ export class Loading<T> {
       const value = await this.load();
       if (mine !== this.#latest) return;
       [this.value, this.#trouble, this.#failures] = [value, '', 0];
+      this.#isBehind = false;
     } catch (error) {
       if (mine !== this.#latest) return;
+      this.#isBehind = isHistoryBehind(error);
       if (!isQuiet || this.value === undefined) this.#trouble = reason(error);
       const pause = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** this.#failures++) * (0.5 + Math.random());
       if (error instanceof Failure && error.status === 'refused')
@@ -52,7 +62,7 @@ export class Loading<T> {
             this.#isDue ||= mine === this.#latest;
             redraw();
           },
-          Math.max(pause, error.retryAfterMs),
+          Math.max(pause, withJitter(error.retryAfterMs)),
         );
     }
     redraw();
@@ -67,6 +77,7 @@ export class Loading<T> {
   /** Shows the value, grey bars in its place, or why it is not there. */
   show(view: (value: T) => TemplateResult, rows = 5): TemplateResult {
     this.current();
+    if (this.#isBehind) return html`<p class="empty" role="status">${REJECTIONS.history_behind}</p>`;
     if (this.#trouble) {
       return html`<div class="empty" role="alert">
         <p>This did not load. Your money and orders are safe.</p>

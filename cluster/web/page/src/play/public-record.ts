@@ -7,6 +7,7 @@ import { sideName } from '../text/market-words';
 import { closing, count, dollars, duration, shares, shortTime } from '../text/numbers';
 import { PagedList } from '../parts/paged-list';
 import { View } from '../parts/view';
+import { isInUse } from '../state/attention';
 
 type Action = Schemas['QuestionAction'];
 const RELOAD_MS = 10_000;
@@ -52,7 +53,7 @@ export class QuestionHistory extends View {
 
   override connectedCallback(): void {
     super.connectedCallback();
-    this.#timer = setInterval(() => document.hidden || this.#actions.load(), RELOAD_MS);
+    this.#timer = setInterval(() => isInUse() && this.#actions.load(), RELOAD_MS);
   }
 
   override disconnectedCallback(): void {

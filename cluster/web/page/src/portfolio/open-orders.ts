@@ -6,6 +6,7 @@ import { exchange } from '../state/exchange';
 import { eventNameOf, nameOf, sideName } from '../text/market-words';
 import { cents, dollars, shares } from '../text/numbers';
 import { View } from '../parts/view';
+import { bars } from '../parts/loading';
 
 /** 200 YES, in the colour of its side. */
 export const sharesView = (market: Market | undefined, outcome: Outcome, count: string | number): TemplateResult =>
@@ -28,6 +29,9 @@ export class OpenOrders extends View {
   protected override render(): TemplateResult | string {
     const { markets } = this;
     const orders = exchange.orders.filter(({ market }) => markets?.some(({ id }) => id === market) ?? true);
+    if (!markets && exchange.isAccountUnknown)
+      return html`${bars(2)}<button @click=${() => this.#cancel('', [])}>Cancel all</button>
+        <p class="note" role="alert">${this.trouble}</p>`;
     if (!orders.length)
       return markets
         ? ''

@@ -8,7 +8,7 @@ import { approvals, loadApprovals } from '../wallet/approvals';
 import { now as serverTime } from '../state/clock';
 import type { Activity, List, Outcome, Position, Profit, Schemas } from '../state/contract';
 import { exchange, RECORDED_MS } from '../state/exchange';
-import { Loading } from '../parts/loading';
+import { bars, Loading } from '../parts/loading';
 import { answerOf, bid, isOver, worthOf } from '../text/market-words';
 import '../money/money-panel';
 import { logOut } from '../frame/notices';
@@ -21,6 +21,9 @@ import './rewards';
 import { entitle } from '../frame/routes';
 import { tabs } from '../parts/tabs';
 import { View } from '../parts/view';
+import { REJECTIONS } from '../text/rejections';
+import { isInUse } from '../state/attention';
+import { withJitter } from '../state/overload';
 
 type Tab = 'positions' | 'orders' | 'history';
 interface Holding {
@@ -31,6 +34,7 @@ interface Holding {
   now: number | null;
 }
 
+const WITHOUT_MONEY = ['order_opened', 'order_changed', 'order_closed', 'order_waiting', 'delay_ended'];
 const AGENTS_MS = 10_000; // the account's stream does not report what agents do
 
 const valueOf = ({ subaccount }: Agent): number => Number(subaccount.cash) + Number(subaccount.positions_value);
@@ -58,12 +62,12 @@ export class PortfolioPage extends View {
   #timer?: ReturnType<typeof setTimeout>;
   readonly #heard = ({ kind }: { kind: string }): void => {
     if (kind === 'transfer') readAgents();
-    if (this.#timer) return;
+    if (this.#timer || WITHOUT_MONEY.includes(kind)) return;
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       this.#readResults();
       if (this.tab === 'history') void this.#history.start();
-    }, RECORDED_MS);
+    }, withJitter(RECORDED_MS));
   };
 
   override connectedCallback(): void {
@@ -71,9 +75,7 @@ export class PortfolioPage extends View {
     exchange.listeners.add(this.#heard);
     if (approvals()) readAgents(); // otherwise the login does
     this.#agentsTimer = setInterval(() => {
-      if (document.hidden) return;
-      if (agents()?.some(valueOf)) readAgents();
-      this.#readResults(); // the history may have been late
+      if (isInUse() && agents()?.some(valueOf)) readAgents();
     }, AGENTS_MS);
   }
 
@@ -81,6 +83,7 @@ export class PortfolioPage extends View {
     super.disconnectedCallback();
     exchange.listeners.delete(this.#heard);
     clearInterval(this.#agentsTimer);
+    clearTimeout(this.#timer);
   }
 
   protected override willUpdate(): void {
@@ -120,11 +123,13 @@ export class PortfolioPage extends View {
     const named = [...positions, ...orders, ...this.#activity].flatMap(({ market }) => market ?? []);
     void exchange.learn(named).catch(() => undefined);
     const held = positions.flatMap(holdings);
+    const results = this.#results.current();
     return html`<div class="split">
       <div>
         <section>
           <h1>Portfolio</h1>
-          ${totalsView(held, this.#results.current()?.realized)}
+          ${totalsView(held, this.#results.isKnown ? results?.realized : undefined)}
+          ${this.#results.isBehind && this.tab !== 'history' ? html`<p class="note">${REJECTIONS.history_behind}</p>` : ''}
           ${tabs('portfolio', 'Portfolio', { positions: `Positions ${held.length || ''}`, orders: `Open orders ${orders.length || ''}`, history: 'History' }, this.tab, (tab) => this.#show(tab))}
           <div id="portfolio-panel" role="tabpanel" tabindex="0" aria-labelledby="portfolio-${this.tab}">
             ${{ positions: () => positionsView(held), orders: () => html`<open-orders></open-orders>`, history: () => this.#historyView() }[this.tab]()}
@@ -148,7 +153,7 @@ export class PortfolioPage extends View {
     return this.#history.show(
       () =>
         html`${activityView(this.#activity, this.#results.value?.refunds ?? [])}
-        ${this.#next ? html`<p class="empty"><button @click=${() => this.#load(this.#next)}>Show more</button></p>` : ''}
+        ${this.#next ? html`<p class="empty"><button @click=${() => this.#load(this.#next).catch(() => this.#history.start())}>Show more</button></p>` : ''}
         ${/* The chart would count cancelled questions. */ this.#results.value?.refunds.length ? '' : html`<profit-chart></profit-chart>`}`,
     );
   }
@@ -200,6 +205,7 @@ function holdings(position: Position): Holding[] {
 }
 
 function positionsView(held: Holding[]): TemplateResult {
+  if (exchange.isAccountUnknown) return bars(2);
   if (!held.length) return html`<p class="empty">You hold no shares yet. <a href="/">Find an event</a></p>`;
   return html`<table class="wide">
     <thead>

@@ -9,6 +9,7 @@ import { MONEY } from '../parts/price-chart';
 import { rangeChoice } from '../parts/tabs';
 import type { Point } from '../state/tickers';
 import { View } from '../parts/view';
+import { withJitter } from '../state/overload';
 
 const DAY_MS = 86_400_000;
 const RANGES = { Day: DAY_MS, Week: 7 * DAY_MS, Month: 30 * DAY_MS, All: Infinity };
@@ -18,33 +19,30 @@ const RANGES = { Day: DAY_MS, Week: 7 * DAY_MS, Month: 30 * DAY_MS, All: Infinit
 export class ProfitChart extends View {
   @state() private range: keyof typeof RANGES = 'All';
   #age = 0; // of the account's first entry
-  #timers: ReturnType<typeof setTimeout>[] = [];
+  #timer?: ReturnType<typeof setTimeout>;
   readonly #profit = new Loading(async () => {
     const now = serverTime();
     return { now, ...(await get<Profit>(`/v1/profit?from=${Math.max(0, now - RANGES[this.range])}`)) };
   });
 
-  /** The history has an event a moment after the stream, or on a busy machine some moments. */
   readonly #heard = ({ kind }: { kind: string }): void => {
-    if ((kind !== 'fill' && kind !== 'payout') || this.#timers.length > 1) return;
-    const reload = (): void => {
-      this.#timers.shift();
+    if (kind !== 'order_filled' && kind !== 'payout') return;
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
       void this.#profit.start();
-    };
-    this.#timers.push(setTimeout(reload, RECORDED_MS), setTimeout(reload, 5 * RECORDED_MS));
+    }, withJitter(RECORDED_MS));
   };
 
   override connectedCallback(): void {
     super.connectedCallback();
     exchange.listeners.add(this.#heard);
     void this.#profit.start();
-    this.#heard({ kind: 'fill' }); // there may just have been one
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     exchange.listeners.delete(this.#heard);
-    this.#timers.splice(0).forEach(clearTimeout);
+    clearTimeout(this.#timer);
   }
 
   protected override render(): TemplateResult {

@@ -9,6 +9,7 @@ import { bare, cents, count, dollars, shares } from '../text/numbers';
 import { marketLink } from './open-orders';
 import { stored } from '../state/storage';
 import { View } from '../parts/view';
+import { isInUse } from '../state/attention';
 
 type Terms = Schemas['RewardTerms'];
 type Own = Schemas['OwnRewards'];
@@ -47,7 +48,7 @@ export class RewardsPanel extends View {
   override connectedCallback(): void {
     super.connectedCallback();
     void this.#rewards.start();
-    this.#timer = setInterval(() => document.hidden || this.#rewards.start(), EVERY_MS);
+    this.#timer = setInterval(() => isInUse() && this.#rewards.start(), EVERY_MS);
   }
 
   override disconnectedCallback(): void {
@@ -56,8 +57,9 @@ export class RewardsPanel extends View {
   }
 
   protected override render(): TemplateResult | typeof nothing {
-    if (!this.#rewards.value) return nothing;
-    const [{ pools, referrals }, own] = this.#rewards.value;
+    const rewards = this.#rewards.current();
+    if (!rewards) return nothing;
+    const [{ pools, referrals }, own] = rewards;
     if (!pools.length && !referrals && !Number(own.earned)) return nothing;
     const open = own.days
       .filter((day) => !day.is_final)

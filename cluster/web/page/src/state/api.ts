@@ -3,6 +3,7 @@ import { elapsed, isClockSet, now, sleep } from './clock';
 import type { Schemas } from './contract';
 import { REJECTIONS } from '../text/rejections';
 import { visible } from '../text/visible-text';
+import { noteDelay, withJitter } from './overload';
 
 /**
  * `rejected`: nothing happened, and the same request will not do better.
@@ -27,7 +28,9 @@ const WRITE_LASTS_MS = 20_000;
 export const SETTLED_MS = WRITE_LASTS_MS + 10_000;
 const MOST_TRIES = 6;
 const LONGEST_PAUSE_MS = { read: 30_000, write: 5_000 };
-const BUSY = ['overloaded', 'too_many_requests', 'http_429'];
+const CANCEL_PAUSE_MS = 300;
+export const BUSY = ['overloaded', 'too_many_requests', 'http_429', 'http_503'];
+let cancelledAllAt = -Infinity;
 const OLD_LOGIN = ['login_required', 'csrf_token_invalid'];
 let token = '';
 let checkLogin = async (): Promise<boolean> => false;
@@ -42,7 +45,10 @@ export const proveOriginWith = (csrfToken: string): void => void (token = csrfTo
 export const newKey = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 
-/** Asks a busy server again: later each time, and not at the same moment as other browsers. */
+/** Whether a request has failed only because the history has not caught up yet. */
+export const isHistoryBehind = (error: unknown): boolean => error instanceof Failure && error.code === 'history_behind';
+
+/** Asks a busy server again, later each time. No request waits for another, and a cancel hardly waits at all. */
 async function request<T>(
   method: string,
   path: string,
@@ -50,6 +56,8 @@ async function request<T>(
   key = newKey(),
   tappedAt = elapsed(),
 ): Promise<T> {
+  const isCancel = method === 'DELETE' && path.startsWith('/v1/orders');
+  if (isCancel && path === '/v1/orders') cancelledAllAt = elapsed();
   for (let tries = 1; ; tries++) {
     const usedToken = token;
     try {
@@ -60,8 +68,15 @@ async function request<T>(
       if (OLD_LOGIN.includes(error.code) && path !== '/v1/session' && (await checkLogin()) && token !== usedToken)
         continue;
       const longest = LONGEST_PAUSE_MS[method === 'GET' ? 'read' : 'write'];
-      if (!BUSY.includes(error.code) || error.retryAfterMs > longest) throw error;
-      await sleep(Math.min(longest, (error.retryAfterMs || 1_000) * (1 + tries * Math.random())));
+      const leastMs = error.retryAfterMs || 1_000;
+      if (isHistoryBehind(error)) noteDelay('history', 2 * leastMs);
+      // A proxy's 503 leaves open whether a write has run. Only a cancel is harmless to repeat then.
+      if (!BUSY.includes(error.code) || (error.status === 'unknown' && !isCancel)) throw error;
+      const pauseMs = withJitter(isCancel ? CANCEL_PAUSE_MS * tries : Math.min(longest, leastMs * 1.5 ** (tries - 1)));
+      noteDelay('busy', pauseMs);
+      if ((leastMs > longest && !isCancel) || path === '/v1/orders/preview') throw error;
+      await sleep(pauseMs);
+      if (method === 'POST' && path === '/v1/orders' && cancelledAllAt > tappedAt) throw error;
     }
   }
 }

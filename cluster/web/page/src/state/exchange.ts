@@ -78,7 +78,6 @@ class Exchange {
   readonly listeners = new Set<(event: AccountEvent) => void>();
   #leaveAccount?: () => void;
   #checking?: Promise<void>;
-  #costsTimer?: ReturnType<typeof setTimeout>;
 
   /** Tries until it works. A reload without a signal would end on the browser's error page. */
   async start(): Promise<void> {
@@ -211,32 +210,32 @@ class Exchange {
     });
   }
 
+  /** Until the stream has sent the account, empty lists of positions and orders mean nothing. */
+  get isAccountUnknown(): boolean {
+    return !this.session || (Boolean(this.session.account) && !this.balances);
+  }
+
   position(market: number): Position | undefined {
     return this.positions.find((position) => position.market === market);
   }
 
   #account(message: Channels['account']): void {
     this.balances = message.balances;
-    this.positions = message.positions;
+    const isPart = 'changes_only' in message && message.changes_only;
+    this.positions = isPart ? merged(this.positions, message.positions) : message.positions;
     if (message.type === 'snapshot') this.orders = message.orders;
     for (const event of message.type === 'update' ? message.events : []) {
       this.orders = followed(this.orders, event);
       this.listeners.forEach((listener) => listener(event));
     }
-    if (this.positions.length) this.#readCostsSoon();
     redraw();
   }
+}
 
-  /** Average prices come from the history, which does not have a fill yet when the stream reports it. */
-  #readCostsSoon(): void {
-    clearTimeout(this.#costsTimer);
-    this.#costsTimer = setTimeout(async () => {
-      const shown = this.positions;
-      const read = shown.length ? await get<List<Position>>('/v1/positions').catch(() => undefined) : undefined;
-      if (read && this.positions === shown) this.positions = read.data;
-      redraw();
-    }, RECORDED_MS);
-  }
+/** Rows keep their places. A position without shares is gone. */
+function merged(positions: Position[], changes: Position[]): Position[] {
+  const byMarket = new Map([...positions, ...changes].map((one) => [one.market, one]));
+  return [...byMarket.values()].filter(({ yes, no }) => Number(yes) || Number(no));
 }
 
 type OrderEvent = Partial<OpenOrder> & { kind: string };

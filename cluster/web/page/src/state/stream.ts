@@ -1,8 +1,9 @@
 // One WebSocket for everything that changes. It connects again by itself and continues where it was.
-import { ascending } from './api';
+import { ascending, BUSY } from './api';
 import { elapsed, now, setClock } from './clock';
 import type { Channels } from './contract';
 import { onWake, resume } from './resuming';
+import { noteDelay, withJitter } from './overload';
 
 /** What this file reads of any message. */
 interface Message {
@@ -12,6 +13,7 @@ interface Message {
   sequence: number;
   previous?: number;
   code?: string;
+  retry_after_ms?: number | null;
 }
 
 interface Topic {
@@ -27,7 +29,7 @@ const OPENING_MS = 10_000;
 const ABSENCE_MS = 30_000; // after so long, more than prices may have changed
 const LONGEST_WAIT_MS = 5_000;
 const COLLECT_MS = 50; // the changes of one rendering go into one message
-const REFUSED_MS = 3_000;
+const REFUSED_MS = 2_000;
 
 export class Stream {
   /** When the last message came from a server that knew the exchange's present state. */
@@ -112,11 +114,13 @@ export class Stream {
     this.connected = false;
   }
 
-  #recover(topic: Topic | undefined, { code, channel }: Message): void {
+  #recover(topic: Topic | undefined, { code, channel, retry_after_ms: leastMs }: Message): void {
+    const pauseMs = withJitter(leastMs || REFUSED_MS);
+    if (BUSY.includes(code ?? '')) noteDelay('busy', pauseMs);
     if (code === 'login_required') this.doubtLogin();
-    if (!channel) this.#listSoon(REFUSED_MS);
+    if (!channel) this.#listSoon(pauseMs);
     else if (topic && !topic.market)
-      setTimeout(() => [...this.#topics.values()].includes(topic) && this.#ask(topic), REFUSED_MS);
+      setTimeout(() => [...this.#topics.values()].includes(topic) && this.#ask(topic), pauseMs);
   }
 
   #send(message: object): void {
@@ -125,7 +129,8 @@ export class Stream {
 
   #ask({ channel, market, sequence }: Topic): void {
     if (market) this.#listSoon();
-    else this.#send({ op: 'subscribe', channel, after: sequence });
+    else
+      this.#send({ op: 'subscribe', channel, after: sequence, ...(channel === 'account' && { changes_only: true }) });
   }
 
   /** Names all markets that the page follows. Their changes come together, four times a second. */

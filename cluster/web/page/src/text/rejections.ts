@@ -74,6 +74,8 @@ export const REJECTIONS: Record<string, string> = {
   unknown_order: 'This order is no longer open: it has filled or was cancelled.',
 
   // The server
+  overloaded: 'The exchange is busy. Try again in a moment.',
+  history_behind: 'The history is catching up, so the newest trades are missing. This page keeps trying.',
   rate_exceeded: TOO_FAST,
   too_many_requests: TOO_FAST,
   too_many_connections: NO_ANSWER,

@@ -1,9 +1,9 @@
 // What a person has written into the ticket, and the order that it makes.
 import type { Market, NewOrder, Outcome, Side } from '../state/contract';
-import { exchange } from '../state/exchange';
 import { ask, bid } from '../text/market-words';
 import { cents, decimal, fixed, playCurrency, read, readPrice, shares } from '../text/numbers';
 import { roomFor } from './price-room';
+import { offersFor } from './estimate';
 
 export type Kind = 'market' | 'limit';
 export type Unit = 'money' | 'shares';
@@ -32,7 +32,7 @@ export function feeEach({ fee }: Market, price: number, bps = Math.max(fee.taker
 
 /** How far from the best price the last offer is that the amount needs, among those within reach. */
 function depthNeeded({ market, outcome, side, unit, amount }: Draft, best: number): number {
-  const levels = exchange.books.get(market.id)?.levels(outcome)[side === 'buy' ? 'asks' : 'bids'] ?? [];
+  const levels = offersFor(market.id, outcome, side);
   let [left, depth] = [read(amount) ?? 0, 0];
   for (const [price, count] of levels) {
     const distance = side === 'buy' ? price - best : best - price;

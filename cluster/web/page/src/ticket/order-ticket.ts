@@ -26,6 +26,8 @@ import { needsApproval, TicketPreview, UNAPPROVED } from './ticket-preview';
 import { noteOf, obstacleOf, offerOf, type Ticket } from './ticket-words';
 import { redrawNow, View } from '../parts/view';
 import { testWalletOnOffer, walletTrouble } from '../wallet/wallet';
+import { estimate } from './estimate';
+import { hasDelay } from '../state/overload';
 
 const JOINING_MS = 60_000; // after a longer wait, the order needs a new tap
 
@@ -92,7 +94,8 @@ export class OrderTicket extends View {
   private get sending(): string {
     if (this.joiningFor) return 'Getting play money…';
     if (this.sent?.state !== 'sending') return '';
-    const takes = this.sent.order.time_in_force !== 'gtc' || Number(this.#preview.last?.filled);
+    if (hasDelay('busy')) return 'The exchange is busy. Trying again…';
+    const takes = this.sent.order.time_in_force !== 'gtc' || Number(estimate(this.market, this.sent.order).filled);
     return takes && this.market.taker_delay_ms ? `Waiting ${delayOf(this.market)}…` : 'Sending…';
   }
 
@@ -184,15 +187,16 @@ export class OrderTicket extends View {
   }
 
   protected override updated(): void {
-    if (!this.answer) this.#preview.ask(this.#draft);
+    if (!this.answer && !this.sending && this.querySelector('form')?.getClientRects().length)
+      this.#preview.ask(this.#draft);
   }
 
   protected override render(): TemplateResult {
     const { market, outcome, side, isDetailed, sending } = this;
     const order = orderOf(this.#draft);
     const preview = typeof order === 'string' ? undefined : this.#preview.of(order, market);
-    const { trouble } = this.#preview;
-    const ticket: Ticket = { ...this.#draft, order, preview, trouble, held: this.#held, sending, isDetailed };
+
+    const ticket: Ticket = { ...this.#draft, order, preview, held: this.#held, sending, isDetailed };
     return html`<form
       class="ticket ${outcome}"
       id="ticket"
@@ -302,7 +306,7 @@ export class OrderTicket extends View {
     } catch (error) {
       this.failure = { title: '✕ Not approved', text: sentence(reason(error)), next: 'Try again' };
     }
-    this.#preview.afterApproval();
+    this.#preview.forget();
   }
 
   /** Returns false if that took a dialog: prices may have moved meanwhile. A dialog closes the sheet. */
@@ -333,6 +337,7 @@ export class OrderTicket extends View {
 
   #show(sent: SentOrder): void {
     this.sent = sent;
+    this.#preview.forget();
     keepDraft(this.#draftName);
     if (!this.querySelector('form')?.getClientRects().length) this.#release(false);
   }

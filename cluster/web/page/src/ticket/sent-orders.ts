@@ -10,6 +10,7 @@ import { accepted, sentence } from './order-words';
 import { linkReferrer } from '../portfolio/rewards';
 import { listIn, storedInTab } from '../state/storage';
 import { redrawNow } from '../parts/view';
+import { withJitter } from '../state/overload';
 
 export interface Report {
   title: string;
@@ -31,7 +32,7 @@ export interface SentOrder {
   isInTicket: boolean;
 }
 
-const LOOK_EVERY_MS = 2_000;
+const LOOK_EVERY_MS = 1_500;
 const REPEATABLE_MS = 100_000; // the server recognises a repetition for two minutes
 const REMEMBERED_MS = 600_000; // nodes may have dropped older events
 const TOO_LARGE = ['size_out_of_range', 'order_too_large', 'position_limit_exceeded', 'reduce_only'];
@@ -137,7 +138,7 @@ async function lookUp(sent: SentOrder): Promise<void> {
   const mayAsk = (): boolean => sent.state === 'unknown' && sent.account === exchange.session?.account;
   // One miss is not enough: an order that has waited for a new leader runs a moment after the election.
   for (let misses = 0; sent.state !== 'done' && orders.includes(sent);) {
-    await sleep(LOOK_EVERY_MS);
+    await sleep(withJitter(LOOK_EVERY_MS));
     if (!mayAsk()) continue;
     const { lastSentAt } = sent;
     const age = now() - lastSentAt;

@@ -1,14 +1,18 @@
-// Asks the exchange what the ticket's order would do, and keeps the answer.
-import { NEEDS_TERMS } from '../frame/access';
-import { type Failure, post, reason } from '../state/api';
-import { pageApproval } from '../wallet/approvals';
+// What the ticket's order would do. The sums come from the order book. The exchange is asked only whether it would
+// reject the order, and only just after a touch: a preview is a query to a node.
+import { accessCode, isBlocked, NEEDS_TERMS } from '../frame/access';
+import { post } from '../state/api';
+import { approvals, budgetFor, pageApproval } from '../wallet/approvals';
 import { elapsed } from '../state/clock';
 import type { Market, NewOrder, Preview } from '../state/contract';
 import { estimate } from './estimate';
 import { exchange } from '../state/exchange';
 import { type Draft, orderOf } from './order-draft';
+import { totals } from './order-words';
+import { untouchedMs } from '../state/attention';
 
-const PREVIEW_EVERY_MS = 1_000; // while only the market changes
+const TOUCH_LASTS_MS = 3_000;
+const TYPING_MS = 250;
 const READING_MS = 300; // nobody has accepted a price that was shown for less than this
 export const UNAPPROVED = ['approval_missing', 'approval_ended'];
 export const ABOVE_LIMIT = ['agent_spend_exceeded', 'agent_order_too_large', 'agent_market_not_allowed'];
@@ -16,16 +20,22 @@ export const ABOVE_LIMIT = ['agent_spend_exceeded', 'agent_order_too_large', 'ag
 export const needsApproval = (preview?: Preview): boolean =>
   [...UNAPPROVED, ...ABOVE_LIMIT, NEEDS_TERMS].includes(preview?.code ?? '');
 
-/** A preview holds for one order of one account. */
-export const previewKey = (order: NewOrder): string => JSON.stringify([order, exchange.session?.account ?? null]);
-
-const approvalKey = (): number | undefined => pageApproval()?.expires_at;
+/** The reason for a rejection that the page can see by itself. */
+function knownObstacle(market: Market, order: NewOrder, sums: Preview): string {
+  const [buys, approval] = [order.side === 'buy', pageApproval()];
+  if (buys && accessCode()) return accessCode();
+  const cost = Number(order.spend ?? totals(market, order, sums).total);
+  if (buys && cost > Number(exchange.balances?.cash ?? Infinity) + 1e-6) return 'insufficient_funds';
+  if (!approvals()?.required) return 'ok';
+  if (!approval) return 'approval_missing';
+  return budgetFor(market, order) > Number(approval.remaining) ? 'agent_spend_exceeded' : 'ok';
+}
 
 export class TicketPreview {
-  /** Why the last preview did not come. */
-  trouble = '';
-  #preview?: { order: string; approval?: number; price: string; value: Preview };
-  #asked = { order: '', state: '', time: 0, waits: false };
+  #answer?: { key: string; price: string; code: string; message: string };
+  #asked = '';
+  #askedAt = 0;
+  #failed = '';
   #shown: { terms: string; price: string; until: number }[] = [];
   #timer?: ReturnType<typeof setTimeout>;
   readonly #redraw: () => void;
@@ -37,75 +47,60 @@ export class TicketPreview {
     this.#followsMarket = followsMarket;
   }
 
-  /** The last preview, of whichever order. */
-  get last(): Preview | undefined {
-    return this.#preview?.value;
-  }
-
   stop(): void {
     clearTimeout(this.#timer);
   }
 
-  /** Asks again at once, because an approval changes the answer. */
-  afterApproval(): void {
-    if (needsApproval(this.last)) this.#preview = undefined;
-    this.#asked.order = '';
+  /** Drops the exchange's answer, after something that may change it. */
+  forget(): void {
+    this.stop();
+    [this.#answer, this.#asked] = [undefined, ''];
     this.#redraw();
   }
 
-  /** Has the exchange say what the order would do, whenever the order or the market is another. */
+  /** All that an answer depends on, apart from the prices of other people. */
+  #keyOf(order: NewOrder, { state }: Market): string {
+    const { session, balances } = exchange;
+    const price = this.#followsMarket() || order.price;
+    return JSON.stringify([{ ...order, price }, state, session?.account, balances?.cash, pageApproval()?.expires_at]);
+  }
+
+  /** Asks once about each order that the user has entered. A rejection is asked about again at a later touch. */
   ask(draft: Draft): void {
     const order = orderOf(draft);
-    if (typeof order === 'string' || this.#asked.waits || !exchange.session?.address) return;
-    if (!exchange.books.has(draft.market.id)) return; // the worst price depends on it
-    const about = { order: previewKey(order), approval: approvalKey(), price: order.price };
-    const text = JSON.stringify(about);
-    const now = `${exchange.books.get(draft.market.id)?.version} ${exchange.balances?.cash} ${draft.market.state}`;
-    if (text === this.#asked.order && now === this.#asked.state) return;
-    const everyMs = text === this.#asked.order ? PREVIEW_EVERY_MS : 0;
-    const pause = everyMs && this.#asked.time + everyMs - elapsed();
-    if (pause > 0) {
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(this.#redraw, pause);
-      return;
-    }
-    this.#asked = { order: text, state: now, time: elapsed(), waits: true };
-    post<Preview>('/v1/orders/preview', order)
-      .then((value) => {
-        this.#preview = { ...about, value };
-        this.trouble = '';
-      })
-      .catch((error) => {
-        this.trouble = reason(error);
-        // The sums on the screen must not be those of another price than the order has.
-        if (this.#preview?.price !== order.price) this.#preview = undefined;
-        if ((error as Failure).status !== 'rejected') this.#asked.state = ''; // asks again
-      })
-      .finally(() => {
-        this.#asked.waits = false;
-        this.#redraw();
-      });
+    if (typeof order === 'string' || !exchange.session?.account || untouchedMs() > TOUCH_LASTS_MS) return;
+    const key = this.#keyOf(order, draft.market);
+    const isDue = key !== this.#asked || (this.#answer?.code !== 'ok' && elapsed() - this.#askedAt > TOUCH_LASTS_MS);
+    if (!isDue || !exchange.books.has(draft.market.id)) return;
+    [this.#asked, this.#askedAt] = [key, elapsed()];
+    this.stop();
+    this.#timer = setTimeout(async () => {
+      const answer = await post<Preview>('/v1/orders/preview', order).catch(() => undefined);
+      if (key !== this.#asked) return;
+      if (answer) this.#answer = { key, price: order.price, code: answer.code, message: answer.message };
+      else this.#failed = key;
+      this.#redraw();
+    }, TYPING_MS);
   }
 
-  /**
-   * A preview stays until the next one comes, or the button would blink: while the worst price follows the market, and
-   * under a new approval unless it asked for one.
-   */
+  /** It does not wait for the exchange's answer: a busy exchange refuses previews before it refuses orders. */
   of(order: NewOrder, market: Market): Preview | undefined {
-    const book = exchange.books.get(market.id);
-    return exchange.session?.address ? this.#answerTo(order) : book && estimate(market, book, order);
+    if (!exchange.books.has(market.id)) return undefined;
+    const [sums, key] = [estimate(market, order), this.#keyOf(order, market)];
+    if (!exchange.session?.account) return sums;
+    const answer = this.#answer?.key === key ? this.#answer : undefined;
+    const known = knownObstacle(market, order, sums);
+    if (!answer) return approvals() || this.#failed === key ? { ...sums, code: known } : undefined;
+    const told = { ...sums, code: answer.code, message: answer.message };
+    if (needsApproval(told)) return known === 'insufficient_funds' ? { ...sums, code: known } : told;
+    if (answer.code === 'ok' || isBlocked(answer.code)) return told;
+    // Any other rejection may be due to a price that has moved since.
+    return answer.price === order.price ? told : { ...sums, code: known };
   }
 
-  #answerTo(order: NewOrder): Preview | undefined {
-    const known = this.#preview;
-    if (!known || (needsApproval(known.value) && known.approval !== approvalKey())) return undefined;
-    const price = this.#followsMarket() ? known.price : order.price;
-    return known.order === previewKey({ ...order, price }) ? known.value : undefined;
-  }
-
-  /** Returns the worst price to show. The sums are those of the preview, so its price counts if it is stricter. */
+  /** Returns the worst price, and notes since when it is shown. */
   show(order: NewOrder): string {
-    const price = strictest(order, this.#answerTo(order) ? [this.#preview!.price] : []);
+    const { price } = order;
     const terms = JSON.stringify({ ...order, price: this.#followsMarket() || order.price });
     for (const one of this.#shown) one.until = Math.min(one.until, elapsed());
     this.#shown = [...this.#justShown().filter((one) => one.terms === terms), { terms, price, until: Infinity }];

@@ -16,8 +16,7 @@ export interface Ticket extends Draft {
   /** The order, or what it lacks. */
   order: NewOrder | string;
   preview: Preview | undefined;
-  /** Why no preview has come. */
-  trouble: string;
+
   held: number;
   sending: string;
   isDetailed: boolean;
@@ -34,7 +33,7 @@ export function offerOf({ market, outcome, preview }: Ticket, order: string): st
 }
 
 /** Why the order cannot be sent now, in the few words that a button has room for. */
-export function obstacleOf({ market, outcome, side, kind, held, order, preview, trouble }: Ticket): string {
+export function obstacleOf({ market, outcome, side, kind, held, order, preview }: Ticket): string {
   const { state } = market;
   if (exchange.stream.state !== 'live') return 'Waiting for live prices';
   if (isOver(market)) return 'Trading is over';
@@ -46,7 +45,7 @@ export function obstacleOf({ market, outcome, side, kind, held, order, preview, 
   if (exchange.hasLostLogin) return '';
   if (!exchange.session.account && side === 'sell') return 'You hold no shares';
   if (side === 'sell' && Number(order.shares) > held) return `You hold ${shares(held)} ${sideName(market, outcome)}`;
-  if (!preview) return trouble ? 'Waiting for the exchange' : 'One moment…';
+  if (!preview) return 'One moment…';
   if (!exchange.session.account) return '';
   if (preview.code === 'insufficient_funds') return 'Not enough cash';
   if (needsApproval(preview)) return '';
@@ -62,7 +61,7 @@ export function noteOf({
   price,
   order,
   preview,
-  trouble,
+
   sending,
   isDetailed,
 }: Ticket): TemplateResult | string {
@@ -70,11 +69,12 @@ export function noteOf({
   if (exchange.hasLostLogin) return REJECTIONS.login_required!;
   // A preview would count the money that the waiting order has locked.
   if (sending.startsWith('Waiting')) return 'Orders wait briefly here, so that speed gives nobody an advantage.';
+  if (sending) return '';
   if (typeof order === 'string')
     return order === 'Set a price' && kind === 'market'
       ? `Wait for an offer, or ${isDetailed ? 'choose Limit and set your own price' : 'set your own price under More options'}.`
       : '';
-  if (!preview) return trouble;
+  if (!preview) return '';
   if (mayJoin() && ['ok', 'insufficient_funds', 'account_missing'].includes(preview.code)) return joinNote();
   if (preview.code === 'insufficient_funds' && exchange.session?.address)
     return playCurrency ? 'Buy less, or sell some shares.' : html`<a href="/portfolio">Deposit</a> first, or buy less.`;

@@ -1,13 +1,14 @@
 // Approvals: what the wallet allows this exchange's server to do for its account.
 import { Failure, get, post, remove } from '../state/api';
 import { now } from '../state/clock';
-import type { Schemas } from '../state/contract';
+import type { Market, NewOrder, Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { prepareWallet } from './network';
 import { pause, transact } from '../money/transfers';
 import { redrawNow } from '../parts/view';
 import { isContract, passkeyWallet, type Wallet } from './wallet';
 import { forgetWithdrawalKeys } from '../money/withdrawal-key';
+import { feeEach } from '../ticket/order-draft';
 
 export type Approval = Schemas['Approval'];
 
@@ -101,4 +102,12 @@ export const pageTerms = (budget: number, days: number): object => ({
 export async function endApproval(slot: number): Promise<void> {
   await remove(`/v1/approvals/${slot}`);
   await loadApprovals();
+}
+
+/** What an order takes of the budget. A sale counts at the higher of the YES and NO prices. */
+export function budgetFor(market: Market, order: NewOrder): number {
+  if (order.spend) return Number(order.spend);
+  const price = Number(order.price);
+  const counted = order.side === 'buy' ? price : Math.max(price, 1 - price);
+  return Number(order.shares) * (counted + feeEach(market, counted));
 }

@@ -18,8 +18,10 @@ import {
   wallets,
   walletTrouble,
 } from './wallet';
+import { withJitter } from '../state/overload';
 
 const PLAY_MONEY = '1000';
+const ASK_AGAIN_MS = 5_000;
 
 /** Logs in. A test wallet is also made ready to trade. */
 export async function connect(wallet: Wallet): Promise<void> {
@@ -62,7 +64,8 @@ export class ConnectDialog extends View {
   /** This part is on every page, so it reads the approvals of whoever logs in. That deletes old withdrawal keys. */
   protected override updated(): void {
     const account = exchange.session?.account;
-    if (account && account !== this.#account) loadApprovals().catch(() => undefined);
+    if (account && account !== this.#account)
+      loadApprovals().catch(() => setTimeout(() => (this.#account = undefined), withJitter(ASK_AGAIN_MS)));
     this.#account = account;
   }
 

@@ -1,6 +1,0 @@
-import{n as i}from"./chunk-WOLR24JJ.js";import{c as a}from"./chunk-7A66QWDV.js";import{a as d,b as u}from"./chunk-XJC4FHYN.js";import{A as c,K as o,i as e,r as s}from"./chunk-6BYCCFAX.js";var l=()=>o&&a.session?.csrf_token||"",n=new u(async()=>l()?c("/v1/moderation"):{role:"member"}),m,r={time:0,path:""},R=2e4;function w(){return m!==l()&&(m=l(),n.value=void 0,r.path=""),(r.path!==location.pathname||m&&!document.hidden&&s()-r.time>R)&&(r={time:s(),path:location.pathname},n.start()),n.value?.role??"member"}var p=()=>w()!=="member",h=t=>i("moderator",()=>import("./moderator-page-OQI7D5AP.js"),t),f=t=>o&&i("record",()=>import("./public-record-JOIORYTT.js"),t),E=t=>f(()=>e`<question-history .about=${t}></question-history>`),$=()=>f(()=>e`<gift-list></gift-list>`),L=()=>p()?e`<p class="tools">
-        <a class="button main" href="/moderate/new">New question</a>
-      </p>`:"",M=(t,g,y)=>p()?h(()=>e`<question-tools .about=${t} .market=${g} @changed=${y}></question-tools>`):"",_={moderate:()=>p()?h(()=>e`<moderator-page></moderator-page>`):a.session?n.show(()=>e`<h1>Only for moderators</h1>
-          <p>
-            ${o?"Log in, or ask the founder to appoint you.":"Only an exchange with play money has them."}
-          </p>`):d(1)};export{w as a,p as b,E as c,$ as d,L as e,M as f,_ as g};

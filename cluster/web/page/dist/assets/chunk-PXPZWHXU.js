@@ -1,0 +1,28 @@
+import{b as W}from"./chunk-S7JXZRDW.js";import{f as G}from"./chunk-Q2MYET44.js";import{a as Y}from"./chunk-MT765HFY.js";import{o as I}from"./chunk-55TKB7AE.js";import{A as z,C as k,c as U,f as l,m as q,p as y,q as F,r as c,s as u,t as H,u as K,v as V}from"./chunk-22JW2IEE.js";import{c as r}from"./chunk-TDMC75YQ.js";import{a as T,c as $}from"./chunk-YUGXYYUZ.js";import{b as N}from"./chunk-BXUDQWXJ.js";import{C as j,J as B,N as M,T as C,W as L,a as h,b as f,c as v,d as A,e as a,i as n,r as E,y as P}from"./chunk-5PQNY5ZP.js";var ie=4,ne=40,ae=250,re=6e4,X="Only this browser has your key. If you clear this site\u2019s data, you need a link from the founder.",le="In a chat app, first choose \u201COpen in browser\u201D in its menu.",ce="Joined on another device? Open Portfolio there, and choose \u201CAdd a device\u201D. If it is lost, ask the founder for a link.",ue="This key has no account here yet.",Q="Your play money is on its way, but takes longer than usual. Try again in a minute.",m=new N(()=>B("/v1/play")),pe=m.start();u()&&q(import("./passkey-DSZ4GY3C.js")).catch(()=>{});var O=()=>!!m.value?.invitation_only&&!l.invitation;async function de(){return u()?F().catch(o=>{if(U(o)==="passkey_unsupported")return c;throw o}):c}var _=()=>V()??(H()?y:l.storedSecret?c:void 0);async function me(){let o=l.invitation??"";try{return!!(await G(()=>M("/v1/play/join",{invitation:o}))).account}catch(i){if(!(i instanceof j&&i.code.startsWith("invitation_")))throw i;if(delete l.invitation,await m.start(),o&&m.isKnown&&!m.value.invitation_only)return!1;throw i}}async function Z(o,i){if(r.session?.address||await z(await o()),!i&&!r.session?.account)throw new Error(ue);await he()}async function he(){if(W()&&navigator.storage?.persist?.().catch(()=>{}),!r.session?.account){for(let o=1;!await me();o++)if(o===ie)throw new Error(Q);delete l.invitation;for(let o=1;!(await r.loadSession()).account;o++){if(o===ne)throw new Error(Q);await new Promise(i=>setTimeout(i,ae))}}}async function xe(){let o=E();await pe;let i=_(),e=i||!O();try{await(i?Z(()=>i,!1):x())}catch(t){return await x(I(k(t))),!1}return!!(e&&r.session?.account)&&E()-o<re}async function x(o="",i=!1){if(document.querySelector("join-dialog"))return;let e=Object.assign(new p,{trouble:o,isMember:i});document.body.append(e),m.start(),await new Promise(t=>e.addEventListener("close",t,{capture:!0}))}var w,s,D,J,ee,te,d,b,p=class extends P{constructor(){super(...arguments);v(this,s);this.trouble="";this.isMember=!1;this.waits="";v(this,w,!1);v(this,b,()=>this.querySelector("dialog")?.close())}firstUpdated(){this.querySelector("dialog").showModal()}render(){f(this,w)||A(this,w,O());let e=!!r.session?.address,t=e||!this.isMember;return n`<dialog class="panel connect" aria-labelledby="join" @close=${()=>this.remove()}>
+      <div class="bar">
+        <h2 id="join">${t?"Join":"Log in to"} ${Y.name}</h2>
+        <button class="close" aria-label="Close" @click=${f(this,b)}>✕</button>
+      </div>
+      ${t?m.show(({grant:S})=>n`<p><b>New here?</b> You get ${L(S)} of play money. It costs nothing.</p>`,1):""}
+      ${t&&f(this,w)?a(this,s,D).call(this):""}
+      <p class="note" role="alert">${this.trouble}</p>
+      ${e?a(this,s,J).call(this):n`${t?a(this,s,ee).call(this):""}${a(this,s,te).call(this)}`}
+      <small>${ce}</small>
+      ${t?"":n`<button @click=${()=>this.isMember=!1}>Join as a new member</button>`}
+    </dialog>`}};w=new WeakMap,s=new WeakSet,D=function(){return n`<p>
+      <label for="invitation"><b>Invitation code</b> or link</label>
+      <input type="text" id="invitation" autocomplete="off" spellcheck="false" @input=${({target:t})=>{l.invitation=t.value.trim()}} />
+    </p>`},J=function(){let e=()=>r.leave().then(()=>this.trouble="",t=>this.trouble=k(t));return n`${a(this,s,d).call(this,"Get your play money",()=>c,!0,!0)}
+      <button ?disabled=${!!this.waits} @click=${e}>Log in another way</button>`},ee=function(){let e=!_(),t=u()?"Sign up without a passkey":"Sign up with a browser key";return n`${u()?a(this,s,d).call(this,"Sign up with a passkey",de,e,!0):""}
+      ${l.storedSecret&&!this.waits?"":a(this,s,d).call(this,t,()=>c,e&&!u(),!0)}
+      <small>${u()?"Without a passkey: ":""}${X} ${le}</small>
+      <h3 class="under">Been here before?</h3>`},te=function(){let e=_()??(this.isMember&&y);return n`${u()?a(this,s,d).call(this,"Log in with your passkey",()=>y,e===y):""}
+    ${l.storedSecret?a(this,s,d).call(this,"Log in with this browser",()=>c,e===c):""}
+    ${K().map(t=>a(this,s,d).call(this,`Use ${t.name}`,()=>t,!1))}`},d=function(e,t,S,R=!1){let oe=async()=>{if(R&&!r.session?.address&&O())return this.trouble="You need an invitation to join.",this.querySelector("input")?.focus();[this.waits,this.trouble]=[e,""],await Z(t,R).then(f(this,b),se=>this.trouble=I(k(se))),this.waits=""};return n`<button class=${S?"main":""} ?disabled=${!!this.waits} @click=${oe}>
+      ${this.waits===e?"One moment\u2026":e}
+    </button>`},b=new WeakMap,h([$()],p.prototype,"trouble",2),h([$()],p.prototype,"isMember",2),h([$()],p.prototype,"waits",2),p=h([T("join-dialog")],p);var g=class extends P{render(){return n`<section class="panel money" aria-labelledby="play">
+      <h2 id="play">Play money</h2>
+      <p>Each new user gets ${C}. Bet well to get more. There are no deposits and no withdrawals.</p>
+      ${r.session?.account?n`<a class="button" href="/account">Add a device</a>`:n`<button class="main" @click=${()=>x()}>Get your play money</button>`}
+      ${W()?n`<p><b>You have no passkey.</b> ${X} Safari clears it after a week without a visit.</p>`:""}
+    </section>`}};g=h([T("play-panel")],g);export{X as a,le as b,de as c,_ as d,he as e,xe as f,x as g,p as h,g as i};

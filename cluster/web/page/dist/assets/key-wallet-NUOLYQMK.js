@@ -1,1 +1,0 @@
-import{d as a,e as b}from"./chunk-WL7CYRGU.js";import"./chunk-WOLR24JJ.js";import"./chunk-7A66QWDV.js";import"./chunk-XJC4FHYN.js";import"./chunk-6BYCCFAX.js";export{a as answer,b as answerWithSecret};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-ZVI2LSVQ.js";import"./chunk-WL7CYRGU.js";import"./chunk-RCLD35I2.js";import"./chunk-WOLR24JJ.js";import"./chunk-7A66QWDV.js";import"./chunk-XJC4FHYN.js";import"./chunk-6BYCCFAX.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
