@@ -1,6 +1,6 @@
 """The copy of a founder's site that `up --site` keeps for the web process.
 
-DATA/web-1/site/   site.toml, and the pictures that it names
+DATA/web-1/site/   site.toml, and the files that it names
 """
 
 from pathlib import Path
@@ -12,7 +12,7 @@ from quorumbook.cluster.deploy.settings_text import toml_lines
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.web.site.appearance import Appearance
-from quorumbook.cluster.web.site.settings import PICTURES, load_site
+from quorumbook.cluster.web.site.settings import FILES, load_site
 from quorumbook.config.loading import read
 
 _FOLDER: Final = "site"
@@ -26,10 +26,12 @@ def read_site_files(file: Path) -> dict[str, bytes]:
     site = load_site(file)
     Appearance(site)
     values, files = msgspec.structs.asdict(site), {}
-    for setting in filter(values.get, PICTURES):
-        picture = Path(values[setting])
-        values[setting] = setting + picture.suffix
-        files[values[setting]] = picture.read_bytes()
+    for setting in filter(values.get, FILES):
+        named = Path(values[setting])
+        values[setting] = setting + named.suffix
+        files[values[setting]] = named.read_bytes()
+    if not site.translations:  # Earlier versions refuse this key.
+        del values["translations"]
     links = {msgspec.json.encode(label).decode(): to for label, to in values.pop("links").items()}
     lines = [_HEAD, *toml_lines(values), "[links]", *toml_lines(links), ""]
     return {**files, _FILE: "\n".join(lines).encode()}

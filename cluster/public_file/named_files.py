@@ -55,7 +55,7 @@ def mistakes_in_files(file: ExchangeFile, files: Mapping[str, bytes]) -> Iterato
             yield name, f"there is no file {path} beside this one"
         elif total > BYTES_MAX:
             yield name, f"terms, block list and pictures may have {BYTES_MAX >> 20} MiB together"
-        elif reason := (_of_text if name in TEXT_FILES else _of_picture)(name, path, files[name]):
+        elif reason := (_of_text if name in TEXT_FILES else _of_site)(name, path, files[name]):
             yield name, reason
 
 
@@ -70,7 +70,7 @@ def _of_text(name: str, path: str, content: bytes) -> str:
     return failure and f"{path}, {failure}"
 
 
-def _of_picture(name: str, path: str, content: bytes) -> str:
+def _of_site(name: str, path: str, content: bytes) -> str:
     from quorumbook.cluster.web.site.appearance import (
         Appearance,  # It imports Pillow, which is slow.
     )
@@ -79,7 +79,7 @@ def _of_picture(name: str, path: str, content: bytes) -> str:
         copy = Path(folder, PurePosixPath(path).name)
         copy.write_bytes(content)
         try:
-            Appearance(site_of({"preview" if name == "site.preview" else "logo": copy.name}, copy))
+            Appearance(site_of({name.removeprefix("site.").removeprefix("dark_"): copy.name}, copy))
         except ConfigError as error:
             return str(error).replace(f"{folder}/", "")
     return ""

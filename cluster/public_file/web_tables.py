@@ -11,11 +11,11 @@ import msgspec
 from quorumbook.cluster.public_file import exchange_fields as fields
 from quorumbook.cluster.web.countries import read_place
 from quorumbook.cluster.web.settings import AccessSettings, ChainSettings, RateSettings
-from quorumbook.cluster.web.site.settings import PICTURES, SiteSettings, site_of
+from quorumbook.cluster.web.site.settings import FILES, SiteSettings, site_of
 from quorumbook.config import ConfigError
 
 TEXT_FILES: Final = ("access.terms", "access.block_list")
-NAMED_FILES: Final = (*TEXT_FILES, *(f"site.{name}" for name in PICTURES))
+NAMED_FILES: Final = (*TEXT_FILES, *(f"site.{name}" for name in FILES))
 """The settings whose value is the path of another file."""
 _PUBLIC_LINKS: Final = ("public_url", "explorer", "funding_url")
 """The other settings under [chain] are secret, or follow from the vault and the hosts."""

@@ -1,12 +1,42 @@
 // Builds dist/. With --check it compares instead, and fails if dist/ is not what the sources make.
 import { build } from 'esbuild';
+import { transform } from 'lightningcss';
+import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { findTexts, mistakesOf } from './texts.mjs';
 
 const DIST = 'dist';
+/** The oldest browsers that the page supports. */
+const BROWSERS = Object.entries({ chrome: [105, 0], firefox: [121, 0], safari: [15, 4] });
+const files = new Map();
+
+/** Returns the file's path, which changes with its content. */
+function addAsset(name, content) {
+  const path = `assets/${name.replace('.', `-${createHash('sha256').update(content).digest('hex').slice(0, 8)}.`)}`;
+  files.set(path, Buffer.from(content));
+  return path;
+}
+
+const { texts, mistakes } = findTexts();
+const languageFiles = {};
+for (const name of readdirSync('languages').sort()) {
+  const [tag, translations] = [basename(name, '.json'), JSON.parse(readFileSync(`languages/${name}`, 'utf8'))];
+  mistakes.push(...mistakesOf(tag, translations, texts));
+  languageFiles[tag] = `/${addAsset(name, JSON.stringify(translations))}`;
+}
+// Founders start their own language from this file.
+files.set(
+  'texts.json',
+  Buffer.from(`${JSON.stringify(Object.fromEntries(texts.map((text) => [text, ''])), null, 2)}\n`),
+);
+if (mistakes.length) {
+  console.error(mistakes.join('\n'));
+  process.exitCode = 1;
+}
 
 const { outputFiles, metafile } = await build({
-  entryPoints: ['src/main.ts', 'src/page.css'],
+  entryPoints: ['src/start.ts', 'src/page.css'],
   entryNames: '[name]-[hash]', // another name for other content: browsers may keep each file for ever
   outdir: 'assets',
   bundle: true,
@@ -15,20 +45,31 @@ const { outputFiles, metafile } = await build({
   minify: true,
   legalComments: 'none', // licenses.txt has them whole
   format: 'esm',
-  target: ['chrome123', 'firefox121', 'safari17.5'],
+  target: BROWSERS.map(([name, version]) => name + version.join('.')),
+  define: { LANGUAGE_FILES: JSON.stringify(languageFiles) },
   write: false,
 });
 
-const files = new Map(outputFiles.map(({ path, contents }) => [`assets/${basename(path)}`, Buffer.from(contents)]));
+for (const { path, contents } of outputFiles)
+  if (path.endsWith('.js')) files.set(`assets/${basename(path)}`, Buffer.from(contents));
+// esbuild leaves light-dark() as it is.
+const styles = transform({
+  code: outputFiles.find(({ path }) => path.endsWith('.css')).contents,
+  minify: true,
+  targets: Object.fromEntries(BROWSERS.map(([name, [major, minor]]) => [name, (major << 16) | (minor << 8)])),
+});
 const madeFrom = (source) => Object.keys(metafile.outputs).find((name) => metafile.outputs[name].entryPoint === source);
-const script = madeFrom('src/main.ts');
+const [script, main] = ['src/start.ts', 'src/main.ts'].map(madeFrom);
 // Without these links, a browser would ask for the shared parts only after it has read the script.
-const preloads = metafile.outputs[script].imports
-  .filter(({ kind }) => kind === 'import-statement')
-  .map(({ path }) => `<link rel="modulepreload" href="/${path}" />\n  `);
+const shared = [script, main]
+  .flatMap((name) => metafile.outputs[name].imports)
+  .filter(({ kind }) => kind === 'import-statement');
+const preloads = [...new Set([main, ...shared.map(({ path }) => path)])].map(
+  (path) => `<link rel="modulepreload" href="/${path}" />\n  `,
+);
 const html = readFileSync('src/index.html', 'utf8')
-  .replace('main.ts', script)
-  .replace('page.css', madeFrom('src/page.css'))
+  .replace('start.ts', script)
+  .replace('page.css', addAsset('page.css', styles.code))
   .replace('<script', `${preloads.join('')}<script`);
 const packages = Object.values(metafile.outputs)
   .flatMap(({ inputs }) => Object.keys(inputs))

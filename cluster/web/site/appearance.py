@@ -1,6 +1,7 @@
 """What a web process serves for its `[site]`: pictures, the manifest, and tags in the page."""
 
 from html import escape
+from pathlib import Path
 from typing import Final
 
 import msgspec
@@ -13,6 +14,7 @@ from quorumbook.cluster.web.site.colors import (
     side_variables,
     written,
 )
+from quorumbook.cluster.web.site.languages import read_languages
 from quorumbook.cluster.web.site.settings import DEFAULT_NAME, SiteSettings
 from quorumbook.config import ConfigError
 
@@ -27,7 +29,9 @@ class Appearance:
         """Read the pictures. Raises ConfigError."""
         self.name: Final = " ".join(site.name.split())
         self.description: Final = site.description or _DEFAULT_DESCRIPTION
-        self.files: Final = {**_pictures(site), MANIFEST: self._manifest()}
+        self._languages = read_languages(Path(site.translations)) if site.translations else []
+        languages = {one.path: one.content for one in self._languages}
+        self.files: Final = {**languages, **_pictures(site), MANIFEST: self._manifest()}
         """By path. They take the place of the built page's files of the same names."""
         self.preview: Final = self._preview()
         """The path of the picture for link previews."""
@@ -72,6 +76,7 @@ class Appearance:
             "dark_logo": "/dark-logo.png" if site.dark_logo else "",
             "colors": colors,
             "links": list(site.links.items()),
+            "languages": {one.tag: f"/{one.path}" for one in self._languages},
         }
         tags = [
             f'<meta name="site" content="{escape(msgspec.json.encode(for_page).decode())}" />',

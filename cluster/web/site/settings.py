@@ -14,6 +14,7 @@ from quorumbook.config.loading import convert, read
 
 DEFAULT_NAME: Final = "Quorumbook"
 PICTURES: Final = ("logo", "dark_logo", "preview")
+FILES: Final = (*PICTURES, "translations")
 COLORS: Final = ("color", "yes_color", "no_color")
 _LONGEST: Final = {"name": 40, "headline": 100, "description": 200}
 _LONGEST_LABEL: Final = 40
@@ -43,6 +44,8 @@ class SiteSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """The same for NO."""
     links: dict[str, str] = field(default_factory=dict)
     """The footer's links: each label with its address."""
+    translations: str = ""
+    """A JSON file with further languages of the page, or with corrections to its own."""
 
 
 def load_site(file: Path) -> SiteSettings:
@@ -63,7 +66,7 @@ def site_of(table: Mapping[str, Any], file: Path) -> SiteSettings:
         raise ConfigError(str(file), "site: `dark_logo` needs `logo`")
     paths = {
         name: str((file.parent / Path(table[name]).expanduser()).absolute())
-        for name in PICTURES
+        for name in FILES
         if table.get(name)
     }
     return convert({**table, **paths}, SiteSettings, str(file))
@@ -89,7 +92,7 @@ def _check(name: str, value: object) -> None:
             read_color(value)
         except ValueError as error:
             raise ValueError(f"`{name}`: {error}") from None
-    elif name in PICTURES and "://" in value:
+    elif name in FILES and "://" in value:
         raise ValueError(f"`{name}` must be a file: the page loads nothing from other hosts")
 
 

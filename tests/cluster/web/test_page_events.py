@@ -34,7 +34,7 @@ HAS_LINE: Final = """() => {
 COVERED: Final = """() => {
   for (const animation of document.getAnimations()) // A ticket that slides in is partly off screen.
     if (animation.effect.getTiming().iterations !== Infinity) animation.finish();
-  const inFront = document.querySelector(':popover-open') ?? document;
+  const inFront = document.querySelector('.ticket[data-open]') ?? document;
   return [...inFront.querySelectorAll('button, .button, select, .choice label, h2 a, nav a')]
     .filter((control) => control.checkVisibility({ visibilityProperty: true }))
     .filter((control) => {
@@ -88,7 +88,7 @@ class Match:
 def buy(page: Page, answer: str) -> None:
     """Buy YES for 100 dollars on a phone, with the button in the answer's row."""
     page.get_by_role("button", name=f"Buy YES of {answer}").click()
-    page.get_by_role("button", name="Buy YES for $100.00").click()
+    page.get_by_role("button", name=f"Buy {answer} for $100.00").click()
     expect(page.get_by_role("heading", name="✓ Bought")).to_be_visible()
     page.get_by_role("button", name="Close").click()
 
@@ -127,7 +127,7 @@ def test_position_keeps_name_and_value_until_it_is_paid(visitor: Visitor) -> Non
     page.get_by_role("link", name="Lyon v Nantes").click()
     buy(page, "Home")
     buy(page, "Draw")
-    expect(page.get_by_text("500 shares traded")).to_be_visible()
+    expect(page.get_by_text("$500 traded")).to_be_visible()
     expect(page.get_by_text("bought at 30.0¢")).to_be_visible()
     assert page.evaluate(COVERED) == []
     page.get_by_role("button", name="Buy NO of Away").click()

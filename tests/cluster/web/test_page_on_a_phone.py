@@ -134,9 +134,11 @@ def test_order_keeps_the_price_of_the_sums_that_are_shown(phone: Visitor) -> Non
     offer(phone.venue.trader(), market, "no", "0.2")
     offer(other, market, "yes", "0.5")
     expect(page.locator(".sides .yes")).to_contain_text("80¢")
-    expect(page.locator(".worst")).to_contain_text("52¢")
+    expect(page.locator(".worst")).to_contain_text("82¢")
+    expect(page.locator(".payout dd")).to_have_text("$125.00")
+    page.wait_for_timeout(400)  # A new worst price counts only once it could be read.
     buy(page)
-    expect(page.get_by_role("heading", name="✕ Not filled")).to_be_visible()
+    expect(page.get_by_role("heading", name="✓ Bought 125 YES")).to_be_visible()
 
 
 def test_withdrawal_without_an_answer_is_not_offered_again(phone: Visitor) -> None:

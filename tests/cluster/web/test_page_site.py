@@ -28,6 +28,7 @@ dark_logo = "dark.svg"
 color = "#ffd400"
 yes_color = "#3c3"
 no_color = "f00"
+translations = "texts.json"
 links = { "House <rules>" = "https://acme.example/rules" }
 """
 MARKETS: Final = """
@@ -56,6 +57,7 @@ def test_founders_site_is_shown_installable_and_changed_without_a_rebuild(
 ) -> None:
     write(tmp_path, SVG.format("navy"), "logo.svg")
     write(tmp_path, SVG.format("white"), "dark.svg")
+    write(tmp_path, '{"fr": {"Events": "<b>Paris</b>"}}', "texts.json")
     up = ("up", "--detach", "--site", str(write(tmp_path, SITE)))
     new = ("--profile", "dev", "--chain", "none", "--base-port", str(free_base_port()))
     markets = write(tmp_path, MARKETS, "markets.toml")
@@ -87,6 +89,8 @@ def test_founders_site_is_shown_installable_and_changed_without_a_rebuild(
             assert Axe().run(page).response["violations"] == []
         obstacles = context.new_cdp_session(page).send("Page.getInstallabilityErrors")
         assert obstacles == {"installabilityErrors": []}
+        page.get_by_label("Language").select_option(label="français")
+        expect(page.get_by_role("link", name="<b>Paris</b>")).to_be_visible()
 
     write(tmp_path, 'name = "Beta"')
     terminal(*up)

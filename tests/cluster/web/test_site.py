@@ -190,3 +190,26 @@ def test_login_names_the_site_and_accepts_the_text_of_released_versions(tmp_path
         signer(make_challenge(*parts, site="Other").message)
     for name in ("Börse", "A\nURI: x"):
         assert "\nLog in to acme.example. " in make_challenge(*parts, site=name).message
+
+
+def test_founders_language_is_served_without_its_empty_texts(tmp_path: Path) -> None:
+    write(tmp_path, '\ufeff{"fr": {"Buy {0}": "Acheter {0}", "Sell": ""}}', "fr.json")
+    file = write(tmp_path, 'translations = "fr.json"')
+    site = Appearance(load_site(file))
+    (path,) = (one for one in site.files if one.startswith("assets/fr-"))
+    assert json.loads(site.files[path]) == {"Buy {0}": "Acheter {0}"}
+    assert path in site.tags
+    assert "translations.json" in read_site_files(file)
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ('{"Buy": "Acheter"}', "write it as"),
+        ('{"French": {}}', "not the tag of another language"),
+        ('{"fr": {"Buy {0} for {1}": "Acheter {0}"}}', "must have {0}, {1}"),
+    ],
+)
+def test_mistake_in_a_language_file_is_named(tmp_path: Path, text: str, reason: str) -> None:
+    with pytest.raises(ConfigError, match=re.escape(reason)):
+        Appearance(SiteSettings(translations=str(write(tmp_path, text, "fr.json"))))

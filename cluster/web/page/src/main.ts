@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import './frame/access';
@@ -68,11 +69,13 @@ export class Page extends View {
   protected override render(): TemplateResult {
     const [page = 'events'] = parts();
     void linkReferrer();
-    return html` <a class="skip" href="#main">Skip to the content</a>
+    return html` <a class="skip" href="#main">${msg('Skip to the content')}</a>
       <header class="top">
-        <a class="brand" href="/" aria-label="${site.name}, all events">${logoView()}<span>${site.name}</span></a>
+        <a class="brand" href="/" aria-label=${msg(str`${site.name}, all events`)}
+          >${logoView()}<span>${site.name}</span></a
+        >
         ${navigationView(page)} ${this.#connection()} ${this.#account()}
-        <button class="theme" aria-label="Change theme" @click=${changeTheme}></button>
+        <button class="theme" aria-label=${msg('Change theme')} @click=${changeTheme}></button>
       </header>
       ${demo ? html`<demo-strip .address=${demo}></demo-strip>` : ''}
       <main id="main" tabindex="-1">
@@ -88,24 +91,25 @@ export class Page extends View {
     if (state === 'live') delete root.dataset.connection;
     else root.dataset.connection = state;
     const age = Math.round((elapsed() - heard) / 1000);
-    const text = { live: 'Live', reconnecting: 'Reconnecting', stale: `Prices ${age} s old` }[state];
+    const text = { live: msg('Live'), reconnecting: msg('Reconnecting'), stale: msg(str`Prices ${age} s old`) }[state];
     return html`<span class="connection" role="status">${text}</span>`;
   }
 
   #account(): TemplateResult | string {
     const { session, balances } = exchange;
     if (!session) return '';
-    if (session.scopes.includes('operator')) return html`<button class="plain link" @click=${logOut}>Log out</button>`;
+    if (session.scopes.includes('operator'))
+      return html`<button class="plain link" @click=${logOut}>${msg('Log out')}</button>`;
     if (playCurrency && !session.account) return visitorButtons();
     if (!session.address)
       return html`<button
         class="main"
-        aria-label="Connect wallet"
+        aria-label=${msg('Connect wallet')}
         @click=${() => this.dispatchEvent(new Event('connect'))}
       >
-        Connect <span class="far">wallet</span>
+        <span class="far">${msg('Connect wallet')}</span><span class="near">${msg('Connect')}</span>
       </button>`;
-    const name = playCurrency && playCurrency.length <= SHORT_NAME ? playCurrency : 'Cash';
+    const name = playCurrency && playCurrency.length <= SHORT_NAME ? playCurrency : msg('Cash');
     return html`<a class="cash" href="/portfolio"
       >${balances ? html`${name} <b>${bare(balances.cash)}</b>` : shortAddress(session.address)}</a
     >`;
@@ -137,8 +141,8 @@ export class Page extends View {
     if (page === 'events') return html`<event-list></event-list>`;
     const others = { ...memberPages, ...moderatorPages };
     if (Object.hasOwn(others, page)) return others[page]!();
-    entitle('Not found');
-    return html`<h1>There is no such page</h1>
-      <p><button @click=${() => go('/')}>All events</button></p>`;
+    entitle(msg('Not found'));
+    return html`<h1>${msg('There is no such page')}</h1>
+      <p><button @click=${() => go('/')}>${msg('All events')}</button></p>`;
   }
 }

@@ -1,4 +1,5 @@
 // A user's own account: other devices with play money; a break and the statement with real money.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
@@ -14,16 +15,24 @@ import { hasStoredKey } from '../play/play';
 import { entitle } from '../frame/routes';
 import { View } from '../parts/view';
 import { hasPasskeys, logIn, newPasskeyWallet } from '../wallet/wallet';
+import { withMarkup } from '../text/language';
 
 const DAY_MS = 86_400_000;
-const LENGTHS = { 1: 'One day', 7: 'One week', 30: '30 days', 183: 'Six months', 365: 'One year', 1826: 'Five years' };
+const LENGTHS = {
+  1: msg('One day'),
+  7: msg('One week'),
+  30: msg('30 days'),
+  183: msg('Six months'),
+  365: msg('One year'),
+  1826: msg('Five years'),
+};
 
 const newLink = (): Promise<Schemas['NewLink']> => post('/v1/play/links', {});
 
 @customElement('account-page')
 export class AccountPage extends View {
   protected override render(): TemplateResult {
-    entitle('Your account');
+    entitle(msg('Your account'));
     const { account, address } = exchange.session ?? {};
     const logIn = (): boolean => this.dispatchEvent(new Event('connect', { bubbles: true }));
     const parts = playCurrency
@@ -31,8 +40,8 @@ export class AccountPage extends View {
       : html`${account && exchange.status?.history ? html`<statement-panel class="panel stack"></statement-panel>` : ''}
           <break-panel class="panel stack"></break-panel>`;
     return html`<section class="stack narrow">
-      <h1>Your account</h1>
-      ${(playCurrency ? account : address) ? keyed(address, parts) : html`<button class="main" @click=${logIn}>Log in to see it</button>`}
+      <h1>${msg('Your account')}</h1>
+      ${(playCurrency ? account : address) ? keyed(address, parts) : html`<button class="main" @click=${logIn}>${msg('Log in to see it')}</button>`}
     </section>`;
   }
 }
@@ -47,18 +56,18 @@ export class DevicePanel extends ActingView {
       this.link = undefined; // the next one replaces it
       await logIn(wallet, (await newLink()).path.split('#')[1]);
     };
-    return html`<h2>Your devices</h2>
+    return html`<h2>${msg('Your devices')}</h2>
       <p>
-        ${hasStoredKey() ? 'This browser has your key, and loses it when the site’s data is cleared.' : ''} Open a link
-        on another phone, computer or browser to use your account there too.
-        <b>Whoever opens it gets into your account.</b>
+        ${hasStoredKey() ? msg('This browser has your key, and loses it when the site’s data is cleared.') : ''}
+        ${msg('Open a link on another phone, computer or browser to use your account there too.')}
+        <b>${msg('Whoever opens it gets into your account.')}</b>
       </p>
       ${this.link ? html`<one-time-link .link=${this.link}></one-time-link>` : ''}
-      ${this.button(this.link ? 'Make a new link' : 'Add a device', async () => (this.link = await newLink()), this.link ? '' : 'main')}
-      ${hasStoredKey() && hasPasskeys() ? this.button('Add a passkey on this device', addPasskey) : ''} ${this.alert()}
+      ${this.button(this.link ? msg('Make a new link') : msg('Add a device'), async () => (this.link = await newLink()), this.link ? '' : 'main')}
+      ${hasStoredKey() && hasPasskeys() ? this.button(msg('Add a passkey on this device'), addPasskey) : ''}
+      ${this.alert()}
       <small
-        >If you lose a device, ask the founder for a recovery link. You have account
-        ${exchange.session?.account}.</small
+        >${withMarkup(str`If you lose a device, ask the founder for a recovery link. You have account ${exchange.session?.account}.`)}</small
       >`;
   }
 }
@@ -80,9 +89,11 @@ async function downloadStatement(): Promise<void> {
 @customElement('statement-panel')
 export class StatementPanel extends ActingView {
   protected override render(): TemplateResult {
-    return html`<h2>Statement</h2>
-      <p>Every deposit, trade, fee, payout and withdrawal, also of your agents, as a CSV file for spreadsheets.</p>
-      ${this.button(this.isBusy ? 'Preparing…' : 'Download the statement', downloadStatement)} ${this.alert()}`;
+    return html`<h2>${msg('Statement')}</h2>
+      <p>
+        ${msg('Every deposit, trade, fee, payout and withdrawal, also of your agents, as a CSV file for spreadsheets.')}
+      </p>
+      ${this.button(this.isBusy ? msg('Preparing…') : msg('Download the statement'), downloadStatement)} ${this.alert()}`;
   }
 }
 
@@ -96,10 +107,9 @@ export class BreakPanel extends ActingView {
   }
 
   protected override render(): TemplateResult {
-    return html`<h2>Take a break</h2>
+    return html`<h2>${msg('Take a break')}</h2>
       <p>
-        During a break, you and your agents cannot buy or deposit. You can still sell and withdraw. It holds for this
-        wallet, on this site and its web APIs.
+        ${msg('During a break, you and your agents cannot buy or deposit. You can still sell and withdraw. It holds for this wallet, on this site and its web APIs.')}
       </p>
       ${this.#break.show(({ ends_at: end }) => (this.asked ? this.#confirmation() : this.#choice(end)), 2)}
       ${this.alert()}`;
@@ -109,12 +119,12 @@ export class BreakPanel extends ActingView {
     const longer = Object.entries(LENGTHS).filter(([days]) => now() + Number(days) * DAY_MS > (end ?? 0));
     const ask = async (): Promise<number> =>
       (this.asked = Math.round(now()) + Number(this.field('length').value) * DAY_MS);
-    return html`${end ? html`<p role="status"><b>Your break ends on ${closing(end)}.</b></p>` : ''}
-      <label for="length"><b>Length, from now</b></label>
+    return html`${end ? html`<p role="status"><b>${msg(str`Your break ends on ${closing(end)}.`)}</b></p>` : ''}
+      <label for="length"><b>${msg('Length, from now')}</b></label>
       <select id="length">
         ${longer.map(([days, name]) => html`<option value=${days}>${name}</option>`)}
       </select>
-      ${this.button(end ? 'Extend the break' : 'Take a break', ask)}`;
+      ${this.button(end ? msg('Extend the break') : msg('Take a break'), ask)}`;
   }
 
   /** "Back" comes first, where a double tap would land. */
@@ -125,9 +135,10 @@ export class BreakPanel extends ActingView {
       dispatchEvent(new Event('access-changed'));
     };
     return html`<p role="alert">
-        It lasts until ${closing(this.asked)}, and cancels your open orders. <b>It cannot be shortened or undone.</b>
+        ${msg(str`It lasts until ${closing(this.asked)}, and cancels your open orders.`)}
+        <b>${msg('It cannot be shortened or undone.')}</b>
       </p>
-      ${this.button('Back', async () => (this.asked = 0))}
-      ${this.button(this.isBusy ? 'One moment…' : 'Begin the break', take, 'main')}`;
+      ${this.button(msg('Back'), async () => (this.asked = 0))}
+      ${this.button(this.isBusy ? msg('One moment…') : msg('Begin the break'), take, 'main')}`;
   }
 }

@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get, getShared, post, put, reason, remove } from '../state/api';
@@ -11,8 +12,9 @@ import { entitle } from '../frame/routes';
 import { choice } from '../parts/tabs';
 import { View } from '../parts/view';
 import { isInUse } from '../state/attention';
+import { withMarkup } from '../text/language';
 
-const ORDERS = { profit: 'Profit', volume: 'Money traded' };
+const ORDERS = { profit: msg('Profit'), volume: msg('Money traded') };
 const SHOWN = 100;
 const RELOAD_MS = 10_000;
 const OWN = '/v1/leaderboard/me';
@@ -55,29 +57,29 @@ export class LeaderboardPage extends View {
   }
 
   protected override render(): TemplateResult {
-    entitle('Leaderboard');
+    entitle(msg('Leaderboard'));
     return html`<div class="split">
       <div>
         <section>
           <div class="bar">
-            <h1>Leaderboard</h1>
-            ${choice('sort', 'Rank by', ORDERS, this.sort, (sort) => {
+            <h1>${msg('Leaderboard')}</h1>
+            ${choice('sort', msg('Rank by'), ORDERS, this.sort, (sort) => {
               this.sort = sort;
               void this.#leaders.start();
             })}
           </div>
           ${this.#seasons.length ? this.#seasonChoice() : ''}
           <p class="soft">
-            Profit counts when shares are sold or paid out, after fees. It includes a trader’s agents.
-            ${playCurrency && `Amounts are in ${playCurrency}.`}
+            ${msg('Profit counts when shares are sold or paid out, after fees. It includes a trader’s agents.')}
+            ${playCurrency && msg(str`Amounts are in ${playCurrency}.`)}
           </p>
           ${this.#leaders.show(({ data }) => this.#table(data))}
         </section>
         ${this.#account ? giftList() : ''}
       </div>
       <section class="panel money" aria-labelledby="appear">
-        <h2 id="appear">Your place</h2>
-        ${this.#account ? this.#own.show(({ name }) => this.#form(name), 2) : html`<p>Only traders who choose to appear are listed. <a href="/portfolio">${playCurrency ? 'Get your play money' : 'Make a first deposit'}</a> to join them.</p>`}
+        <h2 id="appear">${msg('Your place')}</h2>
+        ${this.#account ? this.#own.show(({ name }) => this.#form(name), 2) : html`<p>${withMarkup(str`Only traders who choose to appear are listed. ${html`<a href="/portfolio">${playCurrency ? msg('Get your play money') : msg('Make a first deposit')}</a>`} to join them.`)}</p>`}
       </section>
     </div>`;
   }
@@ -89,27 +91,27 @@ export class LeaderboardPage extends View {
       void this.#leaders.start();
       this.requestUpdate();
     };
-    return html`<select class="seasons" aria-label="Season" @change=${choose}>
+    return html`<select class="seasons" aria-label=${msg('Season')} @change=${choose}>
       ${this.#seasons.map(
         ({ id, name, began_at: start, ended_at: end }) =>
           html`<option value=${id} .selected=${id === this.#season}>
-            ${name}, ${end ? `${date(start)} to ${date(end)}` : `since ${date(start)}`}
+            ${name}, ${end ? msg(str`${date(start)} to ${date(end)}`) : msg(str`since ${date(start)}`)}
           </option>`,
       )}
-      <option value="0" .selected=${!this.#season}>All time</option>
+      <option value="0" .selected=${!this.#season}>${msg('All time')}</option>
     </select>`;
   }
 
   #table(leaders: Leader[]): TemplateResult {
-    if (!leaders.length) return html`<p class="empty">Nobody has chosen to appear yet.</p>`;
+    if (!leaders.length) return html`<p class="empty">${msg('Nobody has chosen to appear yet.')}</p>`;
     const isOperator = exchange.session?.scopes.includes('operator');
     return html`<table class="wide leaders">
       <thead>
         <tr>
-          <th>Rank</th>
-          <th>Trader</th>
-          <th>Profit</th>
-          <th>${playCurrency ? 'Traded' : ORDERS.volume}</th>
+          <th>${msg('Rank')}</th>
+          <th>${msg('Trader')}</th>
+          <th>${msg('Profit')}</th>
+          <th>${playCurrency ? msg('Traded') : ORDERS.volume}</th>
         </tr>
       </thead>
       <tbody>
@@ -119,8 +121,9 @@ export class LeaderboardPage extends View {
           return html`<tr>
             <td>${rank}</td>
             <td>
-              <b><bdi>${name}</bdi></b> ${name === this.#own.value?.name ? html`<span class="soft">(you)</span>` : ''}
-              ${isOperator ? html`<button class="plain link" @click=${takeOff}>Remove</button>` : ''}
+              <b><bdi>${name}</bdi></b>
+              ${name === this.#own.value?.name ? html`<span class="soft">${msg('(you)')}</span>` : ''}
+              ${isOperator ? html`<button class="plain link" @click=${takeOff}>${msg('Remove')}</button>` : ''}
             </td>
             <td class=${tone}>${text}</td>
             <td>${bare(volume)}</td>
@@ -138,19 +141,19 @@ export class LeaderboardPage extends View {
     return html`<p>
         ${
           name
-            ? html`You appear as <b><bdi>${name}</bdi></b
+            ? html`${msg('You appear as')} <b><bdi>${name}</bdi></b
                 >.`
-            : 'You do not appear.'
+            : msg('You do not appear.')
         }
-        Others see a name, its profit and how much it has traded, but not your wallet. You can leave at any time.
+        ${msg('Others see a name, its profit and how much it has traded, but not your wallet. You can leave at any time.')}
       </p>
       <form @submit=${submit}>
-        <label for="name"><b>Public name</b></label>
+        <label for="name"><b>${msg('Public name')}</b></label>
         <input type="text" id="name" required maxlength="24" autocomplete="off" .value=${name ?? ''} />
-        <button class="main">${name ? 'Change the name' : 'Join the leaderboard'}</button>
+        <button class="main">${name ? msg('Change the name') : msg('Join the leaderboard')}</button>
         <p class="down" role="alert">${this.trouble}</p>
       </form>
-      ${name ? html`<button @click=${() => this.#change(remove(OWN))}>Leave the leaderboard</button>` : ''}`;
+      ${name ? html`<button @click=${() => this.#change(remove(OWN))}>${msg('Leave the leaderboard')}</button>` : ''}`;
   }
 
   async #change(request: Promise<unknown>): Promise<void> {

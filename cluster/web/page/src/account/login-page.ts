@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import { ActingView } from '../parts/acting-view';
@@ -10,10 +11,15 @@ import { CHAT_APP, getGrant, knownWallet, newWallet, openDialog, STORED } from '
 import { entitle, go } from '../frame/routes';
 import { stored } from '../state/storage';
 import { hasPasskeys, logIn, passkeyWallet, storedWallet, type Wallet } from '../wallet/wallet';
+import { withMarkup } from '../text/language';
 
 type Offer = Schemas['LinkOffer'];
 
-const TITLES = { device: 'Add this device', recovery: 'Get your account back', founder: 'Become the founder' };
+const TITLES = {
+  device: msg('Add this device'),
+  recovery: msg('Get your account back'),
+  founder: msg('Become the founder'),
+};
 /** It stays in the address until it is used, so that it survives a chat app's "Open in browser". */
 const token = (): string => location.hash.match(/[0-9a-f]+/)?.[0] ?? '';
 
@@ -51,19 +57,19 @@ export class LoginPage extends ActingView {
   }
 
   protected override render(): TemplateResult {
-    entitle('Log in');
+    entitle(msg('Log in'));
     return html`<section class="stack narrow">
       ${this.#offer.show((offer) => (typeof offer === 'string' ? this.#withoutLink(offer) : this.#view(offer)), 3)}
     </section>`;
   }
 
   #withoutLink(why: string): TemplateResult {
-    return html`<h1>Log in</h1>
+    return html`<h1>${msg('Log in')}</h1>
       ${why && html`<p class="failure" role="alert">${why}</p>`}
       ${
         exchange.session?.account
-          ? html`<p>You are logged in. <a href="/portfolio">Open your portfolio</a>.</p>`
-          : this.button('Log in without a link', () => openDialog('', true), 'main')
+          ? html`<p>${msg('You are logged in.')} <a href="/portfolio">${msg('Open your portfolio')}</a>.</p>`
+          : this.button(msg('Log in without a link'), () => openDialog('', true), 'main')
       }`;
   }
 
@@ -71,29 +77,31 @@ export class LoginPage extends ActingView {
     const [own, isFounder] = [exchange.session?.account, kind === 'founder'];
     const known = isFounder ? knownWallet() : undefined;
     const use = (wallet: () => Wallet | Promise<Wallet>) => () => this.#use(wallet, isFounder);
-    const whose = name ? html`the account of <b><bdi>${name}</bdi></b>` : `account ${account}`;
+    const whose = name ? html`${msg('the account of')} <b><bdi>${name}</bdi></b>` : withMarkup(str`account ${account}`);
     return html`<h1>${TITLES[kind]}</h1>
       <p>
-        ${isFounder ? 'You become a member who also runs questions, appoints moderators and recovers accounts.' : html`This device logs in to ${whose}.`}
-        ${kind === 'recovery' ? 'All its other devices lose their access.' : ''}
+        ${isFounder ? msg('You become a member who also runs questions, appoints moderators and recovers accounts.') : html`${withMarkup(str`This device logs in to ${whose}.`)}`}
+        ${kind === 'recovery' ? msg('All its other devices lose their access.') : ''}
       </p>
-      ${own && account && own !== account ? html`<p><b>You are logged in to another account.</b> This logs you out of it.</p>` : ''}
+      ${own && account && own !== account ? html`<p><b>${msg('You are logged in to another account.')}</b> ${msg('This logs you out of it.')}</p>` : ''}
       ${this.alert()}
       ${
         this.#isKeyTaken
-          ? html`<p>You can also replace this browser’s key. <b>Its other account is then lost.</b></p>
-              ${this.button('Replace the key', use(newStoredWallet))}`
+          ? html`<p>
+                ${msg('You can also replace this browser’s key.')} <b>${msg('Its other account is then lost.')}</b>
+              </p>
+              ${this.button(msg('Replace the key'), use(newStoredWallet))}`
           : ''
       }
       ${this.button(
-        known || !hasPasskeys() ? 'Continue' : 'Continue with a new passkey',
+        known || !hasPasskeys() ? msg('Continue') : msg('Continue with a new passkey'),
         use(() => known ?? newWallet()),
         'main',
       )}
       ${
         !known && hasPasskeys() && isFounder
           ? this.button(
-              'I have a passkey here already',
+              msg('I have a passkey here already'),
               use(() => passkeyWallet),
             )
           : ''
@@ -101,12 +109,12 @@ export class LoginPage extends ActingView {
       ${
         !known && hasPasskeys()
           ? this.button(
-              'Continue without a passkey',
+              msg('Continue without a passkey'),
               use(() => storedWallet),
             )
           : ''
       }
-      ${known ? '' : html`<small>Without a passkey: ${STORED} ${CHAT_APP}</small>`}`;
+      ${known ? '' : html`<small>${msg(str`Without a passkey: ${STORED} ${CHAT_APP}`)}</small>`}`;
   }
 
   async #use(choose: () => Wallet | Promise<Wallet>, isFounder: boolean): Promise<void> {

@@ -1,9 +1,11 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { ActingView } from '../parts/acting-view';
 import { get, put } from '../state/api';
 import type { Schemas } from '../state/contract';
 import { Loading } from '../parts/loading';
+import { withMarkup } from '../text/language';
 
 const OWN = '/v1/leaderboard/me';
 
@@ -18,13 +20,14 @@ export class NameForm extends ActingView {
   }
 
   protected override render(): TemplateResult | string {
-    if (this.saved) return html`<p>You are on the leaderboard as <bdi>${this.saved}</bdi>.</p>`;
+    if (this.saved)
+      return html`<p>${withMarkup(str`You are on the leaderboard as ${html`<bdi>${this.saved}</bdi>`}.`)}</p>`;
     if (this.#own.value?.name !== null) return '';
     const save = async (): Promise<void> => {
       this.saved = (await put<Schemas['Appearance']>(OWN, { name: this.field('own-name').value })).name;
     };
     const keep = (event: Event): void => event.stopPropagation(); // the order has not changed
-    return html`<label for="own-name" class="soft">Your name on the public leaderboard (optional)</label>
+    return html`<label for="own-name" class="soft">${msg('Your name on the public leaderboard (optional)')}</label>
       <p class="with-button" @input=${keep} @change=${keep}>
         <input
           type="text"
@@ -32,7 +35,7 @@ export class NameForm extends ActingView {
           autocomplete="nickname"
           @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && !event.isComposing && this.act(save)(event)}
         />
-        ${this.button('Save', save)}
+        ${this.button(msg('Save'), save)}
       </p>
       ${this.alert()}`;
   }

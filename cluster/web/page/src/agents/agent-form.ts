@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { type Agent, agents, type AgentTerms, isRunning, nameOf, startAgent } from './agents';
@@ -34,14 +35,14 @@ export class AgentForm extends View {
   /** The terms, or what is missing. */
   #terms(): AgentTerms | string {
     const [name, amount, hours, budget] = [this.name.trim(), read(this.amount), read(this.hours), read(this.#budget)];
-    if (!currentWallet()) return 'Open the wallet first';
-    if (!name) return 'Enter a name';
-    if (/^\d+$/.test(name)) return 'Use a letter in the name';
-    if (agents()?.some((one) => isRunning(one) && nameOf(one) === name)) return 'An agent has this name';
-    if (!amount) return 'Enter an amount';
-    if (amount > Number(exchange.balances?.cash ?? Infinity)) return 'Not enough cash';
-    if (!hours || hours > HOURS_MAX) return `Enter up to ${HOURS_MAX} hours`;
-    return budget ? { name, amount, hours, budget } : 'Enter a budget';
+    if (!currentWallet()) return msg('Open the wallet first');
+    if (!name) return msg('Enter a name');
+    if (/^\d+$/.test(name)) return msg('Use a letter in the name');
+    if (agents()?.some((one) => isRunning(one) && nameOf(one) === name)) return msg('An agent has this name');
+    if (!amount) return msg('Enter an amount');
+    if (amount > Number(exchange.balances?.cash ?? Infinity)) return msg('Not enough cash');
+    if (!hours || hours > HOURS_MAX) return msg(str`Enter up to ${HOURS_MAX} hours`);
+    return budget ? { name, amount, hours, budget } : msg('Enter a budget');
   }
 
   protected override render(): TemplateResult {
@@ -63,16 +64,16 @@ export class AgentForm extends View {
         <small id="agent-${name}-hint">${hint}</small>
       </div>`;
     return html`<form class="panel money" aria-labelledby="agent-form" @submit=${this.#submit}>
-      <h2 id="agent-form">${this.ended ? `Start ${nameOf(this.ended)} again` : 'New agent'}</h2>
-      ${field('name', 'Name', 'Such as “scout”. Other traders don’t see it.')}
-      ${field('amount', `Amount in ${currencyName()}`, 'Moves from your cash to the agent. It cannot lose more.')}
-      ${field('hours', 'Hours until it ends', 'Then its orders are cancelled, and its cash returns.')}
-      ${field('budget', `Budget in ${currencyName()} a day`, 'The most that it may buy for. Selling never counts.')}
+      <h2 id="agent-form">${this.ended ? msg(str`Start ${nameOf(this.ended)} again`) : msg('New agent')}</h2>
+      ${field('name', msg('Name'), msg('Such as “scout”. Other traders don’t see it.'))}
+      ${field('amount', msg(str`Amount in ${currencyName()}`), msg('Moves from your cash to the agent. It cannot lose more.'))}
+      ${field('hours', msg('Hours until it ends'), msg('Then its orders are cancelled, and its cash returns.'))}
+      ${field('budget', msg(str`Budget in ${currencyName()} a day`), msg('The most that it may buy for. Selling never counts.'))}
       <div>
         <button class="main" ?disabled=${Boolean(this.waits) || typeof terms === 'string'}>
-          ${this.waits || (typeof terms === 'string' ? terms : `Sign and give it ${dollars(terms.amount)}`)}
+          ${this.waits || (typeof terms === 'string' ? terms : msg(str`Sign and give it ${dollars(terms.amount)}`))}
         </button>
-        ${this.ended ? html`<button type="button" @click=${() => this.dispatchEvent(new Event('cancel'))}>Cancel</button>` : ''}
+        ${this.ended ? html`<button type="button" @click=${() => this.dispatchEvent(new Event('cancel'))}>${msg('Cancel')}</button>` : ''}
         <p class="soft" role="alert">${this.trouble}</p>
       </div>
     </form>`;
@@ -82,11 +83,11 @@ export class AgentForm extends View {
     event.preventDefault();
     const terms = this.#terms();
     if (typeof terms === 'string' || this.waits) return;
-    this.waits = 'Confirm in your wallet';
+    this.waits = msg('Confirm in your wallet');
     this.trouble = '';
     try {
       const ended = agents()?.find((one) => one.slot === this.ended?.slot); // with the keys that it has now
-      const sent = (): void => void (this.waits = 'The network confirms, as for a deposit');
+      const sent = (): void => void (this.waits = msg('The network confirms, as for a deposit'));
       const detail = await startAgent(currentWallet()!, terms, ended, sent);
       this.name = '';
       this.budget = undefined;
@@ -94,7 +95,9 @@ export class AgentForm extends View {
     } catch (error) {
       await loadApprovals().catch(() => undefined);
       const hasCash = agents()?.some((one) => isRunning(one) && nameOf(one) === terms.name);
-      const next = hasCash ? ` ${terms.name} has its cash. Choose “New key” to finish, or “Stop” to get it back.` : '';
+      const next = hasCash
+        ? ` ${msg(str`${terms.name} has its cash. Choose “New key” to finish, or “Stop” to get it back.`)}`
+        : '';
       this.trouble = walletTrouble(error) + next;
     }
     this.waits = '';

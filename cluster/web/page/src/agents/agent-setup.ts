@@ -1,17 +1,21 @@
 // What to paste into an MCP client. client/agent/entries.py prints the same for the command line.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { NewKey } from './agents';
 import { exchange } from '../state/exchange';
 import { tabs } from '../parts/tabs';
 import { View } from '../parts/view';
+import { withMarkup } from '../text/language';
 
 const SERVER = ['-P', '-m', 'quorumbook.client.agent'];
-const CLIENTS = { mcp: 'Most clients', openclaw: 'OpenClaw', shell: 'Shell' };
+const CLIENTS = { mcp: msg('Most clients'), openclaw: 'OpenClaw', shell: 'Shell' };
 const PLACES: Record<keyof typeof CLIENTS, string> = {
-  mcp: 'Add this to claude_desktop_config.json, .mcp.json, ~/.cursor/mcp.json, or the settings of another MCP client.',
-  openclaw: 'Run this in a terminal. The second command installs the skill.',
-  shell: 'Run this in a terminal, for the example agents or your own program.',
+  mcp: msg(
+    'Add this to claude_desktop_config.json, .mcp.json, ~/.cursor/mcp.json, or the settings of another MCP client.',
+  ),
+  openclaw: msg('Run this in a terminal. The second command installs the skill.'),
+  shell: msg('Run this in a terminal, for the example agents or your own program.'),
 };
 
 const quote = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'"'"'`)}'`);
@@ -58,15 +62,15 @@ export class AgentSetup extends View {
       >`;
     const withoutSwitch =
       exchange.status?.test_wallet || exchange.status?.play
-        ? 'Not needed here: this exchange has play money.'
-        : 'This exchange has real money. Without this, the agent can only read.';
+        ? msg('Not needed here: this exchange has play money.')
+        : msg('This exchange has real money. Without this, the agent can only read.');
     return html`<section class="panel agent-setup" aria-labelledby="agent-setup">
       <div>
-        <h2 id="agent-setup" tabindex="-1">Connect ${this.made.name}</h2>
-        <p>Its key is shown only this once. Whoever has it can trade with the agent’s cash.</p>
+        <h2 id="agent-setup" tabindex="-1">${msg(str`Connect ${this.made.name}`)}</h2>
+        <p>${msg('Its key is shown only this once. Whoever has it can trade with the agent’s cash.')}</p>
       </div>
       <div>
-        <label for="agent-python"><b>Python on the agent’s computer</b></label>
+        <label for="agent-python"><b>${msg('Python on the agent’s computer')}</b></label>
         <input
           type="text"
           id="agent-python"
@@ -77,20 +81,23 @@ export class AgentSetup extends View {
           @input=${({ target }: InputEvent) => (this.python = (target as HTMLInputElement).value)}
         />
         <small id="agent-python-hint">
-          Version 3.11 or later, after <code>pip install './quorumbook-client[agent]'</code> in Quorumbook’s source
-          folder. For a virtual environment, give the full path of its Python.
+          ${withMarkup(str`Version 3.11 or later, after ${html`<code>pip install './quorumbook-client[agent]'</code>`} in Quorumbook’s source folder. For a virtual environment, give the full path of its Python.`)}
         </small>
       </div>
-      ${option('realMoney', 'Allow orders with real money', withoutSwitch)}
-      ${option('confirms', 'Ask me before each order', 'If the client cannot ask, such as OpenClaw, every order fails.')}
-      <div class="scroll">${tabs('client', 'Client', CLIENTS, this.client, (client) => (this.client = client))}</div>
+      ${option('realMoney', msg('Allow orders with real money'), withoutSwitch)}
+      ${option('confirms', msg('Ask me before each order'), msg('If the client cannot ask, such as OpenClaw, every order fails.'))}
+      <div class="scroll">
+        ${tabs('client', msg('Client'), CLIENTS, this.client, (client) => (this.client = client))}
+      </div>
       <div id="client-panel" role="tabpanel" aria-labelledby="client-${this.client}">
         <small>${PLACES[this.client]}</small>
         <pre>${text}</pre>
       </div>
       <div class="actions">
-        <button class="main" @click=${() => this.#copy(text)}>${this.copied === text ? '✓ Copied' : 'Copy'}</button>
-        <button @click=${() => this.dispatchEvent(new Event('done'))}>I have saved it</button>
+        <button class="main" @click=${() => this.#copy(text)}>
+          ${this.copied === text ? `✓ ${msg('Copied')}` : msg('Copy')}
+        </button>
+        <button @click=${() => this.dispatchEvent(new Event('done'))}>${msg('I have saved it')}</button>
       </div>
     </section>`;
   }

@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
@@ -15,19 +16,20 @@ import { sentence } from '../ticket/order-words';
 import { entitle } from '../frame/routes';
 import { View } from '../parts/view';
 import { isInUse } from '../state/attention';
+import { withMarkup } from '../text/language';
 
 type Refusal = Schemas['RefusedAttempt'];
 
 const EVERY_MS = 3_000;
 const REASONS: Record<string, string> = {
-  agent_spend_exceeded: 'That is above its budget.',
-  agent_order_too_large: 'That is above its largest order.',
-  agent_market_not_allowed: 'It may not trade in that market.',
-  agent_may_only_tighten: 'It cannot raise its own limits.',
-  approval_ended: 'It had ended.',
-  insufficient_funds: 'It has not enough cash.',
-  owner_required: 'An agent may only trade.',
-  terms_not_accepted: 'You have not accepted the exchange’s current terms. Any market’s order form shows them.',
+  agent_spend_exceeded: msg('That is above its budget.'),
+  agent_order_too_large: msg('That is above its largest order.'),
+  agent_market_not_allowed: msg('It may not trade in that market.'),
+  agent_may_only_tighten: msg('It cannot raise its own limits.'),
+  approval_ended: msg('It had ended.'),
+  insufficient_funds: msg('It has not enough cash.'),
+  owner_required: msg('An agent may only trade.'),
+  terms_not_accepted: msg('You have not accepted the exchange’s current terms. Any market’s order form shows them.'),
 };
 
 /** The user's agents with their results, and the form for a new one. */
@@ -48,7 +50,7 @@ export class AgentsPage extends View {
   }
 
   protected override willUpdate(): void {
-    entitle('Agents');
+    entitle(msg('Agents'));
     if (exchange.session?.account === this.#account) return;
     this.#account = exchange.session?.account;
     this.made = this.ended = undefined;
@@ -69,7 +71,7 @@ export class AgentsPage extends View {
       }
       this.outdated = '';
     } catch (error) {
-      this.outdated = `This list is not up to date. ${sentence(reason(error))}`;
+      this.outdated = `${msg('This list is not up to date.')} ${sentence(reason(error))}`;
     }
     this.requestUpdate();
     this.#lookLater();
@@ -80,15 +82,15 @@ export class AgentsPage extends View {
     if (!this.isConnected) return;
     this.#timer = setTimeout(() => {
       if (isInUse()) return void this.#look();
-      if (agents()?.some(isRunning)) this.outdated ||= 'Tap anywhere to bring this list up to date.';
+      if (agents()?.some(isRunning)) this.outdated ||= msg('Tap anywhere to bring this list up to date.');
       this.#lookLater();
     }, EVERY_MS);
   }
 
   protected override render(): TemplateResult {
-    return html`<h1>Agents</h1>
+    return html`<h1>${msg('Agents')}</h1>
       <p class="agents-intro">
-        Let an AI agent trade with cash of its own. It never sees your wallet, and it cannot lose more than you give it.
+        ${msg('Let an AI agent trade with cash of its own. It never sees your wallet, and it cannot lose more than you give it.')}
       </p>
       <p class="soft" role="status">${this.outdated}</p>
       ${this.#content()}`;
@@ -99,19 +101,20 @@ export class AgentsPage extends View {
     const connect = (): boolean => this.dispatchEvent(new Event('connect', { bubbles: true }));
     if (session && !session.address)
       return html`<p class="empty">
-        <button class="main" @click=${connect}>${playCurrency ? 'Join' : 'Connect a wallet'} to create an agent</button>
+        <button class="main" @click=${connect}>
+          ${playCurrency ? msg('Join to create an agent') : msg('Connect a wallet to create an agent')}
+        </button>
       </p>`;
     if (session && !session.account)
       return html`<p class="empty">
-        <a href="/portfolio">${playCurrency ? 'Get your play money' : 'Deposit cash'}</a> first. An agent gets a part of
-        it.
+        ${withMarkup(str`${html`<a href="/portfolio">${playCurrency ? msg('Get your play money') : msg('Deposit cash')}</a>`} first. An agent gets a part of it.`)}
       </p>`;
     if (!all) return bars(4);
-    if (!approvals()!.available) return html`<p class="empty">This exchange does not offer agents yet.</p>`;
+    if (!approvals()!.available) return html`<p class="empty">${msg('This exchange does not offer agents yet.')}</p>`;
     return html`<div class="split agents">
       <div>
         ${made && keyed(made, html`<agent-setup .made=${made} @done=${() => (this.made = undefined)}></agent-setup>`)}
-        ${all.length ? '' : html`<p class="panel empty">You have no agents yet.</p>`}
+        ${all.length ? '' : html`<p class="panel empty">${msg('You have no agents yet.')}</p>`}
         ${repeat(
           all,
           (agent) => agent.slot,
@@ -138,17 +141,19 @@ export class AgentsPage extends View {
       <div class="bar">
         <div>
           <h2 id="agent-${slot}">${name}</h2>
-          <small>${runs ? `Runs until ${closing(agent.expires_at)}` : 'Ended'} · got ${dollars(money.deposited)}</small>
+          <small
+            >${msg(str`${runs ? msg(str`Runs until ${closing(agent.expires_at)}`) : msg('Ended')} · got ${dollars(money.deposited)}`)}</small
+          >
         </div>
         <div class="actions">${this.#buttons(agent, name)}</div>
       </div>
       <dl class="totals">
-        ${figure('Result', result.text, result.tone)}
-        ${runs ? figure('Cash', dollars(money.cash)) : figure('Returned to you', dollars(money.returned))}
-        ${figure('In shares', dollars(money.positions_value))}
-        ${runs ? figure('Budget left', dollars(agent.remaining)) : ''}
+        ${figure(msg('Result'), result.text, result.tone)}
+        ${runs ? figure(msg('Cash'), dollars(money.cash)) : figure(msg('Returned to you'), dollars(money.returned))}
+        ${figure(msg('In shares'), dollars(money.positions_value))}
+        ${runs ? figure(msg('Budget left'), dollars(agent.remaining)) : ''}
       </dl>
-      ${Number(money.shares_without_bid) ? html`<p>Nobody else bids for ${shares(money.shares_without_bid)} of its shares now, so they count as nothing.</p>` : ''}
+      ${Number(money.shares_without_bid) ? html`<p>${msg(str`Nobody else bids for ${shares(money.shares_without_bid)} of its shares now, so they count as nothing.`)}</p>` : ''}
       ${this.#advice(agent)} ${this.#refused(this.#refusals.get(slot))}
       ${this.trouble.slot === slot ? html`<p role="alert">${this.trouble.text}</p>` : ''}
     </article>`;
@@ -161,40 +166,53 @@ export class AgentsPage extends View {
       this.querySelector<HTMLElement>('#agent-amount')?.focus();
     };
     const newKey = async (): Promise<void> => {
-      if (agent.keys.length && !confirm(`The key that ${name} has now will stop working.`)) return;
+      if (agent.keys.length && !confirm(msg(str`The key that ${name} has now will stop working.`))) return;
       this.made = await replaceKey(agent, name);
     };
     const stop = async (): Promise<void> => {
       await endApproval(slot);
       if (this.made?.slot === slot) this.made = undefined;
     };
-    if (!isRunning(agent)) return html`<button @click=${again}>Start again</button>`;
-    return html`<button ?disabled=${this.busy === slot} @click=${() => this.#run(slot, newKey)}>New key</button>
-      <button class="main" ?disabled=${this.busy === slot} @click=${() => this.#run(slot, stop)}>Stop</button>`;
+    if (!isRunning(agent)) return html`<button @click=${again}>${msg('Start again')}</button>`;
+    return html`<button ?disabled=${this.busy === slot} @click=${() => this.#run(slot, newKey)}>
+        ${msg('New key')}
+      </button>
+      <button class="main" ?disabled=${this.busy === slot} @click=${() => this.#run(slot, stop)}>
+        ${msg('Stop')}
+      </button>`;
   }
 
   #advice(agent: Agent): TemplateResult | string {
     if (agent.state === 'other_broker')
-      return html`<p>It cannot trade, because the exchange has replaced its key. Stop it, and its cash returns.</p>`;
+      return html`<p>
+        ${msg('It cannot trade, because the exchange has replaced its key. Stop it, and its cash returns.')}
+      </p>`;
     if (isRunning(agent))
       return agent.keys.length
         ? ''
-        : html`<p><b>It has no key yet.</b> Choose “New key” to finish, or “Stop” to get its cash back.</p>`;
+        : html`<p>
+            <b>${msg('It has no key yet.')}</b> ${msg('Choose “New key” to finish, or “Stop” to get its cash back.')}
+          </p>`;
     return Number(agent.subaccount.positions_value) || Number(agent.subaccount.shares_without_bid)
-      ? html`<p>Its shares pay out to you when their markets resolve. Start it again to have it sell them.</p>`
+      ? html`<p>
+          ${msg('Its shares pay out to you when their markets resolve. Start it again to have it sell them.')}
+        </p>`
       : '';
   }
 
   #refused(refusals?: Refusal[]): TemplateResult | string {
     if (!refusals) return '';
-    if (!refusals.length) return html`<small>No refused attempts.</small>`;
+    if (!refusals.length) return html`<small>${msg('No refused attempts.')}</small>`;
     return html`<details>
-      <summary>${refusals.length} refused ${refusals.length === 1 ? 'attempt' : 'attempts'}</summary>
+      <summary>
+        ${refusals.length === 1 ? msg('1 refused attempt') : msg(str`${refusals.length} refused attempts`)}
+      </summary>
       <ul>
         ${refusals.map(
           ({ at, action, code, message }) =>
             html`<li>
-              <small>${when(at)}</small><br />Tried to ${action}. <b>${REASONS[code] ?? sentence(message)}</b>
+              <small>${when(at)}</small><br />${msg(str`Tried to ${action}.`)}
+              ${html`<b>${REASONS[code] ?? sentence(message)}</b>`}
             </li>`,
         )}
       </ul>
@@ -204,7 +222,7 @@ export class AgentsPage extends View {
   async #run(slot: number, work: () => Promise<void>): Promise<void> {
     this.busy = slot;
     this.trouble = { slot: 0, text: '' };
-    await work().catch((error) => (this.trouble = { slot, text: `${sentence(reason(error))} Try again.` }));
+    await work().catch((error) => (this.trouble = { slot, text: `${sentence(reason(error))} ${msg('Try again.')}` }));
     this.busy = 0;
   }
 }

@@ -1,4 +1,5 @@
 // An agent is an approval with a subaccount, and an API key in its slot. The key's label is its name.
+import { msg, str } from '@lit/localize';
 import { withTerms } from '../frame/access';
 import { post, remove } from '../state/api';
 import { type Approval, approvals, approve, loadApprovals } from '../wallet/approvals';
@@ -36,7 +37,7 @@ export const agents = (): Agent[] | undefined =>
     .sort((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || b.expires_at - a.expires_at);
 
 export const nameOf = (agent: Agent): string =>
-  agent.keys[0]?.label || (isRunning(agent) && stored[LAST_NAME]) || `Agent ${agent.slot}`;
+  agent.keys[0]?.label || (isRunning(agent) && stored[LAST_NAME]) || msg(str`Agent ${agent.slot}`);
 
 /** Gives an agent a new key, and revokes its others. In this order, as an approval ends with its last key. */
 export async function replaceKey(agent: Agent, name: string): Promise<NewKey> {

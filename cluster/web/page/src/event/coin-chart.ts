@@ -1,4 +1,5 @@
 // The chart of a price market: the value of its source against the price to beat.
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { now } from '../state/clock';
 import type { Market } from '../state/contract';
@@ -33,5 +34,5 @@ export function coinChart({ series, price_to_beat: toBeat }: Market): TemplateRe
     // The axis reaches to the period's end, unless that would squeeze the line into a corner.
     until: series!.ends_at - first < 6 * (now() - first) ? series!.ends_at : undefined,
   };
-  return html`<price-chart .scale=${scale} .lines=${[{ name: 'Price', chosen: true, points }]}></price-chart>`;
+  return html`<price-chart .scale=${scale} .lines=${[{ name: msg('Price'), chosen: true, points }]}></price-chart>`;
 }

@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { getShared, isHistoryBehind } from '../state/api';
@@ -14,6 +15,7 @@ import type { Point } from '../state/tickers';
 import { View } from '../parts/view';
 import { REJECTIONS } from '../text/rejections';
 import { withJitter } from '../state/overload';
+import { withMarkup } from '../text/language';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 1_440 * MINUTE_MS;
@@ -77,10 +79,9 @@ export class EventChart extends View {
       ? html`<p class="now"><b>${answerOf(chosen)}</b></p>`
       : price
         ? html`<p class="now">
-            <b class="live">${chance(price)}</b> chance of ${sideName(chosen, 'yes')}
-            ${chosen.series ? '' : changeView(chosen)}
+            ${withMarkup(str`${html`<b class="live">${chance(price)}</b>`} chance of ${sideName(chosen, 'yes')} ${chosen.series ? '' : changeView(chosen)}`)}
           </p>`
-        : html`<p class="now">No price yet</p>`;
+        : html`<p class="now">${msg('No price yet')}</p>`;
     // In the order of their numbers, so that a line keeps its colour when chances or the choice change.
     const lines = this.#shown
       .sort((a, b) => a.id - b.id)
@@ -93,11 +94,11 @@ export class EventChart extends View {
       this.#age = endOf(chosen) - Math.min(...lines.map(({ points }) => points[0]?.[0] ?? Infinity));
     const coin = coinChart(chosen);
     const showsCoin = coin && this.subject === 'price';
-    return html`<section aria-label="${showsCoin ? 'Price' : 'Chance'} over time">
+    return html`<section aria-label=${msg(str`${showsCoin ? msg('Price') : msg('Chance')} over time`)}>
       <div class="bar">
-        ${markets.length > 1 ? html`<h2>Chances</h2>` : now}
+        ${markets.length > 1 ? html`<h2>${msg('Chances')}</h2>` : now}
         ${showsCoin ? '' : rangeChoice<Range>('range', RANGES, this.#age, this.range, (range) => (this.range = range))}
-        ${coin ? choice('subject', 'Chart of', { price: 'Price', chance: 'Chance' }, this.subject, (one) => (this.subject = one)) : ''}
+        ${coin ? choice('subject', msg('Chart of'), { price: msg('Price'), chance: msg('Chance') }, this.subject, (one) => (this.subject = one)) : ''}
       </div>
       ${
         showsCoin
@@ -106,7 +107,7 @@ export class EventChart extends View {
             ? html`<p class="empty" role="status">${REJECTIONS.history_behind}</p>`
             : lines.some(({ points }) => points.length)
               ? html`<price-chart .lines=${lines}></price-chart>`
-              : html`<p class="empty">No trades yet</p>`
+              : html`<p class="empty">${msg('No trades yet')}</p>`
       }
     </section>`;
   }
@@ -141,7 +142,7 @@ async function loadCandles(
 /** The candles, what the page has seen since, and the present price. A line has two points or none, and its times rise. */
 function pointsOf(market: Market, { data, step, loadedAt }: Candles, range: number): Point[] {
   const [candles, end] = [data[market.id] ?? [], endOf(market)];
-  const trades = exchange.trades.get(market.id)?.toReversed() ?? [];
+  const trades = exchange.trades.get(market.id)?.slice().reverse() ?? [];
   const before: Point[] = candles[0]
     ? [
         [candles[0][0], Number(candles[0][1])],

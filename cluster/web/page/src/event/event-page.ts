@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { getShared } from '../state/api';
@@ -40,6 +41,8 @@ import { changesView, lastEditOf } from './text-changes';
 import { choice } from '../parts/tabs';
 import { View } from '../parts/view';
 import { isInUse } from '../state/attention';
+import { translatable } from '../text/translatable';
+import { withMarkup } from '../text/language';
 
 /** How often an open event is read again, for edited texts. Moderators edit more often than operators. */
 const REREAD_MS = { play: 5_000, real: 20_000 };
@@ -135,6 +138,11 @@ export class EventPage extends View {
   #choose(market: number, outcome = this.#outcome): void {
     this.#outcome = outcome;
     keepDraft(`event ${this.slug}`, { market, outcome });
+    if (this.#event.value && Number(parameter('market') || market) !== market) {
+      const address = new URL(location.href);
+      address.searchParams.delete('market'); // or a reload would return to the link's answer
+      history.replaceState(null, '', address);
+    }
     if (market !== this.#chosen || !this.#leave) {
       this.#leave?.();
       this.#leave = exchange.follow(market);
@@ -151,8 +159,11 @@ export class EventPage extends View {
     const ticket = this.querySelector<OrderTicket>('order-ticket');
     if (!ticket || !parameter('side')) return;
     const side = parameter('deal') === 'sell' ? 'sell' : 'buy';
-    history.replaceState(null, '', location.pathname); // opened once
-    void ticket.updateComplete.then(() => ticket.open(side));
+    const spend = /^\d{1,9}(\.\d+)?$/.test(parameter('amount')) ? Number(parameter('amount')) : 0;
+    const address = new URL(location.href);
+    for (const name of ['market', 'side', 'deal', 'amount']) address.searchParams.delete(name); // the drafts have them now
+    history.replaceState(null, '', address);
+    void ticket.updateComplete.then(() => ticket.open(side, spend));
   }
 
   #view(event: Event): TemplateResult {
@@ -161,7 +172,7 @@ export class EventPage extends View {
     const market = markets.find(({ id }) => id === this.#chosen);
     if (!market)
       return html`<h1>${event.name}</h1>
-        <p class="empty">This event has no answers yet.</p>`;
+        <p class="empty">${msg('This event has no answers yet.')}</p>`;
     const results = resultsOf(event.name, markets);
     const isOperator = exchange.session?.scopes.includes('operator');
     const series = event.series ? seriesOf(event.series.name) : undefined;
@@ -207,12 +218,12 @@ export class EventPage extends View {
         ${pictureView(event)}
         <div>
           <small>${facts.map((fact, index) => [index ? ' · ' : '', fact])}</small>
-          <h1>${titleOf(event)}</h1>
+          <h1>${translatable(titleOf(event))}</h1>
         </div>
       </header>
       ${summaryView(event, market)}
       <div class="links">
-        <a href="#rules">Full rules</a>
+        <a href="#rules">${msg('Full rules')}</a>
         <share-button
           .name=${titleOf(event)}
           .path=${this.follows ? seriesPath(this.slug) : eventPath(event.slug)}
@@ -233,13 +244,13 @@ export class EventPage extends View {
     return html`<div class="pair">
       <section ?hidden=${isDone}>
         <div class="bar">
-          <h2>Order book${hasOthers ? ` of ${market.name}` : ''}</h2>
-          ${choice('book', 'Show prices of', sides, this.#outcome, (outcome) => this.#choose(market.id, outcome))}
+          <h2>${hasOthers ? msg(str`Order book of ${market.name}`) : msg('Order book')}</h2>
+          ${choice('book', msg('Show prices of'), sides, this.#outcome, (outcome) => this.#choose(market.id, outcome))}
         </div>
         <order-book .market=${market} .outcome=${this.#outcome}></order-book>
       </section>
       <section>
-        <div class="bar"><h2>Recent trades</h2></div>
+        <div class="bar"><h2>${msg('Recent trades')}</h2></div>
         <recent-trades .market=${market}></recent-trades>
       </section>
     </div>`;
@@ -252,7 +263,7 @@ export class EventPage extends View {
       ${(['yes', 'no'] as const).map(
         (outcome) =>
           html` <button class="button ${outcome}" @click=${() => this.#trade(market.id, outcome, 'buy')}>
-            Buy ${sideName(market, outcome)} <b class="live">${priceText(market, outcome)}</b>
+            ${msg(str`Buy ${sideName(market, outcome)}`)} <b class="live">${priceText(market, outcome)}</b>
           </button>`,
       )}
     </div>`;
@@ -277,10 +288,10 @@ export class EventPage extends View {
               (outcome) =>
                 html`<button
                   class="button ${outcome}"
-                  aria-label=${`Buy ${outcome.toUpperCase()} of ${market.name}`}
+                  aria-label=${msg(str`Buy ${sideName(undefined, outcome)} of ${market.name}`)}
                   @click=${() => this.#trade(market.id, outcome, 'buy')}
                 >
-                  ${outcome.toUpperCase()} <b class="live">${priceText(market, outcome)}</b>
+                  ${sideName(undefined, outcome)} <b class="live">${priceText(market, outcome)}</b>
                 </button>`,
             )
       }
@@ -297,17 +308,19 @@ function earlierHoldings({ past }: Series): TemplateResult[] {
     if (!period || !outcomes.length) return [];
     const held = outcomes
       .map((outcome) => `${shares(position[outcome])} ${sideName(exchange.markets.get(position.market), outcome)}`)
-      .join(' and ');
+      .join(` ${msg('and')} `);
     return html`<p class="panel">
-      <b>Your ${held}</b> of the period that ended at ${shortTime(period.ends_at)} wait for the answer.
+      ${withMarkup(str`Your ${html`<b>${held}</b>`} of the period that ended at ${shortTime(period.ends_at)} wait for the answer.`)}
     </p>`;
   });
 }
 
 function periodPanel(event: Event, market: Market, series?: Series): TemplateResult {
-  const rule = `${sideName(market, 'yes')} wins if the price ends above the price to beat, ${sideName(market, 'no')} if below.`;
+  const rule = msg(
+    str`${sideName(market, 'yes')} wins if the price ends above the price to beat, ${sideName(market, 'no')} if below.`,
+  );
   return html`<section class="panel bar">
     ${periodView(event, market)}
-    ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>Go to the present period</a>` : html`<p class="soft">${rule}</p>`}
+    ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>${msg('Go to the present period')}</a>` : html`<p class="soft">${rule}</p>`}
   </section>`;
 }

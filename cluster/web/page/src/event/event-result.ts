@@ -1,10 +1,12 @@
 // What stands in place of the ticket when trading is over: the proposed answer, or the final one and what it paid.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { CardMarket, Described, Market } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { answerOf, fullNameOf, isCancelled, sideName, winnerOf } from '../text/market-words';
 import { closing, dollars, playCurrency, shares } from '../text/numbers';
 import { refundOf, refundWords } from '../state/refunds';
+import { withMarkup } from '../text/language';
 
 /** The answer of an exclusive event that has won, or is proposed to. Only its own market has the proposal. */
 export const leaderOf = <T extends CardMarket>(markets: T[]): T | undefined =>
@@ -31,22 +33,26 @@ function explanation(market: Market): string {
   if (refund) return `${refundWords(refund)}.`;
   if (result !== null) {
     if (state === 'resolved' && winnerOf(result))
-      return 'Shares of the right answer were paid out into the cash of their owners.';
+      return msg('Shares of the right answer were paid out into the cash of their owners.');
     const [yes, no] = [dollars(100 * Number(result)), dollars(100 - 100 * Number(result))];
-    return `Every 100 shares of ${sideName(market, 'yes')} paid ${yes}, and of ${sideName(market, 'no')} ${no}, whatever they had cost.`;
+    return msg(
+      str`Every 100 shares of ${sideName(market, 'yes')} paid ${yes}, and of ${sideName(market, 'no')} ${no}, whatever they had cost.`,
+    );
   }
-  if (state !== 'closed') return 'The answer is final. One moment…';
-  if (!proposal) return 'Trading is over. The answer has not been proposed yet.';
+  if (state !== 'closed') return msg('The answer is final. One moment…');
+  if (!proposal) return msg('Trading is over. The answer has not been proposed yet.');
   if (proposal.disputed)
     return playCurrency
-      ? 'This result was stopped. A moderator decides again.'
-      : 'The proposed answer is disputed. Somebody else decides.';
-  const unless = !playCurrency
-    ? ', unless this is disputed or corrected'
-    : proposal.cancels
-      ? ''
-      : ', unless a moderator corrects it';
-  return `${proposal.cancels ? 'All bets are refunded' : 'It becomes final'}${proposal.final_at ? ` on ${closing(proposal.final_at)}` : ''}${unless}.`;
+      ? msg('This result was stopped. A moderator decides again.')
+      : msg('The proposed answer is disputed. Somebody else decides.');
+  const when = proposal.final_at ? ` ${msg(str`on ${closing(proposal.final_at)}`)}` : '';
+  if (proposal.cancels)
+    return playCurrency
+      ? msg(str`All bets are refunded${when}.`)
+      : msg(str`All bets are refunded${when}, unless this is disputed or corrected.`);
+  return playCurrency
+    ? msg(str`It becomes final${when}, unless a moderator corrects it.`)
+    : msg(str`It becomes final${when}, unless this is disputed or corrected.`);
 }
 
 export function resultView(market: Market, markets: Market[]): TemplateResult {
@@ -55,13 +61,13 @@ export function resultView(market: Market, markets: Market[]): TemplateResult {
     .filter((outcome) => Number(position?.[outcome]))
     .map((outcome) => `${shares(position![outcome])} ${sideName(market, outcome)}`);
   const leader = markets.length > 1 && !isCancelled(market) && leaderOf(markets);
-  return html`<section class="panel answer outcome" aria-label="Answer">
+  return html`<section class="panel answer outcome" aria-label=${msg('Answer')}>
     <small>${fullNameOf(market)}</small>
     <h2>${answerOf(market)}</h2>
-    ${leader ? html`<p>${leader.result ? 'Winner' : 'Proposed winner'}: <b>${leader.name}</b></p>` : ''}
+    ${leader ? html`<p>${leader.result ? msg('Winner') : msg('Proposed winner')}: <b>${leader.name}</b></p>` : ''}
     <p>${explanation(market)}</p>
-    ${held.length ? html`<p>You hold ${held.join(' and ')}.</p>` : ''}
-    ${market.source ? html`<small>Source: ${sourceView(market)}</small>` : ''}
-    <a class="button" href="/portfolio">Your portfolio</a>
+    ${held.length ? html`<p>${msg(str`You hold ${held.join(` ${msg('and')} `)}.`)}</p>` : ''}
+    ${market.source ? html`<small>${withMarkup(str`Source: ${sourceView(market)}`)}</small>` : ''}
+    <a class="button" href="/portfolio">${msg('Your portfolio')}</a>
   </section>`;
 }

@@ -1,4 +1,5 @@
 // What an event's page says about how it is decided.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Event, Market } from '../state/contract';
 import { sourceView } from './event-result';
@@ -11,13 +12,15 @@ const descriptionOf = (event: Event, market: Market): string =>
   (event.markets.length > 1 ? event : market).description || event.description;
 
 function usualSummary(event: Event, market: Market): string {
-  if (playCurrency) return event.kind === 'independent' ? '' : 'Exactly one answer wins.';
+  if (playCurrency) return event.kind === 'independent' ? '' : msg('Exactly one answer wins.');
   if (market.sides.length)
-    return `A share of the winning team pays ${dollars(1)}. In a draw, both pay ${dollars(0.5)}.`;
+    return msg(str`A share of the winning team pays ${dollars(1)}. In a draw, both pay ${dollars(0.5)}.`);
   if (event.kind !== 'independent')
-    return `Exactly one answer wins. Its YES pays ${dollars(1)}, and so does NO of every other answer.`;
-  const condition = market.up_or_down ? 'the price goes up' : 'it happens';
-  return `${sideName(market, 'yes')} pays ${dollars(1)} if ${condition}. Otherwise ${sideName(market, 'no')} pays ${dollars(1)}.`;
+    return msg(str`Exactly one answer wins. Its YES pays ${dollars(1)}, and so does NO of every other answer.`);
+  const condition = market.up_or_down ? msg('the price goes up') : msg('it happens');
+  return msg(
+    str`${sideName(market, 'yes')} pays ${dollars(1)} if ${condition}. Otherwise ${sideName(market, 'no')} pays ${dollars(1)}.`,
+  );
 }
 
 /** Below the title. */
@@ -31,30 +34,34 @@ export function summaryView(event: Event, market: Market): TemplateResult {
 export function rulesView(event: Event, market: Market): TemplateResult {
   const texts = market.source || market.source_url ? market : event; // never one's name with the other's address
   const rules = rulesOf(event, market) || descriptionOf(event, market); // a moderator's details are the rules
-  const payout = playCurrency ? `100 right shares pay ${dollars(100)}` : `each right share pays ${dollars(1)}`;
+  const payout = playCurrency
+    ? msg(str`100 right shares pay ${dollars(100)}`)
+    : msg(str`each right share pays ${dollars(1)}`);
   const withoutTime = isOver(market)
-    ? 'The market is closed.'
-    : `When ${playCurrency ? 'a moderator' : 'the exchange'} closes it.`;
+    ? msg('The market is closed.')
+    : playCurrency
+      ? msg('When a moderator closes it.')
+      : msg('When the exchange closes it.');
   return html`<section id="rules">
-    <h2>Rules</h2>
+    <h2>${msg('Rules')}</h2>
     ${rules ? html`<p class="text">${linkedText(rules)}</p>` : ''}
     <dl class="facts">
       ${
         texts.source || texts.source_url
-          ? html`<dt>Source</dt>
+          ? html`<dt>${msg('Source')}</dt>
               <dd>${sourceView(texts)}</dd>`
           : ''
       }
       ${
         market.starts_at && !market.series
-          ? html`<dt>Start</dt>
+          ? html`<dt>${msg('Start')}</dt>
               <dd>${closing(market.starts_at)}.</dd>`
           : ''
       }
-      <dt>${isOver(market) ? 'Trading ended' : 'Trading ends'}</dt>
+      <dt>${isOver(market) ? msg('Trading ended') : msg('Trading ends')}</dt>
       <dd>${market.closes_at ? `${closing(market.closes_at)}.` : withoutTime}</dd>
-      <dt>Payout</dt>
-      <dd>The answer is published after trading has ended. Then ${payout} into your cash.</dd>
+      <dt>${msg('Payout')}</dt>
+      <dd>${msg(str`The answer is published after trading has ended. Then ${payout} into your cash.`)}</dd>
     </dl>
   </section>`;
 }

@@ -1,4 +1,5 @@
 // Why a market has its answer: the text whose hash is in the exchange's log.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Market } from '../state/contract';
 import { dollars, figure } from '../text/numbers';
@@ -6,15 +7,15 @@ import { visible } from '../text/visible-text';
 
 /** What resolvers write, in the order in which people read it. */
 const NAMES: Record<string, string> = {
-  price_to_beat: 'Price to beat',
-  value: 'Final price',
-  start_time: 'Start',
-  time: 'End',
-  outcome: 'Outcome',
-  source: 'Source',
-  match: 'Its number for the match',
-  rule: 'Rule',
-  result: 'A YES share pays',
+  price_to_beat: msg('Price to beat'),
+  value: msg('Final price'),
+  start_time: msg('Start'),
+  time: msg('End'),
+  outcome: msg('Outcome'),
+  source: msg('Source'),
+  match: msg('Its number for the match'),
+  rule: msg('Rule'),
+  result: msg('A YES share pays'),
 };
 
 /** The fields of a flat JSON object; none for any other text. */
@@ -38,26 +39,30 @@ function write(key: string, value: string): string {
 export function evidenceView({ evidence, up_or_down: isUpOrDown, sides }: Market): TemplateResult | string {
   if (!evidence) return '';
   const fields = new Map(fieldsOf(evidence.text));
-  const share = sides?.length ? `A share of ${sides[0]}` : isUpOrDown ? 'An Up share' : 'A YES share';
+  const pays = sides?.length
+    ? msg(str`A share of ${sides[0]!} pays`)
+    : isUpOrDown
+      ? msg('An Up share pays')
+      : msg('A YES share pays');
   const rows = Object.entries(NAMES).filter(([key]) => fields.has(key));
   return html`<section>
-    <h2>Evidence</h2>
+    <h2>${msg('Evidence')}</h2>
     ${
       rows.length
         ? html`<dl class="facts">
             ${rows.map(
               ([key, name]) =>
-                html`<dt>${name.replace('A YES share', () => share)}</dt>
+                html`<dt>${key === 'result' ? pays : name}</dt>
                   <dd>${write(key, fields.get(key)!)}</dd>`,
             )}
           </dl>`
         : html`<p class="text">${evidence.text}</p>`
     }
     <details class="changes">
-      <summary>Check it yourself</summary>
-      <small>The exact text</small>
+      <summary>${msg('Check it yourself')}</summary>
+      <small>${msg('The exact text')}</small>
       <p class="text"><code>${evidence.text}</code></p>
-      <small>Its BLAKE3 hash, as the exchange's log has it</small>
+      <small>${msg("Its BLAKE3 hash, as the exchange's log has it")}</small>
       <p class="text"><code>${evidence.hash}</code></p>
     </details>
   </section>`;

@@ -1,4 +1,5 @@
 // The visitor's shares in one market, and what a sale of them would bring.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Market, Outcome } from '../state/contract';
 import { exchange } from '../state/exchange';
@@ -10,12 +11,13 @@ import { saleOf } from '../ticket/estimate';
 function saleView(market: Market, outcome: Outcome, held: number, paid: string | null): TemplateResult | string {
   if (!exchange.books.has(market.id)) return '';
   const { sold, total } = saleOf(market, outcome, held);
-  if (sold < LOT / 2) return html`<small>Nobody buys at the moment</small>`;
+  if (sold < LOT / 2) return html`<small>${msg('Nobody buys at the moment')}</small>`;
   const profit = paid ? gain(total - sold * Number(paid)) : undefined;
-  const words = held - sold < LOT / 2 ? 'if you sell now' : `for the ${shares(sold)} that you can sell now`;
+  const words =
+    held - sold < LOT / 2 ? msg('if you sell now') : msg(str`for the ${shares(sold)} that you can sell now`);
   return html`<b class="live">${dollars(total)}</b>
     ${profit && html`<span class=${profit.tone}>${profit.text}</span>`}<br />
-    <small>${words}${market.fee.taker_bps ? ', after the fee' : ''}</small>`;
+    <small>${words}${market.fee.taker_bps ? msg(', after the fee') : ''}</small>`;
 }
 
 export function holdingsView(market: Market, sell: (outcome: Outcome) => void): TemplateResult[] {
@@ -27,15 +29,15 @@ export function holdingsView(market: Market, sell: (outcome: Outcome) => void): 
       const paid = Number(position!.yes) && Number(position!.no) ? null : position!.average_price;
       return html`<section class="panel bar ${outcome}">
         <p>
-          <b>You hold ${shares(held)} ${name}</b><br /><small
-            >${paid ? `bought at ${average(paid)} · ` : ''}pays ${dollars(held)} if ${name}</small
+          <b>${msg(str`You hold ${shares(held)} ${name}`)}</b><br /><small
+            >${paid ? `${msg(str`bought at ${average(paid)}`)} · ` : ''}${msg(str`pays ${dollars(held)} if ${name}`)}</small
           >
         </p>
         ${
           isOver(market)
             ? ''
             : html`<p>${saleView(market, outcome, held, paid)}</p>
-                <button @click=${() => sell(outcome)}>Sell</button>`
+                <button @click=${() => sell(outcome)}>${msg('Sell')}</button>`
         }
       </section>`;
     });

@@ -1,4 +1,5 @@
 // A match: its teams, its score and clock, and what can be bought for each result.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { now } from '../state/clock';
 import type { Card, CardMarket, Outcome, Score } from '../state/contract';
@@ -31,14 +32,19 @@ export function resultsOf(name: string, markets: CardMarket[]): MatchResult[] | 
 }
 
 function statusView(market: CardMarket, score?: Score): TemplateResult | string {
-  if (score?.status === 'finished') return 'Final';
-  if (isOver(market)) return 'Closed';
-  if (score && now() > score.stale_at) return `As of ${shortTime(score.time)}`;
-  if (score?.status === 'suspended') return 'Interrupted';
+  if (score?.status === 'finished') return msg('Final');
+  if (isOver(market)) return msg('Closed');
+  if (score && now() > score.stale_at) return msg(str`As of ${shortTime(score.time)}`);
+  if (score?.status === 'suspended') return msg('Interrupted');
   if (score)
-    return html`<span class="on-air">Live</span> ${score.clock}${score.period && html`<small>${score.period}</small>`}`;
-  if (market.postponed) return 'Postponed';
-  return market.starts_at ? `${market.starts_at > now() ? '' : 'Began '}${shortTime(market.starts_at)}` : '';
+    return html`<span class="on-air">${msg('Live')}</span>
+      ${score.clock}${score.period && html`<small>${score.period}</small>`}`;
+  if (market.postponed) return msg('Postponed');
+  return market.starts_at
+    ? market.starts_at > now()
+      ? shortTime(market.starts_at)
+      : msg(str`Began ${shortTime(market.starts_at)}`)
+    : '';
 }
 
 export function scoreboard({ id }: Card, results: MatchResult[]): TemplateResult {
@@ -49,7 +55,7 @@ export function scoreboard({ id }: Card, results: MatchResult[]): TemplateResult
     </p>`;
   const hasGoals = score && score.home_score !== null && score.away_score !== null;
   const isOld = score && score.status !== 'finished' && now() > score.stale_at;
-  return html`<div class="scoreboard" role="group" aria-label="Score">
+  return html`<div class="scoreboard" role="group" aria-label=${msg('Score')}>
     ${team(home)}
     <p class="score" ?data-old=${isOld}>
       <b class="live">${hasGoals ? `${score.home_score} – ${score.away_score}` : 'v'}</b>

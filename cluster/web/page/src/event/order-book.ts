@@ -1,3 +1,4 @@
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import type { Market, Outcome } from '../state/contract';
@@ -21,7 +22,7 @@ export class OrderBook extends View {
     if (!book) return bars(ROWS);
     const { bids, asks } = book.levels(this.outcome);
     const rows = [...Array(ROWS).keys()].filter((row) => bids[row] || asks[row]);
-    if (!rows.length) return html`<p class="empty">No offers yet. Set a price.</p>`;
+    if (!rows.length) return html`<p class="empty">${msg('No offers yet. Set a price.')}</p>`;
 
     const shown = [...bids.slice(0, ROWS), ...asks.slice(0, ROWS)];
     const places = placesOf(shown.map(([price]) => price));
@@ -40,10 +41,10 @@ export class OrderBook extends View {
     return html`<table class="book">
       <thead>
         <tr>
-          <th>Shares</th>
-          <th>Buyers pay</th>
-          <th>Sellers ask</th>
-          <th>Shares</th>
+          <th>${msg('Shares')}</th>
+          <th>${msg('Buyers pay')}</th>
+          <th>${msg('Sellers ask')}</th>
+          <th>${msg('Shares')}</th>
         </tr>
       </thead>
       <tbody class="live">
@@ -69,17 +70,17 @@ export class RecentTrades extends View {
   protected override render(): TemplateResult {
     const known = exchange.trades.get(this.market.id);
     if (!known) return bars(ROWS);
-    if (!known.length) return html`<p class="empty">No trades yet</p>`;
+    if (!known.length) return html`<p class="empty">${msg('No trades yet')}</p>`;
     const trades = known.slice(0, ROWS);
     const places = placesOf(trades.map(({ price }) => price));
     const shares = sharesLike(trades.map(({ shares: size }) => size));
     return html`<table>
       <thead>
         <tr>
-          <th>Time</th>
+          <th>${msg('Time')}</th>
           <th>${sideName(this.market, 'yes')}</th>
           <th>${sideName(this.market, 'no')}</th>
-          <th>Shares</th>
+          <th>${msg('Shares')}</th>
         </tr>
       </thead>
       <tbody class="live">

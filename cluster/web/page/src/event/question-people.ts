@@ -1,10 +1,12 @@
 // Who asked a question, and how many have bet on it. Only play money has this. It comes after the cards.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { ascending, getShared } from '../state/api';
 import { elapsed } from '../state/clock';
 import type { Card, List, Schemas } from '../state/contract';
 import { count, playCurrency } from '../text/numbers';
 import { redraw } from '../parts/view';
+import { withMarkup } from '../text/language';
 
 type People = Schemas['QuestionPeople'];
 const AT_ONCE = 24;
@@ -31,7 +33,9 @@ export function peopleView({ id, series }: Card): TemplateResult | undefined {
   if (!known.has(id)) return undefined;
   const { asked_by: asker, bettors, has_more: hasMore } = known.get(id)!;
   const number = bettors
-    ? `${count(bettors)}${hasMore ? '+' : ''} ${bettors === 1 ? 'bettor' : 'bettors'}`
-    : 'No bets yet';
-  return html`${number}${asker && html` · by <bdi>${asker}</bdi>`}`;
+    ? bettors === 1
+      ? msg('1 bettor')
+      : msg(str`${count(bettors) + (hasMore ? '+' : '')} bettors`)
+    : msg('No bets yet');
+  return html`${number}${asker && html` · ${withMarkup(str`by ${html`<bdi>${asker}</bdi>`}`)}`}`;
 }

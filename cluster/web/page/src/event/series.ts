@@ -1,4 +1,5 @@
 // Series: their present period, its countdown, and the results of the periods before.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { getShared } from '../state/api';
 import { elapsed, now as serverTime } from '../state/clock';
@@ -49,16 +50,16 @@ function dueSince({ current, past }: Series, now: number): number {
 /** The price to beat, the current price, and the time that is left. */
 export function periodView({ series }: Pick<Card, 'series'>, market: CardMarket): TemplateResult {
   const [now, { starts_at: start, ends_at: end }] = [serverTime(), series!];
-  const [term, left] = now < start ? ['Starts in', start - now] : ['Ends in', end - now];
+  const [term, left] = now < start ? [msg('Starts in'), start - now] : [msg('Ends in'), end - now];
   const isOn = left > 0 && !isOver(market);
   return html`<dl class="period">
     <div>
-      <dt>Price to beat</dt>
-      <dd>${market.price_to_beat ? figure(market.price_to_beat) : now < start ? 'At the start' : '–'}</dd>
+      <dt>${msg('Price to beat')}</dt>
+      <dd>${market.price_to_beat ? figure(market.price_to_beat) : now < start ? msg('At the start') : '–'}</dd>
     </div>
     ${isOn ? priceView(livePriceOf(series!.name), market.price_to_beat, start) : ''}
     <div>
-      <dt>${isOn ? term : 'Ended'}</dt>
+      <dt>${isOn ? term : msg('Ended')}</dt>
       <dd><span role="timer">${isOn ? duration(left) : shortTime(end)}</span></dd>
     </div>
   </dl>`;
@@ -72,7 +73,7 @@ function priceView(price: LivePrice | undefined, toBeat: string | null, start: n
   const lead = toBeat && price.time >= start ? Number(price.value) - Number(toBeat) : undefined;
   const [sign, tone] = !lead ? ['=', ''] : lead > 0 ? ['▲', 'yes'] : ['▼', 'no'];
   return html`<div>
-    <dt>${age < OLD_MS ? 'Price now' : `At ${shortTime(price.time)}`}</dt>
+    <dt>${age < OLD_MS ? msg('Price now') : msg(str`At ${shortTime(price.time)}`)}</dt>
     <dd class="live ${tone}">
       ${figure(price.value)}
       <small
@@ -84,13 +85,13 @@ function priceView(price: LivePrice | undefined, toBeat: string | null, start: n
 
 /** A sign, its words and its colour. */
 function resultOf({ results }: PastPeriod, market?: CardMarket): [sign: string, words: string, tone: string] {
-  if (!results.length || results.includes(null)) return ['…', 'Answer to come', ''];
+  if (!results.length || results.includes(null)) return ['…', msg('Answer to come'), ''];
   const won = results.filter((result) => Number(result) === 1).length;
-  if (results.length > 1) return [String(won), `${won} of ${results.length} YES`, won ? 'yes' : 'no'];
+  if (results.length > 1) return [String(won), msg(str`${won} of ${results.length} YES`), won ? 'yes' : 'no'];
   return won
     ? ['▲', sideName(market, 'yes'), 'yes']
     : Number(results[0])
-      ? ['=', 'Both paid', '']
+      ? ['=', msg('Both paid'), '']
       : ['▼', sideName(market, 'no'), 'no'];
 }
 
@@ -100,7 +101,7 @@ export const resultSigns = (past: PastPeriod[], count: number, market?: CardMark
     .slice(0, count)
     .reverse()
     .map((period) => resultOf(period, market));
-  const label = `Last results: ${shown.map(([, words]) => words).join(', ') || 'none yet'}`;
+  const label = msg(str`Last results: ${shown.map(([, words]) => words).join(', ') || msg('none yet')}`);
   return html`<span class="signs" role="img" aria-label=${label}
     >${shown.map(([sign, , tone]) => html`<i class=${tone}>${sign}</i>`)}</span
   >`;
@@ -110,7 +111,7 @@ export const resultSigns = (past: PastPeriod[], count: number, market?: CardMark
 export const resultLinks = (past: PastPeriod[], market: CardMarket): TemplateResult | string =>
   past.length
     ? html`<section>
-        <h2>Past results</h2>
+        <h2>${msg('Past results')}</h2>
         <ul class="results">
           ${past.map((period) => {
             const [sign, words, tone] = resultOf(period, market);

@@ -1,13 +1,15 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Event, Market, TextChange } from '../state/contract';
 import { closing } from '../text/numbers';
+import { withMarkup } from '../text/language';
 
 const NAMES = {
-  title: 'title',
-  description: 'description',
-  rules: 'rules',
-  source: 'source',
-  source_url: 'address of the source',
+  title: msg('title'),
+  description: msg('description'),
+  rules: msg('rules'),
+  source: msg('source'),
+  source_url: msg('address of the source'),
 } as const;
 
 /** When a text of an event or of any of its answers was last edited; 0 if never. */
@@ -36,22 +38,21 @@ export function changesView(event: Event, market: Market): TemplateResult | stri
   if (market.rules_changed) fields.add('rules');
   if (!fields.size) return '';
   return html`<details class="changes">
-    <summary>Changed since trading began: ${[...fields].join(', ')}</summary>
+    <summary>${msg(str`Changed since trading began: ${[...fields].join(', ')}`)}</summary>
     ${changes.map(
       ({ field, before, previous, restored, changed_at: at, answer }) =>
         html`<small
-            >The ${NAMES[field]} ${answer && html`of <bdi>${answer}</bdi>`} at first,
-            ${restored ? 'changed back' : 'last changed'} ${closing(at)}:</small
+            >${withMarkup(str`The ${NAMES[field]} ${answer && html`${withMarkup(str`of ${html`<bdi>${answer}</bdi>`}`)}`} at first, ${restored ? msg('changed back') : msg('last changed')} ${closing(at)}:`)}</small
           >
-          <p class="text">${before || 'None.'}</p>
+          <p class="text">${before || msg('None.')}</p>
           ${
             previous === null || previous === before
               ? ''
-              : html`<small>In between:</small>
-                  <p class="text">${previous || 'None.'}</p>`
+              : html`<small>${msg('In between:')}</small>
+                  <p class="text">${previous || msg('None.')}</p>`
           }`,
     )}
-    ${changes.length ? '' : html`<p>These rules differ from those that were recorded before the market opened.</p>`}
+    ${changes.length ? '' : html`<p>${msg('These rules differ from those that were recorded before the market opened.')}</p>`}
   </details>`;
 }
 

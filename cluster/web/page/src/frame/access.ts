@@ -1,9 +1,9 @@
 // Who may trade: the exchange's terms, and the notice for users who may only sell and withdraw.
+import { msg, str } from '@lit/localize';
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { Failure, get, post, reason } from '../state/api';
 import type { Schemas } from '../state/contract';
-import { openDialog } from '../parts/dialogs';
 import { exchange } from '../state/exchange';
 import { Loading } from '../parts/loading';
 import { View } from '../parts/view';
@@ -11,11 +11,11 @@ import { View } from '../parts/view';
 export const NEEDS_TERMS = 'terms_not_accepted';
 
 const BLOCKED: Record<string, string> = {
-  country_blocked: 'You can’t buy or deposit from your location.',
-  country_unknown: 'We can’t tell where you are, so you can’t buy or deposit. A VPN or Tor can cause this.',
-  network_blocked: 'You can’t buy or deposit from this network.',
-  on_break: 'You are taking a break, so you can’t buy or deposit.',
-  wallet_blocked: 'You can’t buy or deposit with this wallet.',
+  country_blocked: msg('You can’t buy or deposit from your location.'),
+  country_unknown: msg('We can’t tell where you are, so you can’t buy or deposit. A VPN or Tor can cause this.'),
+  network_blocked: msg('You can’t buy or deposit from this network.'),
+  on_break: msg('You are taking a break, so you can’t buy or deposit.'),
+  wallet_blocked: msg('You can’t buy or deposit with this wallet.'),
 };
 
 /** Whether a code says that this user may only cancel, sell and withdraw. */
@@ -52,7 +52,8 @@ export class AccessNotice extends View {
   protected override render(): TemplateResult | typeof nothing {
     if (!isBlocked(this.code)) return nothing;
     return html`<p class="restriction" role="status">
-      <b>${BLOCKED[this.code]}</b> You can still cancel orders, sell your shares and withdraw your cash.
+      ${html`<b>${BLOCKED[this.code]}</b>`}
+      ${msg('You can still cancel orders, sell your shares and withdraw your cash.')}
     </p>`;
   }
 }
@@ -67,22 +68,29 @@ export class TermsDialog extends View {
   readonly #terms = new Loading(() => get<Schemas['TermsOfUse']>('/v1/terms'));
 
   protected override firstUpdated(): void {
-    openDialog(this.querySelector('dialog')!);
+    this.querySelector('dialog')!.showModal();
     void this.#terms.start();
   }
 
   protected override render(): TemplateResult {
     return html`<dialog class="panel terms" aria-labelledby="terms" @close=${this.#leave}>
       <div class="bar">
-        <h2 id="terms">Terms of use</h2>
-        <button class="close" aria-label="Close" @click=${this.#close}>✕</button>
+        <h2 id="terms">${msg('Terms of use')}</h2>
+        <button class="close" aria-label=${msg('Close')} @click=${this.#close}>✕</button>
       </div>
       ${this.#terms.show(
         ({ version, text }) =>
-          html`<p class="soft">Version ${version}. You need to accept them before you buy or deposit.</p>
-            <div class="text" role="region" aria-label="Text of the terms" tabindex="0" .textContent=${text}></div>
+          html`<p class="soft">${msg(str`Version ${version}. You need to accept them before you buy or deposit.`)}</p>
+            <div
+              class="text"
+              role="region"
+              aria-label=${msg('Text of the terms')}
+              tabindex="0"
+              translate="yes"
+              .textContent=${text}
+            ></div>
             <button class="main" ?disabled=${this.waits} @click=${() => this.#accept(version)}>
-              I accept the terms
+              ${msg('I accept the terms')}
             </button>`,
       )}
       <p class="soft" role="alert">${this.trouble}</p>
@@ -105,7 +113,7 @@ export class TermsDialog extends View {
       this.#close();
     } catch (error) {
       const hasChanged = error instanceof Failure && error.code === 'terms_changed';
-      this.trouble = hasChanged ? 'The terms have just changed. Please read them again.' : reason(error);
+      this.trouble = hasChanged ? msg('The terms have just changed. Please read them again.') : reason(error);
       if (hasChanged) await this.#terms.start();
     }
     this.waits = false;
@@ -128,7 +136,7 @@ export async function withTerms<T>(work: () => Promise<T>): Promise<T> {
     if (!(error instanceof Failure)) throw error;
     if (isBlocked(error.code)) throw new Error(BLOCKED[error.code]);
     if (error.code !== NEEDS_TERMS) throw error;
-    if (!(await askTerms())) throw new Error('You have not accepted the terms. No money was moved.');
+    if (!(await askTerms())) throw new Error(msg('You have not accepted the terms. No money was moved.'));
     return work();
   }
 }

@@ -1,4 +1,5 @@
 // Results that came while the user was away. The browser remembers what it has shown to each wallet.
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get } from '../state/api';
@@ -56,7 +57,8 @@ function noteSeen(results: Result[]): void {
 /** The last result of each market, the newest first. */
 const lastOfEach = (results: Result[]): Result[] =>
   results
-    .toSorted((a, b) => b.time - a.time)
+    .slice()
+    .sort((a, b) => b.time - a.time)
     .filter((one, place, all) => all.findIndex(({ market }) => market === one.market) === place);
 
 @customElement('last-visit')
@@ -88,7 +90,8 @@ export class LastVisit extends View {
   /** They count as seen only on the screen: a phone may wake scrolled down, or with the sheet open. */
   protected override updated(): void {
     const top = this.querySelector('section')?.getBoundingClientRect().top ?? -1;
-    if (top >= 0 && !document.hidden && !document.querySelector(':popover-open, dialog[open]')) noteSeen(this.results);
+    if (top >= 0 && !document.hidden && !document.querySelector('.ticket[data-open], dialog[open]'))
+      noteSeen(this.results);
   }
 
   readonly #dismiss = (): void => {
@@ -103,20 +106,20 @@ export class LastVisit extends View {
     exchange.learn(shown.map(({ market }) => market!)).catch(() => undefined);
     return html`<section class="panel last-visit" aria-labelledby="last-visit">
       <div class="bar">
-        <h2 id="last-visit">Since your last visit</h2>
-        <button class="close" aria-label="Dismiss" @click=${this.#dismiss}>✕</button>
+        <h2 id="last-visit">${msg('Since your last visit')}</h2>
+        <button class="close" aria-label=${msg('Dismiss')} @click=${this.#dismiss}>✕</button>
       </div>
       <ul>
         ${shown.map(resultView)}
       </ul>
-      ${all.length > MOST_SHOWN ? html`<a href="/portfolio">More results are in your history</a>` : ''}
+      ${all.length > MOST_SHOWN ? html`<a href="/portfolio">${msg('More results are in your history')}</a>` : ''}
     </section>`;
   }
 }
 
 function resultView({ market: id, amount, kind }: Result): TemplateResult {
   const market = exchange.markets.get(id!);
-  const answer = kind === 'refunds' ? 'Cancelled' : market?.result && answerOf(market);
+  const answer = kind === 'refunds' ? msg('Cancelled') : market?.result && answerOf(market);
   const words = kind === 'refunds' ? refundWords(amount) : payoutWords(amount, market);
   return html`<li>
     ${market ? html`<a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>` : ''}

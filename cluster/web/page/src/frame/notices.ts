@@ -1,3 +1,4 @@
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { reason } from '../state/api';
@@ -35,8 +36,8 @@ export const logOut = (): Promise<void> =>
 const logoutNotice = (): TemplateResult | string =>
   logoutTrouble &&
   html`<div class="panel">
-    <p><b>You may still be logged in</b> ${logoutTrouble}</p>
-    <button class="close" aria-label="Dismiss" @click=${() => tellOfLogout()}>✕</button>
+    <p><b>${msg('You may still be logged in')}</b> ${logoutTrouble}</p>
+    <button class="close" aria-label=${msg('Dismiss')} @click=${() => tellOfLogout()}>✕</button>
   </div>`;
 
 function loginNotice(): TemplateResult | string {
@@ -48,22 +49,25 @@ function loginNotice(): TemplateResult | string {
   const logIn = ({ target }: Event): boolean => target!.dispatchEvent(new Event('connect', { bubbles: true }));
   return html`<div class="panel">
     <p>
-      <b>Your login has ended</b>
-      ${navigator.cookieEnabled && canStore() ? 'Your cash and shares are safe.' : 'Allow cookies for this site to stay logged in.'}
-      <button class="plain link" @click=${logIn}>Continue</button>
+      <b>${msg('Your login has ended')}</b>
+      ${navigator.cookieEnabled && canStore() ? msg('Your cash and shares are safe.') : msg('Allow cookies for this site to stay logged in.')}
+      <button class="plain link" @click=${logIn}>${msg('Continue')}</button>
     </p>
-    <button class="close" aria-label="Dismiss" @click=${dismiss}>✕</button>
+    <button class="close" aria-label=${msg('Dismiss')} @click=${dismiss}>✕</button>
   </div>`;
 }
 
 function delayNotice(): TemplateResult | string {
   if (hasDelay('busy'))
     return html`<div class="panel passing">
-      <p><b>The exchange is busy</b> This page keeps trying. You can still cancel orders.</p>
+      <p><b>${msg('The exchange is busy')}</b> ${msg('This page keeps trying. You can still cancel orders.')}</p>
     </div>`;
   return hasDelay('history')
     ? html`<div class="panel passing">
-        <p><b>The history is behind</b> Lists and charts may lack the newest trades. You can still trade.</p>
+        <p>
+          <b>${msg('The history is behind')}</b>
+          ${msg('Lists and charts may lack the newest trades. You can still trade.')}
+        </p>
       </div>`
     : '';
 }
@@ -102,7 +106,7 @@ export class PageNotices extends View {
             <b>${payoutWords(payout.amount, market)}</b>
             ${market ? html`<a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>` : ''}
           </p>
-          <button class="close" aria-label="Dismiss" @click=${() => this.#drop(payout)}>✕</button>
+          <button class="close" aria-label=${msg('Dismiss')} @click=${() => this.#drop(payout)}>✕</button>
         </div>`;
       })}
     </div>`;

@@ -1,4 +1,5 @@
 // An event on the front page.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { now } from '../state/clock';
 import type { Card, CardMarket, Outcome } from '../state/contract';
@@ -25,6 +26,7 @@ import { eventPath, seriesPath } from '../frame/routes';
 import { periodView, resultSigns, seriesOf } from '../event/series';
 import { coinSparkline, sparkline } from './sparklines';
 import { readEdits } from '../event/text-changes';
+import { translatable } from '../text/translatable';
 
 const ANSWERS_SHOWN = 2;
 const RESULTS_SHOWN = 6;
@@ -51,12 +53,14 @@ export function cardView(listed: Card, follows: boolean): TemplateResult {
   return html`<li class="card" ?data-live=${isLive} @click=${noteRead}>
     <header>
       ${pictureView(event)}
-      <h2><a href=${path()}>${titleOf(event)}</a></h2>
+      <h2><a href=${path()}>${translatable(titleOf(event))}</a></h2>
     </header>
     ${name && shown[0] ? periodView(event, shown[0]) : ''}
     ${results ? matchView(event, results, path) : event.markets.length === 1 ? oneAnswer(shown[0]!, path, Boolean(name)) : severalAnswers(withImpliedProposals(shown), path)}
     <footer>
-      <span>${peopleView(event) ?? volume(traded)}${others ? ` · ${others} more` : ''}</span>
+      <span
+        >${peopleView(event) ?? msg(str`${volume(traded)} traded`)}${others ? ` · ${msg(str`${others} more`)}` : ''}</span
+      >
       ${name ? resultSigns(series?.past ?? [], RESULTS_SHOWN, shown[0]) : html`<span>${results ? event.category : timeWords(event, shown, date)}</span>`}
     </footer>
   </li>`;
@@ -77,13 +81,13 @@ function matchView(event: Card, results: MatchResult[], path: Path): TemplateRes
   const below = !markets.every(isOver)
     ? html`<div class="picks">${results.map(button)}</div>`
     : winner && !isCancelled(winner)
-      ? html`<p class="result">${winner.result ? 'Result' : 'Proposed'}: ${winner.name}</p>`
-      : resultView(markets[0]!, 'Result: ');
+      ? html`<p class="result">${winner.result ? msg('Result') : msg('Proposed')}: ${winner.name}</p>`
+      : resultView(markets[0]!, `${msg('Result:')} `);
   return html`${scoreboard(event, results)}${below}`;
 }
 
 function oneAnswer(market: CardMarket, path: Path, drawsCoin: boolean): TemplateResult {
-  if (isOver(market)) return html`${sparkline([market])}${resultView(market, 'Result: ')}`;
+  if (isOver(market)) return html`${sparkline([market])}${resultView(market, `${msg('Result:')} `)}`;
   const button = (outcome: Outcome): TemplateResult =>
     html`<a class="button ${outcome}" href=${path({ side: outcome })}
       >${sideName(market, outcome)} <b class="live">${priceText(market, outcome)}</b></a
@@ -91,9 +95,9 @@ function oneAnswer(market: CardMarket, path: Path, drawsCoin: boolean): Template
   const isNamed = market.up_or_down || market.sides?.length;
   const words = chanceOf(market)
     ? isNamed
-      ? `chance of ${sideName(market, 'yes')}`
-      : (!market.series && changeView(market)) || 'chance'
-    : 'No price yet';
+      ? msg(str`chance of ${sideName(market, 'yes')}`)
+      : (!market.series && changeView(market)) || msg('chance')
+    : msg('No price yet');
   return html`<div class="trend">
       <p><b class="live">${chanceText(market)}</b><small>${words}</small></p>
       ${drawsCoin ? coinSparkline(market) : sparkline([market])}
@@ -105,9 +109,9 @@ function severalAnswers(markets: CardMarket[], path: Path): TemplateResult {
   const button = (market: CardMarket, outcome: Outcome): TemplateResult =>
     html`<a
       class="button ${outcome}"
-      aria-label="Buy ${outcome.toUpperCase()} of ${market.name}"
+      aria-label=${msg(str`Buy ${sideName(undefined, outcome)} of ${market.name}`)}
       href=${path({ market: market.id, side: outcome })}
-      >${outcome.toUpperCase()}</a
+      >${sideName(undefined, outcome)}</a
     >`;
   return html`${sparkline(markets)}
     <ul class="leading">

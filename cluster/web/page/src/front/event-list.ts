@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -12,8 +13,8 @@ import { site } from '../frame/site';
 import { choice } from '../parts/tabs';
 import { View } from '../parts/view';
 
-const STATES = { '': 'Open', closed: 'Awaiting answer', over: 'Resolved' };
-const ORDERS = { '': 'Most traded', closing: 'Closing soon', new: 'New' };
+const STATES = { '': msg('Open'), closed: msg('Awaiting answer'), over: msg('Resolved') };
+const ORDERS = { '': msg('Most traded'), closing: msg('Closing soon'), new: msg('New') };
 const CARDS = 24; // fills rows of one to four
 const MOST_REQUESTS = 10; // a search of the archive goes on in steps, which may find nothing
 const TYPING_MS = 200;
@@ -126,31 +127,31 @@ export class EventList extends View {
     const named = [...(this.#categories.current() ?? []).map(({ name }) => name), parameter('category')].filter(
       Boolean,
     );
-    const categories = { '': 'All', ...Object.fromEntries(named.map((name) => [name, name])) };
+    const categories = { '': msg('All'), ...Object.fromEntries(named.map((name) => [name, name])) };
     const search = ({ target }: InputEvent): void => {
       clearTimeout(this.#typing);
       this.#typing = setTimeout(() => this.#choose({ search: (target as HTMLInputElement).value.trim() }), TYPING_MS);
     };
     return html`<form class="find" role="search" @submit=${(event: SubmitEvent) => event.preventDefault()}>
         <div class="intro">
-          <h1>${site.headline || 'What will happen?'}</h1>
+          <h1>${site.headline || msg('What will happen?')}</h1>
           <p class=${site.description ? '' : 'usual'}>
-            ${site.description || (playCurrency ? `Bet ${playCurrency} on the answer you believe.` : `Buy shares in the answer you believe. Each pays ${dollars(1)} if you are right.`)}
+            ${site.description || (playCurrency ? msg(str`Bet ${playCurrency} on the answer you believe.`) : msg(str`Buy shares in the answer you believe. Each pays ${dollars(1)} if you are right.`))}
           </p>
         </div>
         <input
           type="search"
-          placeholder="Search"
-          aria-label="Search events"
+          placeholder=${msg('Search')}
+          aria-label=${msg('Search events')}
           value=${parameter('search')}
           @input=${search}
         />
         <div class="scroll" tabindex="-1">
-          ${named.length ? choice('category', 'Category', categories, parameter('category'), (category) => this.#choose({ category })) : ''}
+          ${named.length ? choice('category', msg('Category'), categories, parameter('category'), (category) => this.#choose({ category })) : ''}
         </div>
         <div class="selects">
-          ${this.#select('state', 'Which events', STATES)}
-          ${state() === 'open' ? this.#select('sort', 'Order of the events', ORDERS) : ''}
+          ${this.#select('state', msg('Which events'), STATES)}
+          ${state() === 'open' ? this.#select('sort', msg('Order of the events'), ORDERS) : ''}
         </div>
       </form>
       ${moderatorBar()}
@@ -158,7 +159,7 @@ export class EventList extends View {
         state() === 'over' && !parameter('search')
           ? html`<p class="periods">
               <button class="plain link" @click=${() => this.#choose({ periods: groupsSeries() ? 'all' : '' })}>
-                ${groupsSeries() ? 'Show' : 'Hide'} the periods of series
+                ${groupsSeries() ? msg('Show the periods of series') : msg('Hide the periods of series')}
               </button>
             </p>`
           : ''
@@ -168,14 +169,14 @@ export class EventList extends View {
 
   #cards(list: Found, isOpen: boolean): TemplateResult {
     if (!list.data.length && !list.next_cursor) return this.#none(isOpen);
-    return html`${this.#hasNews ? html`<p class="news"><button class="main" @click=${this.#start}>Show new events</button></p>` : ''}
+    return html`${this.#hasNews ? html`<p class="news"><button class="main" @click=${this.#start}>${msg('Show new events')}</button></p>` : ''}
       <ul class="cards">
         ${repeat(list.data, keyOf, (event) => cardView(event, isOpen))}
       </ul>
       ${
         list.next_cursor
           ? html`<p class="empty">
-              <button @click=${() => this.#more(list)}>Show more events</button>
+              <button @click=${() => this.#more(list)}>${msg('Show more events')}</button>
               <small role="alert">${this.#trouble}</small>
             </p>`
           : ''
@@ -185,19 +186,19 @@ export class EventList extends View {
   #none(isOpen: boolean): TemplateResult {
     const [title, text] =
       parameter('search') || parameter('category')
-        ? [`No ${isOpen ? 'open ' : ''}event matches`, 'Try fewer words, or all categories.']
+        ? [isOpen ? msg('No open event matches') : msg('No event matches'), msg('Try fewer words, or all categories.')]
         : isOpen
           ? [
-              'No events are open',
+              msg('No events are open'),
               playCurrency
-                ? 'They appear here as soon as a moderator asks a question.'
-                : 'They appear here as soon as one opens.',
+                ? msg('They appear here as soon as a moderator asks a question.')
+                : msg('They appear here as soon as one opens.'),
             ]
-          : ['Nothing here yet', 'Events move here when their trading has ended.'];
+          : [msg('Nothing here yet'), msg('Events move here when their trading has ended.')];
     return html`<div class="empty panel">
       <h2>${title}</h2>
       <p>${text}</p>
-      ${isOpen ? html`<p><button @click=${() => this.#choose({ state: 'over', sort: '' })}>Look among resolved events</button></p>` : ''}
+      ${isOpen ? html`<p><button @click=${() => this.#choose({ state: 'over', sort: '' })}>${msg('Look among resolved events')}</button></p>` : ''}
     </div>`;
   }
 }

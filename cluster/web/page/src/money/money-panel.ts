@@ -1,13 +1,14 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
-import { customElement, state } from 'lit/decorators.js';
+import { customElement, property, state } from 'lit/decorators.js';
 import { Failure, get, newKey, post, SETTLED_MS } from '../state/api';
-import { askApproval, obtainApproval } from '../wallet/approval-dialog';
-import { approvals, DAY_MS, endApproval, loadApprovals, pageApproval } from '../wallet/approvals';
+import { obtainApproval } from '../wallet/approval-dialog';
+import { approvals, loadApprovals, pageApproval } from '../wallet/approvals';
 import { elapsed } from '../state/clock';
 import type { PaidWithdrawal, Schemas, Withdrawal } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { codeOf, networkName } from '../wallet/network';
-import { date, decimal, dollars, fee, hour, read, shares, shortAddress, typed } from '../text/numbers';
+import { decimal, dollars, fee, read, shares, shortAddress, typed } from '../text/numbers';
 import { onDemand } from '../parts/on-demand';
 import { tabs } from '../parts/tabs';
 import { View } from '../parts/view';
@@ -23,11 +24,27 @@ import {
   unbooked,
   usdcOf,
 } from './transfers';
-import { currentWallet, isContract, isTestWallet, passkeyWallet, type Wallet, walletTrouble } from '../wallet/wallet';
+import {
+  currentWallet,
+  hasRealMoney,
+  isContract,
+  isTestWallet,
+  passkeyWallet,
+  type Wallet,
+  walletTrouble,
+} from '../wallet/wallet';
 import { withdrawWithKey } from './withdrawal-key';
 import { isInUse } from '../state/attention';
+import { Unconfirmed } from './receipts';
+import { withMarkup } from '../text/language';
+import { arrival, limitView, openWithdrawals, paidWithdrawals } from './money-views';
 
-const STEPS = ['Wallet connected', 'Confirm in your wallet', 'The network confirms', 'The exchange books it'];
+const STEPS = [
+  msg('Wallet connected'),
+  msg('Confirm in your wallet'),
+  msg('The network confirms'),
+  msg('The exchange books it'),
+];
 /** With these answers nothing is signed yet, and the wallet can still pay its own gas. */
 const NOT_RELAYED = [
   'below_relay_minimum',
@@ -36,16 +53,20 @@ const NOT_RELAYED = [
   'relay_limit_reached',
   'relayer_unavailable',
 ];
-const PAID_SHOWN = 3;
+const TEST_AMOUNT = '200';
+
 const EVERY_MS = 2_000;
 const UNUSED_EVERY_MS = 30_000; // for money that is on its way while nobody uses the page
 const SERVER_EVERY_MS = 3_000;
 const SERVER_EVERY_MS_MAX = 30_000;
 const TERMS_EVERY_MS = 10_000;
 
-const FAST_RISK =
-  'Deposits count before they are final. If the network ever removes one, all trades since then are undone.';
-const UNSURE = 'The connection broke, and your withdrawal may have gone through. Check your cash before you try again.';
+const FAST_RISK = msg(
+  'Deposits count before they are final. If the network ever removes one, all trades since then are undone.',
+);
+const UNSURE = msg(
+  'The connection broke, and your withdrawal may have gone through. Check your cash before you try again.',
+);
 
 /** Until then, a withdrawal without an answer may still be executed. */
 let unsureUntil = 0;
@@ -80,23 +101,16 @@ async function withdraw(wallet: Wallet, owner: string, amount: string, check: ()
 
 const hasPasskey = (): boolean => currentWallet() === passkeyWallet;
 
-/** When and how an amount reaches the wallet. A batch takes up to two minutes on top of the vault's wait. */
-function arrival(amount: number | undefined): string {
-  const { claimed_from: least, withdrawal_seconds: wait } = exchange.status!.vault!;
-  const minutes = Math.round((wait ?? 600) / 60) + 2;
-  const time = minutes < 3 ? 'a minute' : minutes < 120 ? `${minutes} minutes` : `${Math.round(minutes / 60)} hours`;
-  const where = `wallet ${shortAddress(exchange.session!.address!)}`;
-  if (least === null) return `It can be paid to ${where} about ${time} later.`;
-  return amount && amount < Number(least)
-    ? `Below ${dollars(least)}, you come back after about ${time} and have it paid to ${where}.`
-    : `It arrives in ${where} by itself, about ${time} later.`;
-}
-
 /** Deposits and withdrawals, step by step, with the wallet that has logged in. */
 @customElement('money-panel')
 export class MoneyPanel extends View {
   @state() private tab: Tab = 'deposit';
-  @state() private amount = '200';
+  @state() private amount = '';
+  /** In the ticket: the cash that a bet lacks. The panel then only deposits. */
+  @property({ attribute: false }) needed = 0;
+  #proposed = '';
+  #isEdited = false;
+  #awaitsAccount = false; // a first deposit may arrive although the page has lost sight of it
   @state() private step: Step | 0 = 0; // of a deposit that is under way
   @state() private works = false;
   @state() private trouble = '';
@@ -142,6 +156,7 @@ export class MoneyPanel extends View {
       this.#readWithdrawals(),
       this.#readApprovals(),
       this.#loadForms(),
+      this.#awaitsAccount && !exchange.session?.account && isInUse() && exchange.checkLogin(),
       (!this.#terms || (this.tab === 'withdraw' && isInUse() && elapsed() >= this.#termsDue)) && this.#readTerms(),
     ]);
     clearTimeout(this.#timer);
@@ -155,6 +170,7 @@ export class MoneyPanel extends View {
     this.#forms = await onDemand(import('./relay-forms')).catch(
       (error) => void (this.#loadTrouble = walletTrouble(error)),
     );
+    if (this.needed) void this.#forms?.readWallet().catch(() => undefined);
     this.requestUpdate();
   }
 
@@ -185,7 +201,7 @@ export class MoneyPanel extends View {
       const wallet = currentWallet();
       const isSure = wallet && (await areOnChain(wallet, view.booked_entry));
       const amount = dollars(noteBooked(view.booked_entry));
-      this.done = isSure ? `${amount} is in your cash.` : unconfirmed(amount);
+      this.done = isSure ? msg(str`${amount} is in your cash.`) : unconfirmed(amount);
     }
     this.requestUpdate();
   }
@@ -213,11 +229,12 @@ export class MoneyPanel extends View {
   async #checkFee(shown: Terms): Promise<void> {
     this.#terms = await get<Terms>('/v1/withdrawal-terms');
     if (Number(this.#terms.fee) > Number(shown.fee))
-      throw new Error(`The fee has just risen to ${fee(this.#terms.fee)}. Nothing was withdrawn.`);
+      throw new Error(msg(str`The fee has just risen to ${fee(this.#terms.fee)}. Nothing was withdrawn.`));
   }
 
   /** Deposits with one signature if the exchange pays the gas for it. Returns whether it does. */
   async #relay(wallet: Wallet, amount: string): Promise<boolean> {
+    await this.#loadForms();
     if (!this.#forms || !exchange.status?.vault?.relays || this.#isContract || isTestWallet(wallet)) return false;
     try {
       await this.#forms.pay(wallet, amount);
@@ -248,6 +265,17 @@ export class MoneyPanel extends View {
     this.requestUpdate();
   }
 
+  protected override willUpdate(): void {
+    if (this.#isEdited || this.works || this.amount !== this.#proposed) return;
+    // Below the relayer's minimum, the wallet would need ETH.
+    const least = Number(this.#forms?.walletView()?.relay?.minimum ?? 0);
+    this.amount = this.#proposed = this.needed
+      ? typed(Math.max(this.needed, least))
+      : hasRealMoney()
+        ? ''
+        : TEST_AMOUNT;
+  }
+
   protected override render(): TemplateResult {
     const { session, status } = exchange;
     if (!status || !session?.address)
@@ -256,25 +284,41 @@ export class MoneyPanel extends View {
       </section>`;
     if (!status.vault)
       return html`<section class="panel money">
-        <h2>Cash</h2>
-        <p>This exchange has no deposits or withdrawals by wallet. Its operator books money in and out.</p>
+        <h2>${msg('Cash')}</h2>
+        <p>${msg('This exchange has no deposits or withdrawals by wallet. Its operator books money in and out.')}</p>
       </section>`;
-    const names = { deposit: 'Deposit', withdraw: 'Withdraw', ...(status.vault.relays && { send: 'Send' }) };
-    return html`<section class="panel money" aria-label="Deposit and withdraw">
-      ${tabs('money', 'Direction', names as Record<Tab, string>, this.tab, (tab) => {
-        this.tab = tab;
-        if (tab === 'withdraw') void this.#readTerms();
-        this.trouble = this.done = '';
-        this.#forms?.forgetNews();
-      })}
+    const names = {
+      deposit: msg('Deposit'),
+      withdraw: msg('Withdraw'),
+      ...(status.vault.relays && { send: msg('Send') }),
+    };
+    return html`<section class="panel money" aria-label=${msg('Deposit and withdraw')}>
+      ${
+        this.needed
+          ? ''
+          : tabs('money', msg('Direction'), names as Record<Tab, string>, this.tab, (tab) => {
+              this.tab = tab;
+              if (tab === 'withdraw') void this.#readTerms();
+              this.trouble = this.done = '';
+              this.#forms?.forgetNews();
+            })
+      }
       ${status.vault.relays ? html`<relay-progress></relay-progress>` : ''}
-      <div id="money-panel" role="tabpanel" aria-labelledby="money-${this.tab}">${this.#form()}</div>
-      ${this.#isElsewhere ? html`<small>Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.</small>` : ''}
-      ${this.#isContract && approvals()?.available === false ? html`<p>A contract wallet cannot withdraw on this page. It withdraws all its cash by calling <code>requestExit</code> on the vault, ${status.vault.address}. Never send USDC to that address: it would be lost.</p>` : ''}
-      ${this.#isListOld ? html`<small>The state of your withdrawals cannot be read at the moment.</small>` : ''}
+      ${this.needed ? this.#form() : html`<div id="money-panel" role="tabpanel" aria-labelledby="money-${this.tab}">${this.#form()}</div>`}
+      ${this.#isElsewhere ? html`<small>${msg(str`Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.`)}</small>` : ''}
+      ${this.#isContract && approvals()?.available === false ? html`<p>${withMarkup(str`A contract wallet cannot withdraw on this page. It withdraws all its cash by calling ${html`<code>requestExit</code>`} on the vault, ${status.vault.address}. Never send USDC to that address: it would be lost.`)}</p>` : ''}
+      ${this.#isListOld ? html`<small>${msg('The state of your withdrawals cannot be read at the moment.')}</small>` : ''}
       ${this.tab === 'deposit' && status.vault.fast_deposits ? html`<small>${FAST_RISK}</small>` : ''}
-      ${this.#showsAddress() ? this.#receiving() : ''} ${this.#onTheWay()} ${this.#arrived()} ${this.#limit()}
+      ${this.#showsAddress() ? this.#receiving() : ''} ${this.needed ? '' : this.#overview()}
     </section>`;
+  }
+
+  #overview(): unknown[] {
+    return [
+      openWithdrawals(this.#withdrawals, this.works, (one) => this.#claim(one)),
+      paidWithdrawals(this.#paid),
+      limitView((error) => (this.trouble = walletTrouble(error))),
+    ];
   }
 
   #form(): TemplateResult {
@@ -286,7 +330,7 @@ export class MoneyPanel extends View {
         : html`<passkey-deposit></passkey-deposit>`;
     }
     return html`<form @submit=${this.#submit}>
-      <label for="usdc"><b>Amount in USDC</b></label>
+      <label for="usdc"><b>${msg('Amount in USDC')}</b></label>
       <input
         type="text"
         id="usdc"
@@ -294,7 +338,7 @@ export class MoneyPanel extends View {
         autocomplete="off"
         .value=${this.amount}
         ?disabled=${this.works}
-        @input=${({ target }: InputEvent) => (this.amount = (target as HTMLInputElement).value)}
+        @input=${({ target }: InputEvent) => ([this.amount, this.#isEdited] = [(target as HTMLInputElement).value, true])}
       />
       ${this.tab === 'deposit' ? this.#deposit() : this.#withdraw()}
       <p class="note" role="status">${this.trouble || this.done}</p>
@@ -306,14 +350,14 @@ export class MoneyPanel extends View {
     const wanted = read(this.amount);
     const much = wanted && this.#holds !== undefined && wanted > this.#holds;
     const text = !currentWallet()
-      ? 'Open the wallet first'
+      ? msg('Open the wallet first')
       : much
-        ? 'Your wallet holds less'
+        ? msg('Your wallet holds less')
         : wanted
-          ? `Deposit ${dollars(wanted)}`
-          : 'Enter an amount';
+          ? msg(str`Deposit ${dollars(wanted)}`)
+          : msg('Enter an amount');
     return html` <small
-        >Wallet ${shortAddress(address)}${this.#holds === undefined ? '' : ` holds ${shares(this.#holds)}`}</small
+        >${this.#holds === undefined ? msg(str`Wallet ${shortAddress(address)}`) : msg(str`Wallet ${shortAddress(address)} holds ${shares(this.#holds)}`)}</small
       >
       ${this.step ? steps([...STEPS.slice(0, -1), depositWait()], this.step) : ''}
       <button
@@ -336,19 +380,19 @@ export class MoneyPanel extends View {
     return html`${(this.works ? [] : unbooked()).map(
         ({ amount }) =>
           html`<div class="under">
-            <h2>Depositing ${dollars(amount)}</h2>
+            <h2>${msg(str`Depositing ${dollars(amount)}`)}</h2>
             ${steps([...STEPS.slice(0, -1), depositWait()], Step.Exchange)}
           </div>`,
       )}
       <div class="under">
-        <h2>From an exchange or another wallet</h2>
+        <h2>${msg('From an exchange or another wallet')}</h2>
         <p>
-          Send <b>USDC on ${networkName(chain)}</b> to your address, then move it in here.
-          ${relays && !this.#isContract ? '' : 'Your wallet needs a little ETH for that.'}
+          ${withMarkup(str`Send ${html`<b>${msg(str`USDC on ${networkName(chain)}`)}</b>`} to your address, then move it in here.`)}
+          ${relays && !this.#isContract ? '' : msg('Your wallet needs a little ETH for that.')}
         </p>
         <wallet-address address=${exchange.session!.address!}></wallet-address>
         <button ?disabled=${!holds || this.works || this.#forms?.isPaying() || !currentWallet()} @click=${moveAll}>
-          ${holds ? `Move in all ${dollars(Math.floor(holds * 100 + 1e-6) / 100)}` : holds === 0 ? 'Waiting for USDC to arrive' : 'Reading your wallet…'}
+          ${holds ? msg(str`Move in all ${dollars(Math.floor(holds * 100 + 1e-6) / 100)}`) : holds === 0 ? msg('Waiting for USDC to arrive') : msg('Reading your wallet…')}
         </button>
       </div>`;
   }
@@ -359,28 +403,28 @@ export class MoneyPanel extends View {
     const wanted = read(this.amount) ?? 0;
     const isAll = wanted >= cash && !Number(exchange.balances?.locked);
     const obstacles: [boolean, string][] = [
-      [unsureUntil > 0, 'Checking your last withdrawal…'],
-      [!wanted, 'Enter an amount'],
-      [wanted > cash, 'More than your cash'],
-      [wanted < minimum && !isAll, 'Less than the minimum'],
-      [wanted <= charge, 'Not more than the fee'],
+      [unsureUntil > 0, msg('Checking your last withdrawal…')],
+      [!wanted, msg('Enter an amount')],
+      [wanted > cash, msg('More than your cash')],
+      [wanted < minimum && !isAll, msg('Less than the minimum')],
+      [wanted <= charge, msg('Not more than the fee')],
       // Such a withdrawal would wait for a claim, which needs ETH.
       [
         hasPasskey() && wanted - charge < Number(exchange.status!.vault!.claimed_from),
-        'Too little to arrive by itself',
+        msg('Too little to arrive by itself'),
       ],
-      [!currentWallet(), 'Open the wallet first'],
+      [!currentWallet(), msg('Open the wallet first')],
     ];
     const obstacle = obstacles.find(([applies]) => applies)?.[1];
     return html` <small>
-        You can withdraw up to ${dollars(Math.floor(cash * 100) / 100)}.
-        ${minimum ? `The minimum is ${fee(minimum)}, or all of your cash.` : ''}
-        ${cash > 0 && cash < minimum ? `For all of it, enter ${typed(cash)}. Your agents must have none.` : ''}
+        ${msg(str`You can withdraw up to ${dollars(Math.floor(cash * 100) / 100)}.`)}
+        ${minimum ? msg(str`The minimum is ${fee(minimum)}, or all of your cash.`) : ''}
+        ${cash > 0 && cash < minimum ? msg(str`For all of it, enter ${typed(cash)}. Your agents must have none.`) : ''}
         ${arrival(Math.max(0, wanted - charge))}
       </small>
-      ${charge ? html`<p>The fee is ${fee(charge)}.${obstacle ? '' : html` You receive <b>${dollars(wanted - charge)}</b>.`}</p>` : ''}
+      ${charge ? html`<p>${msg(str`The fee is ${fee(charge)}.`)}${obstacle ? '' : html` ${withMarkup(str`You receive ${html`<b>${dollars(wanted - charge)}</b>`}.`)}`}</p>` : ''}
       <button class="main" ?disabled=${this.works || !this.#terms || Boolean(obstacle)}>
-        ${this.works ? 'Confirm in your wallet' : (obstacle ?? `Withdraw ${dollars(wanted)}`)}
+        ${this.works ? msg('Confirm in your wallet') : (obstacle ?? msg(str`Withdraw ${dollars(wanted)}`))}
       </button>`;
   }
 
@@ -398,72 +442,21 @@ export class MoneyPanel extends View {
           this.amount = ''; // or one more click would withdraw it again
           this.#listedFor = undefined;
           await this.#readWithdrawals();
-          this.done = `${dollars(amount - Number(this.#terms?.fee ?? 0))} will be paid out.`;
+          this.done = msg(str`${dollars(amount - Number(this.#terms?.fee ?? 0))} will be paid out.`);
         }
       } else if (!(await this.#relay(wallet, decimal(amount)))) {
-        await deposit(wallet, decimal(amount), (step) => (this.step = step));
+        const sent = await deposit(wallet, decimal(amount), (step) => (this.step = step));
         await this.#readWallet();
-        this.done = `${dollars(amount)} is in your cash.`;
+        this.done = msg(str`${dollars(sent)} is in your cash.`);
       }
     } catch (error) {
       this.trouble = walletTrouble(error);
+      this.#awaitsAccount ||= error instanceof Unconfirmed;
       if (this.trouble === UNSURE) this.amount = '';
     }
     this.step = 0;
     this.works = false;
   };
-
-  /** The page's approval, where there is one or orders need one. */
-  #limit(): TemplateResult | string {
-    const [approval, required] = [pageApproval(), approvals()?.required];
-    if (!approval && !required) return '';
-    const days = ((approval?.period_seconds ?? 0) * 1_000) / DAY_MS;
-    const end = (): void => void endApproval(0).catch((error) => (this.trouble = walletTrouble(error)));
-    return html`<div class="under">
-      <h2>Trading limit</h2>
-      <p>
-        ${approval ? `${dollars(approval.budget)} ${days === 1 ? 'a day' : `in ${shares(days * 24)} hours`}, until ${date(approval.expires_at)}.` : 'None is set. Your first order asks for one.'}
-        ${approval && (required ? `${dollars(approval.remaining)} is left now.` : 'This exchange does not enforce it yet.')}
-      </p>
-      <button @click=${askApproval}>${approval ? 'Change or renew' : 'Set a limit'}</button>
-      ${approval && html`<button @click=${end}>${required ? 'End it and cancel its orders' : 'End it'}</button>`}
-    </div>`;
-  }
-
-  #onTheWay(): TemplateResult | string {
-    const open = this.#withdrawals;
-    if (!open.length) return '';
-    return html`<div class="under">
-      <h2>On its way to you</h2>
-      ${open.map((one) => {
-        const step = { requested: 0, batched: 0, queued: 1, payable: 2 }[one.state];
-        const names = [
-          'In the next payout',
-          one.payable_at ? `Safety wait until ${hour(one.payable_at)}` : 'Safety wait',
-          'Paid to your wallet',
-        ];
-        return html`<p><b>${dollars(one.amount)}</b></p>
-          ${steps(names, step)}
-          ${one.automatic ? html`<small>It arrives by itself. You can close this page.</small>` : ''}
-          ${one.state === 'payable' && !one.automatic ? html`<button class="main" ?disabled=${this.works || !currentWallet()} @click=${() => this.#claim(one)}>Have ${dollars(one.amount)} paid</button>` : ''}`;
-      })}
-    </div>`;
-  }
-
-  #arrived(): TemplateResult | string {
-    if (!this.#paid.length) return '';
-    return html`<div class="under" aria-live="polite">
-      <h2>Arrived in your wallet</h2>
-      ${this.#paid
-        .slice(0, PAID_SHOWN)
-        .map(
-          ({ amount, transaction }) =>
-            html`<p>
-              <b>${dollars(amount)}</b> <small title=${transaction}>Transaction ${shortAddress(transaction)}</small>
-            </p>`,
-        )}
-    </div>`;
-  }
 
   async #claim({ id }: Withdrawal): Promise<void> {
     this.trouble = this.done = '';

@@ -1,4 +1,5 @@
 // The parts of the money panel for money that moves without ETH. They are loaded where they are used.
+import { msg, str } from '@lit/localize';
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { isBlocked } from '../frame/access';
@@ -27,8 +28,10 @@ import './wallet-address';
 import { checksummed, isAddress } from '../wallet/wallet-keys';
 import { elapsed } from '../state/clock';
 import { isInUse } from '../state/attention';
+import { refusalWords } from '../text/rejections';
+import { withMarkup } from '../text/language';
 
-export { forgetNews, isPaying, pay } from './relays';
+export { forgetNews, isPaying, pay, readWallet, walletView } from './relays';
 
 const EVERY_MS = 3_000;
 const UNUSED_EVERY_MS = 15_000; // for a deposit that is on its way while nobody uses the page
@@ -37,15 +40,16 @@ const TRANSFER = '0xa9059cbb';
 const owner = (): string => exchange.session!.address!;
 const network = (): string => networkName(exchange.status!.vault!.chain_id);
 const confirming = (): string =>
-  `Confirm ${currentWallet() === passkeyWallet ? 'with your passkey' : 'in your wallet'}`;
+  currentWallet() === passkeyWallet ? msg('Confirm with your passkey') : msg('Confirm in your wallet');
 /** Rounded down, so that the page never shows more than there is. */
 const held = (): string => dollars(Math.floor(Number(walletView()?.usdc ?? 0) * 100 + 1e-6) / 100);
 
 /** Why no payment can be signed now. */
 function obstacle(): string {
   const view = walletView();
-  if (view && !view.relay) return 'The exchange cannot pay for gas at the moment. Your money is safe in your wallet.';
-  return view?.relay?.obstacle ? sentence(view.relay.obstacle) : '';
+  if (view && !view.relay)
+    return msg('The exchange cannot pay for gas at the moment. Your money is safe in your wallet.');
+  return view?.relay?.obstacle ? sentence(refusalWords('relayer_unavailable', view.relay.obstacle)) : '';
 }
 
 /** A form that does one thing at a time, and shows why it has failed. */
@@ -64,7 +68,8 @@ abstract class Form extends View {
   }
 
   protected button(text: string, stop: string | undefined, click?: () => void): TemplateResult {
-    const waits = this.works || (isPaying() ? 'A payment is on its way' : walletView() ? stop : 'Reading your wallet…');
+    const waits =
+      this.works || (isPaying() ? msg('A payment is on its way') : walletView() ? stop : msg('Reading your wallet…'));
     return html`<button class="main" ?disabled=${Boolean(waits || obstacle())} @click=${click}>${waits || text}</button>
       <p role="alert">${this.trouble || (isPaying() ? '' : obstacle())}</p>`;
   }
@@ -87,36 +92,45 @@ export class PasskeyDeposit extends Form {
 
   protected override render(): TemplateResult {
     if (!exchange.status!.vault!.relays)
-      return html`<p>This exchange pays no gas, so a passkey wallet cannot deposit here. Use a wallet app.</p>`;
+      return html`<p>
+        ${msg('This exchange pays no gas, so a passkey wallet cannot deposit here. Use a wallet app.')}
+      </p>`;
     if (!hasSavedWords(owner()))
-      return html`<h2>First, save your recovery words</h2>
-        <p>Nobody can reset a passkey. If you lose it, only these twelve words get your money back.</p>
+      return html`<h2>${msg('First, save your recovery words')}</h2>
+        <p>${msg('Nobody can reset a passkey. If you lose it, only these twelve words get your money back.')}</p>
         <button class="main" ?disabled=${Boolean(this.works)} @click=${this.#words}>
-          ${this.works || 'Show my recovery words'}
+          ${this.works || msg('Show my recovery words')}
         </button>
         <p role="alert">${this.trouble}</p>`;
     const { usdc = '0', relay } = walletView() ?? {};
     const least = Number(relay?.minimum ?? 0);
-    const stop = !Number(usdc) ? 'Waiting for USDC to arrive' : Number(usdc) < least ? 'Less than the minimum' : '';
+    const stop = !Number(usdc)
+      ? msg('Waiting for USDC to arrive')
+      : Number(usdc) < least
+        ? msg('Less than the minimum')
+        : '';
     const tester = wallets().find(isTestWallet);
     // Money that could not be deposited would be stuck in a wallet without ETH.
     const isRefused = isBlocked(this.access ?? '');
     const canDeposit = relay && !relay.obstacle && this.access !== undefined && !isRefused;
     return html`${canDeposit ? this.#address() : ''}
       <p>
-        Your wallet holds <b>${walletView() ? held() : '…'}</b>. ${least ? `The minimum is ${dollars(least)}.` : ''}
+        ${withMarkup(str`Your wallet holds ${html`<b>${walletView() ? held() : '…'}</b>`}.`)}
+        ${least ? msg(str`The minimum is ${dollars(least)}.`) : ''}
       </p>
-      ${this.button(`Deposit ${held()}`, isRefused ? 'You can’t deposit' : stop, () => this.attempt(confirming(), () => pay(passkeyWallet, usdc)))}
+      ${this.button(msg(str`Deposit ${held()}`), isRefused ? msg('You can’t deposit') : stop, () => this.attempt(confirming(), () => pay(passkeyWallet, usdc)))}
       <small>
-        <button class="plain link" @click=${this.#words}>Show my recovery words</button>
-        ${tester ? html` · <button class="plain link" @click=${() => this.#fill(tester)}>Get ${TEST_USDC} test USDC</button>` : ''}
+        <button class="plain link" @click=${this.#words}>${msg('Show my recovery words')}</button>
+        ${tester ? html` · <button class="plain link" @click=${() => this.#fill(tester)}>${msg(str`Get ${TEST_USDC} test USDC`)}</button>` : ''}
       </small>`;
   }
 
   #address(): TemplateResult {
     // The words were saved with this address's own passkey, so a server cannot put another address here.
     const address = checksummed(owner());
-    return html`<p>Send <b>USDC on ${network()}</b> to your address. Nothing else counts here, and you need no ETH.</p>
+    return html`<p>
+        ${withMarkup(str`Send ${html`<b>${msg(str`USDC on ${network()}`)}</b>`} to your address. Nothing else counts here, and you need no ETH.`)}
+      </p>
       <wallet-address address=${address}></wallet-address>`;
   }
 
@@ -125,7 +139,7 @@ export class PasskeyDeposit extends Form {
   #fill(tester: Wallet): Promise<void> {
     const words = [owner().slice(2), (TEST_USDC * 1e6).toString(16)].map((word) => word.padStart(64, '0'));
     const transfer = { to: exchange.status!.vault!.usdc, data: TRANSFER + words.join('') };
-    return this.attempt('Getting test USDC…', async () => {
+    return this.attempt(msg('Getting test USDC…'), async () => {
       await tester.request({ method: 'eth_requestAccounts' });
       await tester.request({ method: 'eth_sendTransaction', params: [transfer] });
     });
@@ -143,13 +157,13 @@ export class WalletTransfer extends Form {
     const [to, text] = [this.to.trim(), this.amount ?? (Number(usdc) ? typed(usdc) : '')];
     const [wanted, holds, least] = [read(text) ?? 0, Number(usdc), Number(relay?.minimum ?? 0)];
     const stops: [boolean, string][] = [
-      [!holds, 'Your wallet is empty'],
-      [!to, 'Enter an address'],
-      [!isAddress(to), 'This is no valid address'],
-      [!wanted, 'Enter an amount'],
-      [wanted > holds, 'Your wallet holds less'],
-      [wanted < least && wanted < holds, 'Less than the minimum'],
-      [!currentWallet(), 'Open the wallet first'],
+      [!holds, msg('Your wallet is empty')],
+      [!to, msg('Enter an address')],
+      [!isAddress(to), msg('This is no valid address')],
+      [!wanted, msg('Enter an amount')],
+      [wanted > holds, msg('Your wallet holds less')],
+      [wanted < least && wanted < holds, msg('Less than the minimum')],
+      [!currentWallet(), msg('Open the wallet first')],
     ];
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
@@ -160,8 +174,10 @@ export class WalletTransfer extends Form {
     };
     const value = ({ target }: InputEvent): string => (target as HTMLInputElement).value;
     return html`<form @submit=${submit}>
-      <p>Your wallet holds <b>${walletView() ? held() : '…'}</b>. To send your cash, withdraw it first.</p>
-      <label for="recipient"><b>Address on ${network()}</b></label>
+      <p>
+        ${withMarkup(str`Your wallet holds ${html`<b>${walletView() ? held() : '…'}</b>`}. To send your cash, withdraw it first.`)}
+      </p>
+      <label for="recipient"><b>${msg(str`Address on ${network()}`)}</b></label>
       <input
         type="text"
         id="recipient"
@@ -173,8 +189,8 @@ export class WalletTransfer extends Form {
         ?disabled=${Boolean(this.works)}
         @input=${(event: InputEvent) => (this.to = value(event))}
       />
-      ${isAddress(to) ? html`<small>Check all of it: <code translate="no">${to}</code></small>` : ''}
-      <label for="usdc"><b>Amount in USDC</b></label>
+      ${isAddress(to) ? html`<small>${withMarkup(str`Check all of it: ${html`<code translate="no">${to}</code>`}`)}</small>` : ''}
+      <label for="usdc"><b>${msg('Amount in USDC')}</b></label>
       <input
         type="text"
         id="usdc"
@@ -185,34 +201,36 @@ export class WalletTransfer extends Form {
         @input=${(event: InputEvent) => (this.amount = value(event))}
       />
       <small>
-        The address must accept USDC on ${network()}. This cannot be undone.
-        ${least ? `The minimum is ${dollars(least)}, or all that your wallet holds.` : ''}
+        ${msg(str`The address must accept USDC on ${network()}. This cannot be undone.`)}
+        ${least ? msg(str`The minimum is ${dollars(least)}, or all that your wallet holds.`) : ''}
       </small>
-      ${this.button(`Send ${dollars(wanted)} to ${shortAddress(to)}`, stops.find(([applies]) => applies)?.[1])}
+      ${this.button(msg(str`Send ${dollars(wanted)} to ${shortAddress(to)}`), stops.find(([applies]) => applies)?.[1])}
     </form>`;
   }
 }
 
 function progress(payment: Payment): TemplateResult {
   const { amount, to, wait } = payment;
-  const names = ['Signed', 'The exchange sends it', 'The network confirms'];
+  const names = [msg('Signed'), msg('The exchange sends it'), msg('The network confirms')];
   const hint = {
-    waiting: 'This takes a few seconds. Keep this page open.',
-    sent: 'This takes a few seconds.',
-    unreachable: 'The exchange cannot send it at the moment. This page keeps trying. It is sent once at most.',
-    booking: 'It arrives by itself. You can close this page.',
+    waiting: msg('This takes a few seconds. Keep this page open.'),
+    sent: msg('This takes a few seconds.'),
+    unreachable: msg('The exchange cannot send it at the moment. This page keeps trying. It is sent once at most.'),
+    booking: msg('It arrives by itself. You can close this page.'),
   }[wait];
   return html`<div class="payment">
-    <h2>${to ? `Sending ${dollars(amount)} to ${shortAddress(to)}` : `Depositing ${dollars(amount)}`}</h2>
+    <h2>
+      ${to ? msg(str`Sending ${dollars(amount)} to ${shortAddress(to)}`) : msg(str`Depositing ${dollars(amount)}`)}
+    </h2>
     ${steps(to ? names : [...names, depositWait()], { waiting: 1, unreachable: 1, sent: 2, booking: 3 }[wait])}
     ${
       isHeld(payment)
         ? html`<p>
-              The exchange has not confirmed this. It is sent once at most, and expires ten minutes after you signed.
+              ${msg('The exchange has not confirmed this. It is sent once at most, and expires ten minutes after you signed.')}
             </p>
-            <button @click=${() => sendAgain(payment)}>Send again</button>`
+            <button @click=${() => sendAgain(payment)}>${msg('Send again')}</button>`
         : html`<small
-            >${payment.refusal ? `${sentence(payment.refusal)} It can still be sent until ten minutes after you signed.` : hint}</small
+            >${payment.refusal ? `${sentence(payment.refusal)} ${msg('It can still be sent until ten minutes after you signed.')}` : hint}</small
           >`
     }
   </div>`;
@@ -254,6 +272,6 @@ export class RelayProgress extends View {
   protected override render(): TemplateResult {
     return html`${payments().map(progress)}
       <p role="status"><b>${lastNews()}</b></p>
-      ${this.isOld ? html`<small>Your wallet cannot be read at the moment.</small>` : nothing}`;
+      ${this.isOld ? html`<small>${msg('Your wallet cannot be read at the moment.')}</small>` : nothing}`;
   }
 }

@@ -1,4 +1,5 @@
 // Deposits and transfers that take one signature and no ETH. The browser keeps each until its outcome is known.
+import { msg, str } from '@lit/localize';
 import { withTerms } from '../frame/access';
 import { Failure, get, post } from '../state/api';
 import { isClockSet, now } from '../state/clock';
@@ -11,6 +12,7 @@ import { listIn, stored } from '../state/storage';
 import { pause, unconfirmed } from './transfers';
 import { redrawNow } from '../parts/view';
 import { passkeyWallet, type Wallet } from '../wallet/wallet';
+import { refusalWords } from '../text/rejections';
 
 export type WalletView = Schemas['WalletView'];
 
@@ -75,7 +77,7 @@ async function bookingNews({ authorization, signature, amount, signedAt }: Payme
   const isOld = now() > signedAt + EXPIRED_MS;
   const relay = isOld && (await post<Relay>('/v1/relays', { authorization, signature }).catch(() => undefined));
   return !isOld || (relay && relay.state === 'done')
-    ? `${dollars(amount)} is in your cash.`
+    ? msg(str`${dollars(amount)} is in your cash.`)
     : unconfirmed(dollars(amount));
 }
 
@@ -104,7 +106,7 @@ function check({ primaryType, message }: Prepared['typed_data'], amount: Decimal
     primaryType === (to ? 'TransferWithAuthorization' : 'ReceiveWithAuthorization') &&
     message.to.toLowerCase() === (to ?? vault()).toLowerCase() &&
     message.value === String(BigInt(whole + part.padEnd(6, '0')));
-  if (!isAsAsked) throw new Error('The server has prepared another payment than yours. Nothing was signed.');
+  if (!isAsAsked) throw new Error(msg('The server has prepared another payment than yours. Nothing was signed.'));
 }
 
 async function sign(wallet: Wallet, whose: string, typed: object): Promise<unknown> {
@@ -148,18 +150,24 @@ async function ask(whose: string, signed: Payment, isFirst: boolean): Promise<bo
     if (isFirst && error instanceof Failure && error.status === 'rejected') return end(sentence(error.message));
     if (now() > payment.signedAt + GIVE_UP_MS)
       return end(
-        `We can’t tell whether ${dollars(amount)} was sent. Check what your wallet holds before you try again.`,
+        msg(str`We can’t tell whether ${dollars(amount)} was sent. Check what your wallet holds before you try again.`),
       );
     keep(whose, { ...payment, wait: 'unreachable' });
     return false;
   }
-  if (relay.state === 'failed') return end(`${sentence(relay.message!)} Your money is still in your wallet.`);
+  if (relay.state === 'failed')
+    return end(`${sentence(refusalWords(relay.code!, relay.message!))} ${msg('Your money is still in your wallet.')}`);
   if (relay.state !== 'done') {
-    keep(whose, { ...payment, wait: relay.state, tappedAt: undefined, refusal: relay.message });
+    keep(whose, {
+      ...payment,
+      wait: relay.state,
+      tappedAt: undefined,
+      refusal: relay.message && refusalWords(relay.code!, relay.message),
+    });
     return false;
   }
   await readWallet().catch(() => undefined); // or the form would offer the same money again
-  if (to) return end(`${dollars(amount)} was sent to ${shortAddress(to)}.`);
+  if (to) return end(msg(str`${dollars(amount)} was sent to ${shortAddress(to)}.`));
   keep(whose, { ...payment, wait: 'booking', entry: relay.entry! });
   return true;
 }

@@ -1,4 +1,5 @@
 // Deposits, and other transactions that the wallet sends.
+import { msg, str } from '@lit/localize';
 import { html, nothing, type TemplateResult } from 'lit';
 import { withTerms } from '../frame/access';
 import { post } from '../state/api';
@@ -7,25 +8,10 @@ import { exchange } from '../state/exchange';
 import { chainIdOf, isOn, prepareWallet } from '../wallet/network';
 import { listIn, stored } from '../state/storage';
 import type { Wallet } from '../wallet/wallet';
+import { type Log, minedCount, readChain, type Receipt, receiptOf, Unconfirmed } from './receipts';
+import { decimal } from '../text/numbers';
 
 export const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1_000));
-
-interface Receipt {
-  status: string;
-  transactionHash: string;
-  logs?: { topics: string[] }[];
-}
-
-async function receiptOf(wallet: Wallet, hash: unknown): Promise<Receipt> {
-  for (;;) {
-    // The transaction is sent. A failed look must not be reported as a failed transaction.
-    const receipt = (await wallet
-      .request({ method: 'eth_getTransactionReceipt', params: [hash] })
-      .catch(() => null)) as Receipt | null;
-    if (receipt) return receipt;
-    await pause();
-  }
-}
 
 /**
  * Has the wallet send what the server prepares, one transaction after the other, each once the one before is in a
@@ -52,11 +38,17 @@ export async function transact(
   const [from, chainId] = [exchange.session!.address!, chainIdOf(chain)];
   for (const [index, { to, data }] of transactions.entries()) {
     await prepareWallet(wallet, from, chain);
+    const nonce = await minedCount(wallet, from);
     const hash = await wallet.request({ method: 'eth_sendTransaction', params: [{ from, to, data, chainId }] });
     if (index === transactions.length - 1) confirmed?.();
-    receipt = await receiptOf(wallet, hash);
-    if (Number(receipt.status) !== 1) {
-      throw new Error('The network refused the transaction. Your money is still in your wallet.');
+    receipt = await receiptOf(wallet, from, hash, nonce);
+    if (!receipt) {
+      // If the next one would succeed, this one has done its work under another hash.
+      const next = transactions[index + 1];
+      if (!next || !(await readChain(wallet, 'eth_call', { from, to: next.to, data: next.data }, 'latest')))
+        throw new Unconfirmed();
+    } else if (Number(receipt.status) !== 1) {
+      throw new Error(msg('The network refused the transaction. Your money is still in your wallet.'));
     }
   }
   return receipt;
@@ -70,9 +62,11 @@ export const steps = (names: string[], now: number): TemplateResult =>
 
 /** The last wait of a deposit: the exchange books it once enough blocks follow it. */
 export function depositWait(): string {
-  if (exchange.status!.vault!.fast_deposits) return 'The exchange books it, usually within seconds';
+  if (exchange.status!.vault!.fast_deposits) return msg('The exchange books it, usually within seconds');
   const minutes = Math.round(exchange.status!.vault!.deposit_seconds / 60);
-  return `The exchange books it ${minutes > 1 ? `in about ${minutes} minutes` : 'within a minute or so'}`;
+  return minutes > 1
+    ? msg(str`The exchange books it in about ${minutes} minutes`)
+    : msg('The exchange books it within a minute or so');
 }
 
 /** Where a deposit is. */
@@ -105,23 +99,58 @@ export async function areOnChain(wallet: Wallet, booked: number): Promise<boolea
 }
 
 export const unconfirmed = (amount: string): string =>
-  `We can’t confirm your deposit of ${amount}. Check your cash and your wallet.`;
+  msg(str`We can’t confirm your deposit of ${amount}. Check your cash and your wallet.`);
 
-/** Deposits `amount`, and returns once it is in the cash. The first deposit opens the account. */
-export async function deposit(wallet: Wallet, amount: string, reached: (step: Step) => void): Promise<void> {
+const TRANSFERRED = '0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef';
+
+/** The topics of USDC's event for a payment from the user to the vault. */
+const paymentTopics = (): string[] => [
+  TRANSFERRED,
+  ...[exchange.session!.address!, exchange.status!.vault!.address].map(
+    (one) => `0x${one.slice(2).toLowerCase().padStart(64, '0')}`,
+  ),
+];
+
+/** Sends a deposit. If the wallet replaces it, the payment is looked for on the chain. */
+async function sendDeposit(wallet: Wallet, amount: string, confirmed: () => void): Promise<Receipt | undefined> {
+  const { chain_id: chain, transactions } = await withTerms(() =>
+    post<Schemas['Transactions']>('/v1/deposits/prepare', { amount }),
+  );
+  await prepareWallet(wallet, exchange.session!.address!, chain);
+  const before = await readChain<string>(wallet, 'eth_blockNumber');
+  return transact(wallet, chain, transactions, confirmed).catch(async (error) => {
+    if (!(error instanceof Unconfirmed) || !before) throw error;
+    const filter = {
+      address: exchange.status!.vault!.usdc,
+      topics: paymentTopics(),
+      fromBlock: `0x${(Number(before) + 1).toString(16)}`,
+      toBlock: 'latest',
+    };
+    const payment = (await readChain<Log[]>(wallet, 'eth_getLogs', filter))?.at(-1);
+    return payment && readChain<Receipt>(wallet, 'eth_getTransactionReceipt', payment.transactionHash);
+  });
+}
+
+/** Deposits, and returns the amount once it is in the cash. The first deposit opens the account. */
+export async function deposit(wallet: Wallet, wanted: string, reached: (step: Step) => void): Promise<string> {
   reached(Step.Wallet);
   const arrived = exchange.session?.account ? exchange.next('deposited') : undefined;
-  const receipt = await withTerms(() => send(wallet, '/v1/deposits/prepare', { amount }, () => reached(Step.Network)));
-  reached(Step.Exchange);
+  const paid = paymentTopics().join();
+  const receipt = await sendDeposit(wallet, wanted, () => reached(Step.Network));
   const entry = Number(receipt?.logs?.find(({ topics }) => topics[0] === ENTERED)?.topics[1] ?? 0);
-  if (entry) stored[unbookedKey()] = JSON.stringify([...unbooked(), { amount, entry, hash: receipt!.transactionHash }]);
+  if (!receipt || !entry) throw new Unconfirmed(); // some wallets return the receipt of the cancellation
+  reached(Step.Exchange);
+  const payment = receipt.logs!.find(({ topics }) => topics.join() === paid);
+  const amount = payment ? decimal(Number(payment.data) / 1e6) : wanted;
+  stored[unbookedKey()] = JSON.stringify([...unbooked(), { amount, entry, hash: receipt.transactionHash }]);
   await arrived;
   // The deposit is in a block, so a lost request must not look like its failure.
   for (; !exchange.session?.account; await exchange.checkLogin()) {
-    if (!exchange.session?.address) throw new Error('Your deposit is on its way. Log in again to see it.');
+    if (!exchange.session?.address) throw new Error(msg('Your deposit is on its way. Log in again to see it.'));
     await pause();
   }
   noteBooked(entry);
+  return amount;
 }
 
 const BALANCE_OF = '0x70a08231';
@@ -130,7 +159,7 @@ const BALANCE_OF = '0x70a08231';
 export async function usdcOf(wallet: Wallet, owner: string): Promise<number | undefined> {
   const { chain_id: chain, usdc } = exchange.status!.vault!;
   if (!(await isOn(wallet, chain))) return undefined;
-  if (!usdc) throw new Error('The address of USDC is not known.');
+  if (!usdc) throw new Error(msg('The address of USDC is not known.'));
   const data = BALANCE_OF + owner.slice(2).toLowerCase().padStart(64, '0');
   const word = await wallet.request({ method: 'eth_call', params: [{ to: usdc, data }, 'latest'] });
   return Number(BigInt(word as string)) / 1e6;

@@ -1,4 +1,5 @@
 // A wallet's own address as its deposit address. It is loaded where it is used, with the QR code's library.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { exchange } from '../state/exchange';
@@ -12,12 +13,12 @@ export class WalletAddress extends View {
 
   protected override render(): TemplateResult {
     const funding = exchange.status?.vault?.funding_url?.replaceAll('{address}', this.address);
-    return html`${qrCode(this.address, 'QR code of your address')}
+    return html`${qrCode(this.address, msg('QR code of your address'))}
       <p class="address">
         <code translate="no">${this.address}</code>
-        <button @click=${this.#copy}>${this.isCopied ? '✓ Copied' : 'Copy'}</button>
+        <button @click=${this.#copy}>${this.isCopied ? `✓ ${msg('Copied')}` : msg('Copy')}</button>
       </p>
-      ${funding ? html`<p><a href=${funding} target="_blank" rel="noopener noreferrer">Get USDC at ${new URL(funding).hostname}</a></p>` : ''}`;
+      ${funding ? html`<p><a href=${funding} target="_blank" rel="noopener noreferrer">${msg(str`Get USDC at ${new URL(funding).hostname}`)}</a></p>` : ''}`;
   }
 
   readonly #copy = async (): Promise<void> => {

@@ -1,4 +1,5 @@
 // Withdrawals at an exchange whose rules have no approvals: a key that never leaves the browser signs them.
+import { msg } from '@lit/localize';
 import { get, newKey, post } from '../state/api';
 import { elapsed, now } from '../state/clock';
 import type { Schemas } from '../state/contract';
@@ -35,7 +36,7 @@ async function withdrawalKey(
   wallet: Wallet,
   owner: string,
 ): Promise<{ key: CryptoKey; publicKey: string; isNew: boolean }> {
-  if (!globalThis.crypto.subtle) throw new Error('Withdrawals need a page that was opened with https.');
+  if (!globalThis.crypto.subtle) throw new Error(msg('Withdrawals need a page that was opened with https.'));
   let pair = await withStore<CryptoKeyPair | undefined>('readonly', (store) => store.get(owner));
   if (!pair) {
     pair = (await crypto.subtle.generateKey({ name: 'Ed25519' }, false, ['sign', 'verify'])) as CryptoKeyPair;

@@ -1,3 +1,4 @@
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { Failure, isHistoryBehind, reason } from '../state/api';
 import { resumptions } from '../state/resuming';
@@ -10,7 +11,7 @@ const LONGEST_PAUSE_MS = 10_000;
 
 /** Holds the place of what is on its way. */
 export const bars = (rows: number): TemplateResult =>
-  html`<div class="bars" role="status" aria-label="Loading">
+  html`<div class="bars" role="status" aria-label=${msg('Loading')}>
     ${Array.from({ length: rows }, () => html`<span></span>`)}
   </div>`;
 
@@ -80,9 +81,9 @@ export class Loading<T> {
     if (this.#isBehind) return html`<p class="empty" role="status">${REJECTIONS.history_behind}</p>`;
     if (this.#trouble) {
       return html`<div class="empty" role="alert">
-        <p>This did not load. Your money and orders are safe.</p>
+        <p>${msg('This did not load. Your money and orders are safe.')}</p>
         <small>${this.#trouble}</small>
-        <p><button type="button" @click=${() => this.start()}>Try again</button></p>
+        <p><button type="button" @click=${() => this.start()}>${msg('Try again')}</button></p>
       </div>`;
     }
     if (this.value !== undefined) return view(this.value);

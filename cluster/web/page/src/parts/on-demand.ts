@@ -1,10 +1,11 @@
 // Parts of the page that are loaded on demand. An upgrade renames them, and browsers remember a failed import.
 // So only a reload helps. The user starts it, because it clears what was typed.
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { bars } from './loading';
 import { redrawNow } from './view';
 
-export const MISSING = 'A part of this page did not load. Load the page again.';
+export const MISSING = msg('A part of this page did not load. Load the page again.');
 const parts = new Map<string, 'loading' | 'loaded' | 'failed'>();
 let isIncomplete = false;
 
@@ -37,7 +38,9 @@ export function lazyView(
 export const reloadNotice = (): TemplateResult | string =>
   isIncomplete
     ? html`<div class="panel">
-        <p><b>A part of this page did not load</b> There is a new version, or the connection broke.</p>
-        <button class="main" @click=${() => location.reload()}>Reload</button>
+        <p>
+          <b>${msg('A part of this page did not load')}</b> ${msg('There is a new version, or the connection broke.')}
+        </p>
+        <button class="main" @click=${() => location.reload()}>${msg('Reload')}</button>
       </div>`
     : '';

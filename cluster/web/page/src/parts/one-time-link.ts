@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { Schemas } from '../state/contract';
@@ -20,11 +21,11 @@ export class OneTimeLink extends View {
         () => undefined,
       );
     };
-    return html`${qrCode(address, 'QR code of the link')}
+    return html`${qrCode(address, msg('QR code of the link'))}
       <p class="with-button">
-        <input type="text" readonly aria-label="Link to copy" .value=${address} />
-        <button type="button" @click=${copy}>${this.copied === address ? '✓ Copied' : 'Copy'}</button>
+        <input type="text" readonly aria-label=${msg('Link to copy')} .value=${address} />
+        <button type="button" @click=${copy}>${this.copied === address ? `✓ ${msg('Copied')}` : msg('Copy')}</button>
       </p>
-      <small>It works once, until ${shortTime(this.link.expires_at)}.</small>`;
+      <small>${msg(str`It works once, until ${shortTime(this.link.expires_at)}.`)}</small>`;
   }
 }

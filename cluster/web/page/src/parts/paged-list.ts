@@ -1,3 +1,4 @@
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { List } from '../state/contract';
 import { Loading } from './loading';
@@ -33,8 +34,12 @@ export class PagedList<T> {
           ${
             next || cursors.length
               ? html`<p class="tools pages">
-                  <button ?disabled=${!cursors.length} @click=${() => this.load(cursors.slice(0, -1))}>Newer</button>
-                  <button ?disabled=${!next} @click=${() => this.load([...new Set([...cursors, next!])])}>Older</button>
+                  <button ?disabled=${!cursors.length} @click=${() => this.load(cursors.slice(0, -1))}>
+                    ${msg('Newer')}
+                  </button>
+                  <button ?disabled=${!next} @click=${() => this.load([...new Set([...cursors, next!])])}>
+                    ${msg('Older')}
+                  </button>
                 </p>`
               : ''
           }`,

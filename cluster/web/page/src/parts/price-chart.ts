@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import uPlot from 'uplot';
@@ -70,9 +71,11 @@ export class PriceChart extends View {
     const { write } = this.scale;
     const words = this.lines.map(({ name, points }) => {
       const [first, last] = [points[0], points.at(-1)];
-      return first && last ? `${name}: from ${write(first[1])} on ${when(first[0])} to ${write(last[1])} now.` : '';
+      return first && last
+        ? msg(str`${name}: from ${write(first[1])} on ${when(first[0])} to ${write(last[1])} now.`)
+        : '';
     });
-    return html`<div class="chart" role="img" aria-label=${words.join(' ') || 'No trades yet'}></div>
+    return html`<div class="chart" role="img" aria-label=${words.join(' ') || msg('No trades yet')}></div>
       ${
         this.lines.length > 1
           ? html`<ul class="legend" aria-hidden="true">
@@ -191,7 +194,7 @@ export class PriceChart extends View {
     Object.assign(ctx, { font: scaled(SMALL), textAlign: 'right', textBaseline: 'bottom' });
     ctx.setLineDash([5 * ratio, 4 * ratio]);
     ctx.stroke(new Path2D(`M${bbox.left} ${y}h${bbox.width}`));
-    ctx.fillText('Price to beat', bbox.left + bbox.width, y - 4 * ratio);
+    ctx.fillText(msg('Price to beat'), bbox.left + bbox.width, y - 4 * ratio);
     ctx.restore();
   }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { View } from './view';
@@ -30,8 +31,8 @@ export class ShareButton extends View {
   };
 
   protected override render(): TemplateResult {
-    return html`<button type="button" class="plain link" @click=${this.#share}>Share</button>
-      <small aria-live="polite">${this.outcome === 'copied' ? 'Link copied' : ''}</small>
-      ${this.outcome === 'shown' ? html`<input type="text" readonly aria-label="Link to copy" .value=${location.origin + this.path} />` : ''}`;
+    return html`<button type="button" class="plain link" @click=${this.#share}>${msg('Share')}</button>
+      <small aria-live="polite">${this.outcome === 'copied' ? msg('Link copied') : ''}</small>
+      ${this.outcome === 'shown' ? html`<input type="text" readonly aria-label=${msg('Link to copy')} .value=${location.origin + this.path} />` : ''}`;
   }
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 
 /** Buttons of which one is chosen; arrow keys move between them. What they show has the id `${id}-panel`. */
@@ -59,6 +60,14 @@ export function choice<Value extends string>(
   </fieldset>`;
 }
 
+const RANGE_NAMES: Record<string, string> = {
+  Hour: msg('Hour'),
+  Day: msg('Day'),
+  Week: msg('Week'),
+  Month: msg('Month'),
+  All: msg('All'),
+};
+
 /** The ranges of a chart whose data is `age` ms old. Those that would show the same as `All` are left out. */
 export function rangeChoice<Range extends string>(
   name: string,
@@ -68,6 +77,6 @@ export function rangeChoice<Range extends string>(
   choose: (range: Range) => void,
 ): TemplateResult | string {
   const useful = (Object.keys(ranges) as Range[]).filter((one) => one === 'All' || one === chosen || ranges[one] < age);
-  const names = Object.fromEntries(useful.map((one) => [one, one as string])) as Record<Range, string>;
-  return useful.length > 1 ? choice(name, 'Time shown', names, chosen, choose) : '';
+  const names = Object.fromEntries(useful.map((one) => [one, RANGE_NAMES[one]])) as Record<Range, string>;
+  return useful.length > 1 ? choice(name, msg('Time shown'), names, chosen, choose) : '';
 }

@@ -1,4 +1,5 @@
 // Where the page shows what belongs to a member's account. Everybody downloads this file.
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { exchange } from '../state/exchange';
 import { showLinkCodes } from '../state/link-codes';
@@ -17,7 +18,8 @@ const logIn = (): void =>
 /** In the header, for a visitor of an exchange with play money. */
 export const visitorButtons = (): TemplateResult =>
   html`<span class="visitor"
-    ><button class="plain link" @click=${logIn}>Log in</button><button class="main" @click=${join}>Join</button></span
+    ><button class="plain link" @click=${logIn}>${msg('Log in')}</button
+    ><button class="main" @click=${join}>${msg('Join')}</button></span
   >`;
 
 /** At the top of every page. */
@@ -60,6 +62,6 @@ export const memberPages: Record<string, () => TemplateResult | string> = {
           () => import('../moderator/members-page'),
           () => html`<members-page .isFounder=${role() === 'founder'}></members-page>`,
         )
-      : html`<h1>Members</h1>
-          <p>Only moderators see this page.</p>`,
+      : html`<h1>${msg('Members')}</h1>
+          <p>${msg('Only moderators see this page.')}</p>`,
 };

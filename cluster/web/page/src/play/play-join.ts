@@ -1,4 +1,5 @@
 // Joining an exchange with play money: a wallet, a login, and the grant.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { withTerms } from '../frame/access';
@@ -32,13 +33,15 @@ const GRANT_TRIES = 4; // the server waits five seconds in each
 const SESSION_TRIES = 40;
 const SESSION_PAUSE_MS = 250;
 const AT_ONCE_MS = 60_000; // after that, the order needs a new tap
-export const STORED =
-  'Only this browser has your key. If you clear this site’s data, you need a link from the founder.';
-export const CHAT_APP = 'In a chat app, first choose “Open in browser” in its menu.';
-const OTHER_DEVICE =
-  'Joined on another device? Open Portfolio there, and choose “Add a device”. If it is lost, ask the founder for a link.';
-const NO_ACCOUNT = 'This key has no account here yet.';
-const LATE = 'Your play money is on its way, but takes longer than usual. Try again in a minute.';
+export const STORED = msg(
+  'Only this browser has your key. If you clear this site’s data, you need a link from the founder.',
+);
+export const CHAT_APP = msg('In a chat app, first choose “Open in browser” in its menu.');
+const OTHER_DEVICE = msg(
+  'Joined on another device? Open Portfolio there, and choose “Add a device”. If it is lost, ask the founder for a link.',
+);
+const NO_ACCOUNT = msg('This key has no account here yet.');
+const LATE = msg('Your play money is on its way, but takes longer than usual. Try again in a minute.');
 
 const terms = new Loading(() => get<PlayTerms>('/v1/play'));
 const firstTerms = terms.start();
@@ -135,15 +138,15 @@ export class JoinDialog extends View {
     const mayBeNew = hasKey || !this.isMember;
     return html`<dialog class="panel connect" aria-labelledby="join" @close=${() => this.remove()}>
       <div class="bar">
-        <h2 id="join">${mayBeNew ? 'Join' : 'Log in to'} ${site.name}</h2>
-        <button class="close" aria-label="Close" @click=${this.#close}>✕</button>
+        <h2 id="join">${mayBeNew ? msg(str`Join ${site.name}`) : msg(str`Log in to ${site.name}`)}</h2>
+        <button class="close" aria-label=${msg('Close')} @click=${this.#close}>✕</button>
       </div>
-      ${mayBeNew ? terms.show(({ grant }) => html`<p><b>New here?</b> You get ${dollars(grant)} of play money. It costs nothing.</p>`, 1) : ''}
+      ${mayBeNew ? terms.show(({ grant }) => html`<p><b>${msg('New here?')}</b> ${msg(str`You get ${dollars(grant)} of play money. It costs nothing.`)}</p>`, 1) : ''}
       ${mayBeNew && this.#showsCode ? this.#codeField() : ''}
       <p class="note" role="alert">${this.trouble}</p>
       ${hasKey ? this.#withoutAccount() : html`${mayBeNew ? this.#signUp() : ''}${this.#logIn()}`}
       <small>${OTHER_DEVICE}</small>
-      ${mayBeNew ? '' : html`<button @click=${() => (this.isMember = false)}>Join as a new member</button>`}
+      ${mayBeNew ? '' : html`<button @click=${() => (this.isMember = false)}>${msg('Join as a new member')}</button>`}
     </dialog>`;
   }
 
@@ -152,7 +155,7 @@ export class JoinDialog extends View {
       stored.invitation = (target as HTMLInputElement).value.trim();
     };
     return html`<p>
-      <label for="invitation"><b>Invitation code</b> or link</label>
+      <label for="invitation"><b>${msg('Invitation code or link')}</b></label>
       <input type="text" id="invitation" autocomplete="off" spellcheck="false" @input=${keep} />
     </p>`;
   }
@@ -163,30 +166,30 @@ export class JoinDialog extends View {
         () => (this.trouble = ''),
         (error) => (this.trouble = walletTrouble(error)),
       );
-    return html`${this.#button('Get your play money', () => storedWallet, true, true)}
-      <button ?disabled=${Boolean(this.waits)} @click=${leave}>Log in another way</button>`;
+    return html`${this.#button(msg('Get your play money'), () => storedWallet, true, true)}
+      <button ?disabled=${Boolean(this.waits)} @click=${leave}>${msg('Log in another way')}</button>`;
   }
 
   #signUp(): TemplateResult {
     const isMain = !knownWallet();
-    const name = hasPasskeys() ? 'Sign up without a passkey' : 'Sign up with a browser key';
-    return html`${hasPasskeys() ? this.#button('Sign up with a passkey', newWallet, isMain, true) : ''}
+    const name = hasPasskeys() ? msg('Sign up without a passkey') : msg('Sign up with a browser key');
+    return html`${hasPasskeys() ? this.#button(msg('Sign up with a passkey'), newWallet, isMain, true) : ''}
       ${stored.storedSecret && !this.waits ? '' : this.#button(name, () => storedWallet, isMain && !hasPasskeys(), true)}
-      <small>${hasPasskeys() ? 'Without a passkey: ' : ''}${STORED} ${CHAT_APP}</small>
-      <h3 class="under">Been here before?</h3>`;
+      <small>${hasPasskeys() ? `${msg('Without a passkey:')} ` : ''}${STORED} ${CHAT_APP}</small>
+      <h3 class="under">${msg('Been here before?')}</h3>`;
   }
 
   #logIn(): TemplateResult {
     const main = knownWallet() ?? (this.isMember && passkeyWallet);
-    return html`${hasPasskeys() ? this.#button('Log in with your passkey', () => passkeyWallet, main === passkeyWallet) : ''}
-    ${stored.storedSecret ? this.#button('Log in with this browser', () => storedWallet, main === storedWallet) : ''}
-    ${wallets().map((wallet) => this.#button(`Use ${wallet.name}`, () => wallet, false))}`;
+    return html`${hasPasskeys() ? this.#button(msg('Log in with your passkey'), () => passkeyWallet, main === passkeyWallet) : ''}
+    ${stored.storedSecret ? this.#button(msg('Log in with this browser'), () => storedWallet, main === storedWallet) : ''}
+    ${wallets().map((wallet) => this.#button(msg(str`Use ${wallet.name}`), () => wallet, false))}`;
   }
 
   #button(name: string, wallet: () => Wallet | Promise<Wallet>, isMain: boolean, isNew = false): TemplateResult {
     const press = async (): Promise<void> => {
       if (isNew && !exchange.session?.address && lacksInvitation()) {
-        this.trouble = 'You need an invitation to join.';
+        this.trouble = msg('You need an invitation to join.');
         return this.querySelector('input')?.focus();
       }
       [this.waits, this.trouble] = [name, ''];
@@ -194,7 +197,7 @@ export class JoinDialog extends View {
       this.waits = '';
     };
     return html`<button class=${isMain ? 'main' : ''} ?disabled=${Boolean(this.waits)} @click=${press}>
-      ${this.waits === name ? 'One moment…' : name}
+      ${this.waits === name ? msg('One moment…') : name}
     </button>`;
   }
 
@@ -206,10 +209,12 @@ export class JoinDialog extends View {
 export class PlayPanel extends View {
   protected override render(): TemplateResult {
     return html`<section class="panel money" aria-labelledby="play">
-      <h2 id="play">Play money</h2>
-      <p>Each new user gets ${playCurrency}. Bet well to get more. There are no deposits and no withdrawals.</p>
-      ${exchange.session?.account ? html`<a class="button" href="/account">Add a device</a>` : html`<button class="main" @click=${() => openDialog()}>Get your play money</button>`}
-      ${hasStoredKey() ? html`<p><b>You have no passkey.</b> ${STORED} Safari clears it after a week without a visit.</p>` : ''}
+      <h2 id="play">${msg('Play money')}</h2>
+      <p>
+        ${msg(str`Each new user gets ${playCurrency}. Bet well to get more. There are no deposits and no withdrawals.`)}
+      </p>
+      ${exchange.session?.account ? html`<a class="button" href="/account">${msg('Add a device')}</a>` : html`<button class="main" @click=${() => openDialog()}>${msg('Get your play money')}</button>`}
+      ${hasStoredKey() ? html`<p><b>${msg('You have no passkey.')}</b> ${STORED} ${msg('Safari clears it after a week without a visit.')}</p>` : ''}
     </section>`;
   }
 }

@@ -1,4 +1,5 @@
 // Play money: the notice on every page, and the way to joining, which is loaded on demand.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { exchange } from '../state/exchange';
 import { playCurrency } from '../text/numbers';
@@ -24,7 +25,7 @@ export const joining = (): Promise<typeof import('./play-join')> =>
 export function playNotice(): TemplateResult | string {
   if (!playCurrency) return '';
   return html`<p class="play-notice">
-    <b>Play money.</b> Nobody can buy or cash out ${playCurrency}.
-    ${hasStoredKey() ? html`<a href="/account">Only this browser has your key.</a>` : ''}
+    <b>${msg('Play money.')}</b> ${msg(str`Nobody can buy or cash out ${playCurrency}.`)}
+    ${hasStoredKey() ? html`<a href="/account">${msg('Only this browser has your key.')}</a>` : ''}
   </p>`;
 }

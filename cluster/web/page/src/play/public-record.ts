@@ -1,4 +1,5 @@
 // What members can check about moderators: the history of a question, and all gifts. Only play money loads this file.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { get, getShared } from '../state/api';
@@ -8,25 +9,26 @@ import { closing, count, dollars, duration, shares, shortTime } from '../text/nu
 import { PagedList } from '../parts/paged-list';
 import { View } from '../parts/view';
 import { isInUse } from '../state/attention';
+import { withMarkup } from '../text/language';
 
 type Action = Schemas['QuestionAction'];
 const RELOAD_MS = 10_000;
 const FIELDS = {
-  title: 'Question',
-  answer: 'Answer',
-  description: 'Details',
-  category: 'Category',
-  picture: 'Picture',
-  closes_at: 'End of betting',
+  title: msg('Question'),
+  answer: msg('Answer'),
+  description: msg('Details'),
+  category: msg('Category'),
+  picture: msg('Picture'),
+  closes_at: msg('End of betting'),
 };
 const VERBS: Record<string, string> = {
-  ask: 'asked this question',
-  edit: 'edited it',
-  close: 'closed betting',
-  resolve: 'resolved it',
-  correct: 'corrected the result',
-  cancel: 'cancelled it',
-  suspend: 'dismissed a moderator, which stopped their result',
+  ask: msg('asked this question'),
+  edit: msg('edited it'),
+  close: msg('closed betting'),
+  resolve: msg('resolved it'),
+  correct: msg('corrected the result'),
+  cancel: msg('cancelled it'),
+  suspend: msg('dismissed a moderator, which stopped their result'),
 };
 
 /** One field of an edit, before and after. `answer` is the place of an edited answer, from 1. */
@@ -37,8 +39,8 @@ export function editView({ field, before, after }: Schemas['EditedField'], answe
     return field === 'closes_at' ? closing(Number(text)) : text;
   };
   return html`<p class="edit">
-    ${FIELDS[field]}${answer ? ` ${answer}` : ''}: <del>${write(before, 'Before')}</del> →
-    <ins>${write(after, 'After')}</ins>
+    ${FIELDS[field]}${answer ? ` ${answer}` : ''}: <del>${write(before, msg('Before'))}</del> →
+    <ins>${write(after, msg('After'))}</ins>
   </p>`;
 }
 
@@ -70,7 +72,7 @@ export class QuestionHistory extends View {
   protected override render(): TemplateResult | string {
     if (this.#actions.isEmpty) return '';
     return html`<section id="history">
-      <h2>History</h2>
+      <h2>${msg('History')}</h2>
       ${this.#actions.show((one) => this.#entry(one))}
     </section>`;
   }
@@ -79,7 +81,8 @@ export class QuestionHistory extends View {
     const { time, by, action, market, winner, changes, hides_earlier: hides, held, returned, kept, terms } = entry;
     const { markets, kind } = this.about;
     const find = (id: number | null) => markets.find((one) => one.id === id);
-    const of = (id: number | null): string => (markets.length > 1 && id ? ` of ${find(id)?.name}` : '');
+    const of = (id: number | null): string =>
+      markets.length > 1 && id ? ` ${withMarkup(str`of ${find(id)?.name}`)}` : '';
     const answer =
       kind === 'independent' ? sideName(find(market) ?? markets[0], winner ? 'yes' : 'no') : find(winner)?.name;
     const stake = held?.map(
@@ -88,15 +91,15 @@ export class QuestionHistory extends View {
     return html`<li>
       <p>
         <b><bdi>${by}</bdi></b>
-        ${VERBS[action] ?? action}${market ? ` (${find(market)?.name})` : ''}${winner === null || action === 'suspend' ? '' : html`: <b>${answer}</b>`}${hides ? ', and hid its earlier texts' : ''}
+        ${VERBS[action] ?? action}${market ? ` (${find(market)?.name})` : ''}${winner === null || action === 'suspend' ? '' : html`: <b>${answer}</b>`}${hides ? msg(', and hid its earlier texts') : ''}
       </p>
       ${changes.map((one) => editView(one, markets.findIndex(({ id }) => id === one.market) + 1))}
-      ${stake?.length ? html`<p class="stake">Held ${stake.join(' and ')} at that time</p>` : ''}
-      ${returned ? html`<p class="stake">Got a loss of ${dollars(returned)} back</p>` : ''}
-      ${kept ? html`<p class="stake">Winners kept ${dollars(kept)} that they had spent</p>` : ''}
-      ${terms ? html`<small>${kind === 'independent' ? `Starting chance ${terms.chance}% · ` : ''}Liquidity ${count(terms.liquidity)} · Time to correct ${duration(1_000 * terms.challenge_seconds)}</small>` : ''}
+      ${stake?.length ? html`<p class="stake">${msg(str`Held ${stake.join(` ${msg('and')} `)} at that time`)}</p>` : ''}
+      ${returned ? html`<p class="stake">${msg(str`Got a loss of ${dollars(returned)} back`)}</p>` : ''}
+      ${kept ? html`<p class="stake">${msg(str`Winners kept ${dollars(kept)} that they had spent`)}</p>` : ''}
+      ${terms ? html`<small>${kind === 'independent' ? `${msg(str`Starting chance ${terms.chance}%`)} · ` : ''}${msg(str`Liquidity ${count(terms.liquidity)} · Time to correct ${duration(1_000 * terms.challenge_seconds)}`)}</small>` : ''}
       <small
-        >${shortTime(time)}${entry.is_complete ? '' : ' · not completed'}${stake?.length === 0 ? ' · held no shares' : ''}</small
+        >${shortTime(time)}${entry.is_complete ? '' : ` · ${msg('not completed')}`}${stake?.length === 0 ? ` · ${msg('held no shares')}` : ''}</small
       >
     </li>`;
   }
@@ -113,12 +116,14 @@ export class GiftList extends View {
   protected override render(): TemplateResult | string {
     if (this.#gifts.isEmpty) return '';
     return html`<section>
-      <h2>Gifts from moderators</h2>
+      <h2>${msg('Gifts from moderators')}</h2>
       ${this.#gifts.show(
         ({ time, by, to, amount, taken_back: back }) =>
           html`<li>
-            <p><bdi>${by}</bdi> gave <b>${dollars(amount)}</b> to <bdi>${to}</bdi></p>
-            <small>${shortTime(time)}${Number(back) ? ` · ${dollars(back)} taken back` : ''}</small>
+            <p>
+              ${withMarkup(str`${html`<bdi>${by}</bdi>`} gave ${html`<b>${dollars(amount)}</b>`} to ${html`<bdi>${to}</bdi>`}`)}
+            </p>
+            <small>${shortTime(time)}${Number(back) ? ` · ${msg(str`${dollars(back)} taken back`)}` : ''}</small>
           </li>`,
       )}
     </section>`;

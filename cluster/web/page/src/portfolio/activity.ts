@@ -1,4 +1,5 @@
 // The history of an account: one row for each bet, payout, refund or transfer.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Activity, Market, Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
@@ -6,6 +7,7 @@ import { sideName, winnerOf } from '../text/market-words';
 import { bare, cents, decimal, gain, playCurrency, shortAddress, when } from '../text/numbers';
 import { marketLink, sharesView } from './open-orders';
 import './settlement-link';
+import { withMarkup } from '../text/language';
 
 type Refund = Schemas['OwnRefund'];
 const CLOCKS_DIFFER_MS = 5_000;
@@ -40,7 +42,7 @@ function withWholeRefunds(entries: Activity[], refunds: Refund[]): Activity[] {
     const known = exchange.markets.get(market);
     return known && known.event_kind !== 'independent' ? `event ${known.event}` : `market ${market}`;
   };
-  return groups(refunds.toReversed(), questionOf).reduce((rows, parts) => {
+  return groups(refunds.slice().reverse(), questionOf).reduce((rows, parts) => {
     const [{ market, time }, due] = [parts[0]!, decimal(sumOf(parts, (part) => part.amount))];
     const payment = rows.findLast(
       (row) => ['deposit', 'withdrawal'].includes(row.kind) && row.amount === due && row.time > time - CLOCKS_DIFFER_MS,
@@ -56,13 +58,13 @@ function withWholeRefunds(entries: Activity[], refunds: Refund[]): Activity[] {
 export function activityView(entries: Activity[], refunds: Refund[]): TemplateResult {
   if (!entries.length)
     return html`<p class="empty">
-      Nothing yet. Every trade, payout${playCurrency ? ' and grant' : ', deposit and withdrawal'} is shown here.
+      ${playCurrency ? msg('Nothing yet. Every trade, payout and grant is shown here.') : msg('Nothing yet. Every trade, payout, deposit and withdrawal is shown here.')}
     </p>`;
   return html`<table class="wide">
     <thead>
       <tr>
-        <th>What</th>
-        <th>Cash</th>
+        <th>${msg('What')}</th>
+        <th>${msg('Cash')}</th>
       </tr>
     </thead>
     <tbody>
@@ -81,17 +83,17 @@ export function activityView(entries: Activity[], refunds: Refund[]): TemplateRe
 
 const OTHER_KINDS: Record<string, string> = {
   get deposit() {
-    return playCurrency ? 'Play money' : 'Deposit';
+    return playCurrency ? msg('Play money') : msg('Deposit');
   },
-  refund: 'Refunded',
-  fee_received: 'Fee received',
-  transfer: 'Transfer',
-  split: 'Cash became YES and NO',
-  merge: 'YES and NO became cash',
-  convert: 'NO became cash and other answers',
-  merge_outcomes: 'YES of all answers became cash',
-  shares_moved: 'Shares moved',
-  brought_forward: 'From before this history',
+  refund: msg('Refunded'),
+  fee_received: msg('Fee received'),
+  transfer: msg('Transfer'),
+  split: msg('Cash became YES and NO'),
+  merge: msg('YES and NO became cash'),
+  convert: msg('NO became cash and other answers'),
+  merge_outcomes: msg('YES of all answers became cash'),
+  shares_moved: msg('Shares moved'),
+  brought_forward: msg('From before this history'),
 };
 
 function activityWords({
@@ -105,15 +107,17 @@ function activityWords({
 }: Activity): TemplateResult | string {
   const market = id ? exchange.markets.get(id) : undefined;
   if (kind === 'withdrawal') {
-    if (playCurrency) return 'Taken back by a moderator';
-    if (Number(sum) > 0) return 'Withdrawal came back';
-    return exchange.session?.address ? `Withdrawal to ${shortAddress(exchange.session.address)}` : 'Withdrawal';
+    if (playCurrency) return msg('Taken back by a moderator');
+    if (Number(sum) > 0) return msg('Withdrawal came back');
+    return exchange.session?.address
+      ? msg(str`Withdrawal to ${shortAddress(exchange.session.address)}`)
+      : msg('Withdrawal');
   }
   if (kind === 'redeem') return html`${payoutWords(market, price, count, sum)} ${marketLink(market)}`;
   if (kind === 'fill' && outcome && count && price)
-    return html`${side === 'buy' ? 'Bought' : 'Sold'} ${sharesView(market, outcome, count)} at ${cents(price)}
+    return html`${side === 'buy' ? html`${withMarkup(str`Bought ${sharesView(market, outcome, count)} at ${cents(price)}`)}` : html`${withMarkup(str`Sold ${sharesView(market, outcome, count)} at ${cents(price)}`)}`}
     ${marketLink(market)}`;
-  return html`${OTHER_KINDS[kind] ?? (Number(sum) < 0 ? 'Paid' : 'Received')} ${marketLink(market)}`;
+  return html`${OTHER_KINDS[kind] ?? (Number(sum) < 0 ? msg('Paid') : msg('Received'))} ${marketLink(market)}`;
 }
 
 /** `result` is what a YES share paid, and `count` the larger of the YES and NO shares. */
@@ -124,7 +128,8 @@ function payoutWords(
   sum: string,
 ): TemplateResult | string {
   const winner = winnerOf(result);
-  if (!winner || !count) return result ? `Paid out at ${cents(result)} for ${sideName(market, 'yes')}` : 'Paid out';
-  if (Number(sum)) return html`Paid out ${sharesView(market, winner, sum)}`; // each share pays $1.00
-  return html`Lost ${sharesView(market, winner === 'yes' ? 'no' : 'yes', count)}`;
+  if (!winner || !count)
+    return result ? msg(str`Paid out at ${cents(result)} for ${sideName(market, 'yes')}`) : msg('Paid out');
+  if (Number(sum)) return html`${withMarkup(str`Paid out ${sharesView(market, winner, sum)}`)}`; // each share pays $1.00
+  return html`${withMarkup(str`Lost ${sharesView(market, winner === 'yes' ? 'no' : 'yes', count)}`)}`;
 }

@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { reason, remove } from '../state/api';
@@ -7,6 +8,7 @@ import { eventNameOf, nameOf, sideName } from '../text/market-words';
 import { cents, dollars, shares } from '../text/numbers';
 import { View } from '../parts/view';
 import { bars } from '../parts/loading';
+import { withMarkup } from '../text/language';
 
 /** 200 YES, in the colour of its side. */
 export const sharesView = (market: Market | undefined, outcome: Outcome, count: string | number): TemplateResult =>
@@ -30,23 +32,23 @@ export class OpenOrders extends View {
     const { markets } = this;
     const orders = exchange.orders.filter(({ market }) => markets?.some(({ id }) => id === market) ?? true);
     if (!markets && exchange.isAccountUnknown)
-      return html`${bars(2)}<button @click=${() => this.#cancel('', [])}>Cancel all</button>
+      return html`${bars(2)}<button @click=${() => this.#cancel('', [])}>${msg('Cancel all')}</button>
         <p class="note" role="alert">${this.trouble}</p>`;
     if (!orders.length)
       return markets
         ? ''
-        : html`<p class="empty">No open orders. A limit order that waits in the book is shown here.</p>`;
+        : html`<p class="empty">${msg('No open orders. A limit order that waits in the book is shown here.')}</p>`;
     return html`<section>
-      ${markets ? html`<h2>Your open orders</h2>` : ''}
+      ${markets ? html`<h2>${msg('Your open orders')}</h2>` : ''}
       ${this.trouble ? html`<p class="note" role="alert">${this.trouble}</p>` : ''}
       <table class="wide">
         <thead>
           <tr>
-            <th>Order</th>
-            <th class="far">Filled</th>
-            <th>Set aside</th>
+            <th>${msg('Order')}</th>
+            <th class="far">${msg('Filled')}</th>
+            <th>${msg('Set aside')}</th>
             <th>
-              ${orders.length > 1 && !markets ? html`<button @click=${() => this.#cancel('', orders)}>Cancel all</button>` : html`<span class="hidden">Cancel</span>`}
+              ${orders.length > 1 && !markets ? html`<button @click=${() => this.#cancel('', orders)}>${msg('Cancel all')}</button>` : html`<span class="hidden">${msg('Cancel')}</span>`}
             </th>
           </tr>
         </thead>
@@ -60,13 +62,14 @@ export class OpenOrders extends View {
   #row(order: OpenOrder): TemplateResult {
     const { markets } = this;
     const market = markets?.find(({ id }) => id === order.market) ?? exchange.markets.get(order.market);
+    const size = sharesView(market, order.outcome, order.shares);
     const place = !markets ? marketLink(market) : markets.length > 1 ? html`<small>${market?.name}</small>` : '';
     return html`<tr>
       <td>
-        ${order.side === 'buy' ? 'Buy' : 'Sell'} ${sharesView(market, order.outcome, order.shares)} at
-        ${cents(order.price)} ${place}
+        ${order.side === 'buy' ? html`${withMarkup(str`Buy ${size} at ${cents(order.price)}`)}` : html`${withMarkup(str`Sell ${size} at ${cents(order.price)}`)}`}
+        ${place}
       </td>
-      <td class="far">${shares(order.filled)} of ${shares(order.shares)}</td>
+      <td class="far">${msg(str`${shares(order.filled)} of ${shares(order.shares)}`)}</td>
       <td>
         ${order.side === 'buy' ? dollars(Number(order.remaining) * Number(order.price)) : `${shares(order.remaining)} ${sideName(market, order.outcome)}`}
       </td>
@@ -75,7 +78,7 @@ export class OpenOrders extends View {
           ?disabled=${this.#cancelling.has(order.order_id)}
           @click=${() => this.#cancel(`/${order.order_id}`, [order])}
         >
-          Cancel
+          ${msg('Cancel')}
         </button>
       </td>
     </tr>`;
@@ -85,7 +88,9 @@ export class OpenOrders extends View {
     this.trouble = '';
     for (const { order_id: id } of orders) this.#cancelling.add(id);
     this.requestUpdate();
-    await remove(`/v1/orders${path}`).catch((error) => (this.trouble = `Not cancelled yet. ${reason(error)}`));
+    await remove(`/v1/orders${path}`).catch(
+      (error) => (this.trouble = `${msg('Not cancelled yet.')} ${reason(error)}`),
+    );
     for (const { order_id: id } of orders) this.#cancelling.delete(id);
     this.requestUpdate();
   }

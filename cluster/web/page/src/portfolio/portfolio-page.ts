@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
@@ -6,14 +7,12 @@ import { type Agent, agents } from '../agents/agents';
 import { get } from '../state/api';
 import { approvals, loadApprovals } from '../wallet/approvals';
 import { now as serverTime } from '../state/clock';
-import type { Activity, List, Outcome, Position, Profit, Schemas } from '../state/contract';
+import type { Activity, List, Profit, Schemas } from '../state/contract';
 import { exchange, RECORDED_MS } from '../state/exchange';
-import { bars, Loading } from '../parts/loading';
-import { answerOf, bid, isOver, worthOf } from '../text/market-words';
+import { Loading } from '../parts/loading';
 import '../money/money-panel';
 import { logOut } from '../frame/notices';
-import { average, bare, gain, playCurrency, shortAddress } from '../text/numbers';
-import { marketLink, sharesView } from './open-orders';
+import { bare, gain, playCurrency, shortAddress } from '../text/numbers';
 import { joining } from '../play/play';
 import './profit-chart';
 import './public-positions';
@@ -24,15 +23,9 @@ import { View } from '../parts/view';
 import { REJECTIONS } from '../text/rejections';
 import { isInUse } from '../state/attention';
 import { withJitter } from '../state/overload';
+import { gainOf, HeldBooks, type Holding, holdings, positionsView } from './positions';
 
 type Tab = 'positions' | 'orders' | 'history';
-interface Holding {
-  market: number;
-  outcome: Outcome;
-  held: number;
-  paid: number | null;
-  now: number | null;
-}
 
 const WITHOUT_MONEY = ['order_opened', 'order_changed', 'order_closed', 'order_waiting', 'delay_ended'];
 const AGENTS_MS = 10_000; // the account's stream does not report what agents do
@@ -58,6 +51,7 @@ export class PortfolioPage extends View {
   #next: string | null = null;
   readonly #history = new Loading(() => this.#load(null));
   readonly #results = new Loading(loadResults);
+  readonly #books = new HeldBooks();
   #account?: number | null;
   #timer?: ReturnType<typeof setTimeout>;
   readonly #heard = ({ kind }: { kind: string }): void => {
@@ -83,10 +77,12 @@ export class PortfolioPage extends View {
     super.disconnectedCallback();
     exchange.listeners.delete(this.#heard);
     clearInterval(this.#agentsTimer);
+    this.#books.follow([]);
     clearTimeout(this.#timer);
   }
 
   protected override willUpdate(): void {
+    if (this.isConnected) this.#books.follow(exchange.positions);
     const account = exchange.status?.history ? exchange.session?.account : null;
     if (account === this.#account) return;
     [this.#account, this.#results.value] = [account, undefined];
@@ -108,14 +104,14 @@ export class PortfolioPage extends View {
   }
 
   protected override render(): TemplateResult {
-    entitle('Portfolio');
+    entitle(msg('Portfolio'));
     const { session, positions, orders } = exchange;
     if (session && !session.address) {
-      return html`<h1>Portfolio</h1>
+      return html`<h1>${msg('Portfolio')}</h1>
         <p class="empty">
-          ${playCurrency ? 'Join or log in' : 'Connect a wallet'} to see your shares, orders and cash.<br /><br />
+          ${playCurrency ? msg('Join or log in to see your shares, orders and cash.') : msg('Connect a wallet to see your shares, orders and cash.')}<br /><br />
           <button class="main" @click=${() => this.dispatchEvent(new Event('connect', { bubbles: true }))}>
-            ${playCurrency ? 'Join' : 'Connect wallet'}
+            ${playCurrency ? msg('Join') : msg('Connect wallet')}
           </button>
         </p>`;
     }
@@ -127,15 +123,15 @@ export class PortfolioPage extends View {
     return html`<div class="split">
       <div>
         <section>
-          <h1>Portfolio</h1>
+          <h1>${msg('Portfolio')}</h1>
           ${totalsView(held, this.#results.isKnown ? results?.realized : undefined)}
           ${this.#results.isBehind && this.tab !== 'history' ? html`<p class="note">${REJECTIONS.history_behind}</p>` : ''}
-          ${tabs('portfolio', 'Portfolio', { positions: `Positions ${held.length || ''}`, orders: `Open orders ${orders.length || ''}`, history: 'History' }, this.tab, (tab) => this.#show(tab))}
+          ${tabs('portfolio', msg('Portfolio'), { positions: msg(str`Positions ${held.length || ''}`), orders: msg(str`Open orders ${orders.length || ''}`), history: msg('History') }, this.tab, (tab) => this.#show(tab))}
           <div id="portfolio-panel" role="tabpanel" tabindex="0" aria-labelledby="portfolio-${this.tab}">
             ${{ positions: () => positionsView(held), orders: () => html`<open-orders></open-orders>`, history: () => this.#historyView() }[this.tab]()}
           </div>
           ${this.tab === 'positions' && !playCurrency ? html`<public-positions></public-positions>` : ''}
-          ${session?.address ? html`<p class="links">${playCurrency ? '' : html`<span>Wallet ${shortAddress(session.address)}</span>`}<a href="/account">Your account</a><a href="/agents">Your agents</a><button class="plain link" @click=${logOut}>Log out</button></p>` : ''}
+          ${session?.address ? html`<p class="links">${playCurrency ? '' : html`<span>${msg(str`Wallet ${shortAddress(session.address)}`)}</span>`}<a href="/account">${msg('Your account')}</a><a href="/agents">${msg('Your agents')}</a><button class="plain link" @click=${logOut}>${msg('Log out')}</button></p>` : ''}
         </section>
       </div>
       ${playCurrency ? html`<play-panel></play-panel>` : html`<money-panel></money-panel>`}
@@ -149,12 +145,12 @@ export class PortfolioPage extends View {
   }
 
   #historyView(): TemplateResult {
-    if (!exchange.status?.history) return html`<p class="empty">This exchange keeps no history.</p>`;
+    if (!exchange.status?.history) return html`<p class="empty">${msg('This exchange keeps no history.')}</p>`;
     return this.#history.show(
       () =>
         html`${activityView(this.#activity, this.#results.value?.refunds ?? [])}
-        ${this.#next ? html`<p class="empty"><button @click=${() => this.#load(this.#next).catch(() => this.#history.start())}>Show more</button></p>` : ''}
-        ${/* The chart would count cancelled questions. */ this.#results.value?.refunds.length ? '' : html`<profit-chart></profit-chart>`}`,
+        ${this.#next ? html`<p class="empty"><button @click=${() => this.#load(this.#next).catch(() => this.#history.start())}>${msg('Show more')}</button></p>` : ''}
+        ${this.#results.value?.refunds.length ? '' : html`<profit-chart></profit-chart>`}`,
     );
   }
 }
@@ -162,12 +158,10 @@ export class PortfolioPage extends View {
 /** The one profit figure adds what is realized to the gain on the shares that are still held. */
 function totalsView(held: Holding[], realized?: number): TemplateResult {
   const { session, balances, status } = exchange;
-  const worth = held.reduce((sum, { held: count, now, paid }) => sum + count * (now ?? paid ?? 0), 0);
-  const open = held.reduce(
-    (sum, { held: count, now, paid }) => sum + (now !== null && paid !== null ? count * (now - paid) : 0),
-    0,
-  );
-  const profit = realized === undefined ? { text: '–', tone: '' } : gain(realized + open, bare);
+  const worth = held.reduce((sum, one) => sum + (one.worth ?? NaN), 0);
+  const open = held.reduce((sum, one) => sum + (gainOf(one) ?? 0), 0);
+  const isKnown = realized !== undefined && !Number.isNaN(worth);
+  const profit = isKnown ? gain(realized + open, bare) : { text: '–', tone: '' };
   const withAgents = (agents() ?? []).reduce((sum, agent) => sum + valueOf(agent), 0);
   const [cash = 0, locked = 0, leaving = 0] = balances
     ? [balances.cash, balances.locked, balances.withdrawing].map(Number)
@@ -178,72 +172,9 @@ function totalsView(held: Holding[], realized?: number): TemplateResult {
       <dd class=${look}>${balances || !session?.account ? value : '–'}</dd>
     </div>`;
   return html`<dl class="totals own">
-    ${total('All together', bare(cash + locked + leaving + worth + withAgents), 'live')}
-    ${status?.history ? total('Profit', profit.text, `${profit.tone} live`) : ''}
-    ${total('Cash to trade with', bare(cash))} ${locked ? total('Set aside in orders', bare(locked)) : ''}
-    ${withAgents ? total('With your agents', bare(withAgents)) : ''}
+    ${total(msg('All together'), Number.isNaN(worth) ? '–' : bare(cash + locked + leaving + worth + withAgents), 'live')}
+    ${status?.history ? total(msg('Profit'), profit.text, `${profit.tone} live`) : ''}
+    ${total(msg('Cash to trade with'), bare(cash))} ${locked ? total(msg('Set aside in orders'), bare(locked)) : ''}
+    ${withAgents ? total(msg('With your agents'), bare(withAgents)) : ''}
   </dl>`;
-}
-
-function holdings(position: Position): Holding[] {
-  const known = exchange.markets.get(position.market);
-  const market = known && exchange.fresh(known);
-  const both = Number(position.yes) && Number(position.no);
-  return (['yes', 'no'] as const)
-    .filter((outcome) => Number(position[outcome]))
-    .map((outcome) => {
-      // In a market that never traded, YES and NO together are still worth $1.00.
-      const price = (market && worthOf(market, outcome)) ?? (both ? '0.5' : null);
-      return {
-        market: position.market,
-        outcome,
-        held: Number(position[outcome]),
-        paid: both || !position.average_price ? null : Number(position.average_price),
-        now: price ? Number(price) : null,
-      };
-    });
-}
-
-function positionsView(held: Holding[]): TemplateResult {
-  if (exchange.isAccountUnknown) return bars(2);
-  if (!held.length) return html`<p class="empty">You hold no shares yet. <a href="/">Find an event</a></p>`;
-  return html`<table class="wide">
-    <thead>
-      <tr>
-        <th>Your answer</th>
-        <th class="far">If right</th>
-        <th>Worth now</th>
-        <th><span class="hidden">Sell</span></th>
-      </tr>
-    </thead>
-    <tbody>
-      ${held.map(({ market, outcome, held: count, paid, now }) => {
-        const profit = paid !== null && now !== null ? gain(count * (now - paid), bare) : undefined;
-        const known = exchange.markets.get(market);
-        const fresh = known && exchange.fresh(known);
-        const over = fresh && isOver(fresh);
-        const hasBuyers = fresh && !over && bid(fresh, outcome);
-        const words = [
-          over && answerOf(fresh),
-          paid !== null && `bought at ${average(paid)}`,
-          now !== null && hasBuyers && `now ${average(now)}`,
-          now !== null && !hasBuyers && fresh?.last_price && !fresh.result && `last traded at ${average(now)}`,
-          fresh && !over && !hasBuyers && 'nobody buys at the moment',
-        ];
-        return html`<tr>
-          <td>
-            ${sharesView(known, outcome, count)} ${marketLink(known)}<small>${words.filter(Boolean).join(', ')}</small>
-          </td>
-          <td class="far">${bare(count)}</td>
-          <td>
-            <b class="live">${now === null ? '–' : bare(count * now)}</b
-            >${profit && html`<small class=${profit.tone}>${profit.text}</small>`}
-          </td>
-          <td>
-            ${over ? '' : html`<a class="button" href=${`/events/${known?.event ?? ''}?market=${market}&side=${outcome}&deal=sell`}>Sell</a>`}
-          </td>
-        </tr>`;
-      })}
-    </tbody>
-  </table>`;
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get } from '../state/api';
@@ -46,7 +47,7 @@ export class ProfitChart extends View {
   }
 
   protected override render(): TemplateResult {
-    return html`<section class="panel profit" aria-label="Realized profit">
+    return html`<section class="panel profit" aria-label=${msg('Realized profit')}>
       ${this.#profit.show((profit) => this.#view(profit), 2)}
     </section>`;
   }
@@ -63,7 +64,7 @@ export class ProfitChart extends View {
     }
     if (points.length) add(now, points.at(-1)![1]);
     return html`<div class="bar">
-        <h2>Profit from sales and payouts</h2>
+        <h2>${msg('Profit from sales and payouts')}</h2>
         ${rangeChoice('profit-range', RANGES, this.#age, this.range, (range) => {
           this.range = range;
           void this.#profit.start();
@@ -71,8 +72,8 @@ export class ProfitChart extends View {
       </div>
       ${
         data.length > 1
-          ? html`<price-chart .scale=${MONEY} .lines=${[{ name: 'Profit', chosen: true, points }]}></price-chart>`
-          : html`<small>Profit counts here when you sell shares or they are paid out.</small>`
+          ? html`<price-chart .scale=${MONEY} .lines=${[{ name: msg('Profit'), chosen: true, points }]}></price-chart>`
+          : html`<small>${msg('Profit counts here when you sell shares or they are paid out.')}</small>`
       }`;
   }
 }

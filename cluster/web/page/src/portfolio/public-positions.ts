@@ -1,3 +1,4 @@
+import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
@@ -38,9 +39,8 @@ export class PublicPositions extends View {
           ?disabled=${this.asked !== undefined}
           @change=${() => this.#choose(!isPublic)}
         /><span
-          ><b>Make my positions public</b><br /><small
-            >Anybody who knows your wallet’s address can then see your shares, their cost and their profit. Bots written
-            for Polymarket need this.</small
+          ><b>${msg('Make my positions public')}</b><br /><small
+            >${msg('Anybody who knows your wallet’s address can then see your shares, their cost and their profit. Bots written for Polymarket need this.')}</small
           ></span
         ></label
       >

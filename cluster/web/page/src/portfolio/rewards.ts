@@ -1,4 +1,5 @@
 // What the user has earned with resting orders and referrals, and the referral link that a visitor came by.
+import { msg, str } from '@lit/localize';
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { Failure, get, put } from '../state/api';
@@ -70,30 +71,30 @@ export class RewardsPanel extends View {
         <dd>${bare(value)}</dd>
       </div>`;
     return html`<section class="rewards" aria-labelledby="rewards-title">
-      <h2 id="rewards-title">Rewards</h2>
+      <h2 id="rewards-title">${msg('Rewards')}</h2>
       <dl class="totals">
-        ${total('Today so far', open)} ${total('To be paid', Math.max(0, Number(own.earned) - Number(own.paid)))}
-        ${total('Paid to you', own.paid)}
+        ${total(msg('Today so far'), open)}
+        ${total(msg('To be paid'), Math.max(0, Number(own.earned) - Number(own.paid)))}
+        ${total(msg('Paid to you'), own.paid)}
       </dl>
-      <small>Rewards are added to your cash after midnight UTC, once they reach ${dollars(1)}.</small>
+      <small>${msg(str`Rewards are added to your cash after midnight UTC, once they reach ${dollars(1)}.`)}</small>
       ${own.days.length ? daysView(own) : ''} ${referrals && own.referral_link ? this.#linkView(referrals, own) : ''}
       ${pools.length ? poolsView(pools) : ''}
     </section>`;
   }
 
   #linkView(terms: NonNullable<Terms['referrals']>, own: Own): TemplateResult {
-    const refund = `${percent(terms.refund_bps)} back for ${terms.refund_days} days`;
-    return html`<h3>Invite friends</h3>
+    const refund = msg(str`${percent(terms.refund_bps)} back for ${terms.refund_days} days`);
+    return html`<h3>${msg('Invite friends')}</h3>
       <p>
-        You get ${percent(terms.share_bps)} of a friend’s fees for ${terms.share_days}
-        days${terms.refund_bps ? `, and they get ${refund}` : ''}. Trades among you and your friends do not count.
+        ${msg(str`You get ${percent(terms.share_bps)} of a friend’s fees for ${terms.share_days} days${terms.refund_bps ? msg(str`, and they get ${refund}`) : ''}. Trades among you and your friends do not count.`)}
       </p>
       <div class="referral-link">
-        <input type="text" readonly aria-label="Your referral link" .value=${own.referral_link!} />
-        <button @click=${this.#copy}>${this.isCopied ? '✓ Copied' : 'Copy'}</button>
+        <input type="text" readonly aria-label=${msg('Your referral link')} .value=${own.referral_link!} />
+        <button @click=${this.#copy}>${this.isCopied ? `✓ ${msg('Copied')}` : msg('Copy')}</button>
       </div>
       <small
-        >Friends who have joined: ${count(own.friends)}.${own.is_referred ? ' A friend has invited you.' : ''}</small
+        >${msg(str`Friends who have joined: ${count(own.friends)}.`)}${own.is_referred ? ` ${msg('A friend has invited you.')}` : ''}</small
       >`;
   }
 
@@ -113,17 +114,17 @@ function daysView({ days }: Own): TemplateResult {
   return html`<table class="wide">
     <thead>
       <tr>
-        <th>Day (UTC)</th>
-        <th>Orders</th>
-        <th>Friends</th>
-        <th>Fees back</th>
+        <th>${msg('Day (UTC)')}</th>
+        <th>${msg('Orders')}</th>
+        <th>${msg('Friends')}</th>
+        <th>${msg('Fees back')}</th>
       </tr>
     </thead>
     <tbody>
       ${days.slice(0, SHOWN_DAYS).map(
         (one) =>
           html`<tr>
-            <td>${one.day}${one.is_final ? '' : html`<small>so far</small>`}</td>
+            <td>${one.day}${one.is_final ? '' : html`<small>${msg('so far')}</small>`}</td>
             ${[one.liquidity, one.referral, one.refund].map((sum) => html`<td>${Number(sum) ? bare(sum) : '–'}</td>`)}
           </tr>`,
       )}
@@ -132,14 +133,17 @@ function daysView({ days }: Own): TemplateResult {
 }
 
 function poolsView(all: Terms['pools']): TemplateResult {
-  const pools = all.toSorted((a, b) => Number(b.daily) - Number(a.daily)).slice(0, SHOWN_POOLS);
+  const pools = all
+    .slice()
+    .sort((a, b) => Number(b.daily) - Number(a.daily))
+    .slice(0, SHOWN_POOLS);
   void exchange.learn(pools.map(({ market }) => market)).catch(() => undefined);
-  return html`<h3>Markets that pay for open orders</h3>
+  return html`<h3>${msg('Markets that pay for open orders')}</h3>
     <table class="wide">
       <thead>
         <tr>
-          <th>Market</th>
-          <th>Shared each day</th>
+          <th>${msg('Market')}</th>
+          <th>${msg('Shared each day')}</th>
         </tr>
       </thead>
       <tbody>
@@ -148,7 +152,9 @@ function poolsView(all: Terms['pools']): TemplateResult {
             html`<tr>
               <td>
                 ${marketLink(exchange.markets.get(one.market))}
-                <small>${shares(one.min_shares)} shares or more, within ${cents(one.max_spread)} of the middle</small>
+                <small
+                  >${msg(str`${shares(one.min_shares)} shares or more, within ${cents(one.max_spread)} of the middle`)}</small
+                >
               </td>
               <td>${bare(one.daily)}</td>
             </tr>`,

@@ -1,4 +1,5 @@
 // The transaction that has settled a trade. It is asked for on a tap, because that costs calls to the chain.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { get } from '../state/api';
@@ -6,17 +7,18 @@ import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { shortAddress } from '../text/numbers';
 import { View } from '../parts/view';
+import { withMarkup } from '../text/language';
 
 type Settlement = Schemas['FillSettlement'];
 
 function shown({ state, batch, transaction, explorer_url: url }: Settlement): TemplateResult {
   if (!transaction)
-    return html`${state === 'posted' || state === 'final' ? `Settled in batch ${batch}.` : 'Not on the chain yet.'}`;
+    return html`${state === 'posted' || state === 'final' ? withMarkup(str`Settled in batch ${batch}.`) : msg('Not on the chain yet.')}`;
   return url
     ? html`<a href=${url} title=${transaction} target="_blank" rel="noopener noreferrer"
-        >Transaction ${shortAddress(transaction)}</a
+        >${msg(str`Transaction ${shortAddress(transaction)}`)}</a
       >`
-    : html`Transaction <code translate="no">${transaction}</code>`;
+    : html`${withMarkup(str`Transaction ${html`<code translate="no">${transaction}</code>`}`)}`;
 }
 
 @customElement('settlement-link')
@@ -35,8 +37,8 @@ export class SettlementLink extends View {
     const answer = this.answer?.path === this.#path ? this.answer : undefined;
     const isSettled = answer?.batches?.length && answer.batches.every(({ transaction }) => transaction);
     return html`<small aria-live="polite">
-      ${answer && (answer.batches?.map((one) => html`${shown(one)} `) ?? 'It cannot be read at the moment.')}
-      ${isSettled ? '' : html`<button class="plain link" @click=${this.#read}>${answer ? 'Check again' : 'Transaction'}</button>`}
+      ${answer && (answer.batches?.map((one) => html`${shown(one)} `) ?? msg('It cannot be read at the moment.'))}
+      ${isSettled ? '' : html`<button class="plain link" @click=${this.#read}>${answer ? msg('Check again') : msg('Transaction')}</button>`}
     </small>`;
   }
 

@@ -1,7 +1,8 @@
 // Requests to the server, and the three ways in which one can fail.
+import { msg } from '@lit/localize';
 import { elapsed, isClockSet, now, sleep } from './clock';
 import type { Schemas } from './contract';
-import { REJECTIONS } from '../text/rejections';
+import { refusalWords, REJECTIONS } from '../text/rejections';
 import { visible } from '../text/visible-text';
 import { noteDelay, withJitter } from './overload';
 
@@ -81,6 +82,13 @@ async function request<T>(
   }
 }
 
+/** Safari has `AbortSignal.timeout` only from version 16. */
+function patience(): AbortSignal {
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), PATIENCE_MS);
+  return controller.signal;
+}
+
 async function requestOnce<T>(
   method: string,
   path: string,
@@ -105,10 +113,10 @@ async function requestOnce<T>(
       method,
       headers,
       body: body && JSON.stringify(body),
-      signal: AbortSignal.timeout(PATIENCE_MS),
+      signal: patience(),
     });
   } catch {
-    throw new Failure(lost, 'connection_lost', 'The connection broke.');
+    throw new Failure(lost, 'connection_lost', msg('The connection broke.'));
   }
   const answer = await response
     .text()
@@ -126,9 +134,9 @@ function failureOf(
 ): Failure {
   const waitMs = answer?.retry_after_ms ?? (Number(headers.get('Retry-After')) * 1_000 || 0);
   const kind = (['rejected', 'refused', 'unknown'] as const).find((one) => one === answer?.status);
-  if (answer && kind) return new Failure(kind, answer.code, REJECTIONS[answer.code] ?? answer.message, waitMs);
+  if (answer && kind) return new Failure(kind, answer.code, refusalWords(answer.code, answer.message), waitMs);
   if (status === 429) return new Failure('refused', 'http_429', REJECTIONS.too_many_requests!, waitMs);
-  return new Failure(lost, `http_${status}`, 'The exchange did not answer.', waitMs);
+  return new Failure(lost, `http_${status}`, msg('The exchange did not answer.'), waitMs);
 }
 
 export const get = <T>(path: string): Promise<T> => request<T>('GET', path);
@@ -147,14 +155,14 @@ export function getShared<T>(path: string, seconds: number): Promise<T> {
 /** Asks the process of `quorumbook demo`, which has an address of its own. It is never repeated. */
 export async function askDemo<T>(method: 'GET' | 'POST', url: string, token = ''): Promise<T> {
   const headers = { Authorization: `Bearer ${token}` };
-  const response = await fetch(url, { method, headers, signal: AbortSignal.timeout(PATIENCE_MS) });
+  const response = await fetch(url, { method, headers, signal: patience() });
   const answer = await response.json();
   if (!response.ok) throw new Error(answer.message);
   return answer;
 }
 
 /** Numbers as an address has them. Equal sets give equal addresses. */
-export const ascending = (numbers: number[]): number[] => numbers.toSorted((a, b) => a - b);
+export const ascending = (numbers: number[]): number[] => numbers.slice().sort((a, b) => a - b);
 
 export const post = <T>(path: string, body: object, key?: string, tappedAt?: number): Promise<T> =>
   request<T>('POST', path, body, key, tappedAt);
@@ -162,4 +170,5 @@ export const put = <T>(path: string, body: object): Promise<T> => request<T>('PU
 export const remove = <T>(path: string): Promise<T> => request<T>('DELETE', path);
 
 /** The words for an error of any kind. */
-export const reason = (error: unknown): string => (error instanceof Error && error.message) || 'Something went wrong.';
+export const reason = (error: unknown): string =>
+  (error instanceof Error && error.message) || msg('Something went wrong.');

@@ -25,11 +25,7 @@ import { Stream } from './stream';
 import { Tickers } from './tickers';
 import { redraw, redrawNow } from '../parts/view';
 
-let changes = 0;
-
 export class Book {
-  /** Another number after each change. */
-  version = ++changes;
   readonly #sides = { bid: new Map<Decimal, Decimal>(), ask: new Map<Decimal, Decimal>() };
 
   constructor(bids: Level[], asks: Level[]) {
@@ -38,7 +34,6 @@ export class Book {
   }
 
   change(side: 'bid' | 'ask', price: Decimal, shares: Decimal): void {
-    this.version = ++changes;
     if (Number(shares)) this.#sides[side].set(price, shares);
     else this.#sides[side].delete(price);
   }
@@ -55,6 +50,7 @@ export class Book {
   }
 }
 
+const BOOK_KEPT_MS = 1_000;
 const SHOWN_TRADES = 50;
 const MARKETS_AT_ONCE = 500;
 export const RECORDED_MS = 2_000; // the history has an event a moment after the stream
@@ -71,6 +67,7 @@ class Exchange {
   readonly markets = new Map<number, Market>();
   readonly books = new Map<number, Book>();
   readonly trades = new Map<number, Trade[]>();
+  readonly #followedBooks = new Map<number, { users: number; leave: () => void }>();
   readonly #askAgainAt = new Map<number, number>();
   readonly stream = new Stream(redraw, () => void this.checkLogin());
   readonly tickers = new Tickers(this.stream);
@@ -162,14 +159,31 @@ class Exchange {
     if (waiting.length) this.learn(waiting.map(({ id }) => id)).catch(() => undefined);
   }
 
-  /** Follows a market's order book and trades. Returns what ends it. */
-  follow(market: number): () => void {
-    const leave = [
-      this.stream.subscribe('book', market, (message) => {
+  /** Follows a market's order book. Returns what ends it. The book stays a moment longer, for the next screen. */
+  followBook(market: number): () => void {
+    const followed = this.#followedBooks.get(market) ?? {
+      users: 0,
+      leave: this.stream.subscribe('book', market, (message) => {
         if (message.type === 'snapshot') this.books.set(market, new Book(message.bids, message.asks));
         else for (const change of message.changes) this.books.get(market)?.change(...change);
         redraw();
       }),
+    };
+    this.#followedBooks.set(market, followed);
+    followed.users++;
+    return () =>
+      void setTimeout(() => {
+        if (--followed.users) return;
+        followed.leave();
+        this.#followedBooks.delete(market);
+        this.books.delete(market);
+      }, BOOK_KEPT_MS);
+  }
+
+  /** Follows a market's order book and trades. Returns what ends it. */
+  follow(market: number): () => void {
+    const leave = [
+      this.followBook(market),
       this.stream.subscribe('trades', market, (message) => {
         const trades = message.data;
         const known = message.type === 'snapshot' ? trades : [...trades.reverse(), ...(this.trades.get(market) ?? [])];

@@ -1,4 +1,5 @@
 // Which markets were cancelled with a refund. Only play money has refunds, and one can follow a paid result.
+import { msg, str } from '@lit/localize';
 import { ascending, get } from './api';
 import { elapsed } from './clock';
 import type { CardMarket, Decimal, Schemas } from './contract';
@@ -38,6 +39,8 @@ async function load(): Promise<void> {
 
 export function refundWords(amount: Decimal): string {
   const sum = Number(amount);
-  if (sum > 0) return `All bets were refunded, including your loss of ${dollars(sum)}`;
-  return `All bets were refunded${sum ? `, so your gain of ${dollars(-sum)} does not count` : ''}`;
+  if (sum > 0) return msg(str`All bets were refunded, including your loss of ${dollars(sum)}`);
+  return sum
+    ? msg(str`All bets were refunded, so your gain of ${dollars(-sum)} does not count`)
+    : msg('All bets were refunded');
 }

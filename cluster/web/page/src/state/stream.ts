@@ -13,6 +13,7 @@ interface Message {
   sequence: number;
   previous?: number;
   code?: string;
+  message?: string;
   retry_after_ms?: number | null;
 }
 
@@ -39,6 +40,7 @@ export class Stream {
   /** When the socket was made, or last had a message. */
   #activeAt = 0;
   #wait = 250;
+  #hasChangesOnly = true;
   #retry?: ReturnType<typeof setTimeout>;
   #listing?: ReturnType<typeof setTimeout>;
   readonly #topics = new Map<string, Topic>();
@@ -114,7 +116,11 @@ export class Stream {
     this.connected = false;
   }
 
-  #recover(topic: Topic | undefined, { code, channel, retry_after_ms: leastMs }: Message): void {
+  #recover(topic: Topic | undefined, { code, channel, message, retry_after_ms: leastMs }: Message): void {
+    if (this.#hasChangesOnly && message?.includes('changes_only')) {
+      this.#hasChangesOnly = false; // during an upgrade, the socket may reach a web process of an earlier version
+      return this.#topics.forEach((one) => one.channel === 'account' && this.#ask(one));
+    }
     const pauseMs = withJitter(leastMs || REFUSED_MS);
     if (BUSY.includes(code ?? '')) noteDelay('busy', pauseMs);
     if (code === 'login_required') this.doubtLogin();
@@ -130,7 +136,12 @@ export class Stream {
   #ask({ channel, market, sequence }: Topic): void {
     if (market) this.#listSoon();
     else
-      this.#send({ op: 'subscribe', channel, after: sequence, ...(channel === 'account' && { changes_only: true }) });
+      this.#send({
+        op: 'subscribe',
+        channel,
+        after: sequence,
+        ...(channel === 'account' && this.#hasChangesOnly && { changes_only: true }),
+      });
   }
 
   /** Names all markets that the page follows. Their changes come together, four times a second. */

@@ -1,4 +1,5 @@
 // How events and markets are named, and what their prices mean in words.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { now } from '../state/clock';
 import type { Card, CardMarket, Event, Market, Outcome, Side, Ticker } from '../state/contract';
@@ -10,7 +11,13 @@ import { initialOf } from './visible-text';
 /** YES and NO, Up and Down, or the teams of a match. */
 export const sideName = (market: Pick<Market, 'up_or_down' | 'sides'> | undefined, outcome: Outcome): string =>
   market?.sides?.[outcome === 'yes' ? 0 : 1] ??
-  (market?.up_or_down ? { yes: 'Up', no: 'Down' }[outcome] : outcome.toUpperCase());
+  (market?.up_or_down ? { yes: msg('Up'), no: msg('Down') }[outcome] : { yes: msg('YES'), no: msg('NO') }[outcome]);
+
+/** What a ticket trades. Where one of several answers wins, such as a team, YES alone would not say which. */
+export function betName(market: Market, outcome: Outcome): string {
+  if (market.event_kind === 'independent' || market.sides.length || market.up_or_down) return sideName(market, outcome);
+  return outcome === 'yes' ? market.name : msg(str`NO on ${market.name}`);
+}
 
 /** The name of an event or a market, with its times in the visitor's zone. */
 export const nameOf = ({ name, series }: Pick<Card, 'name' | 'series'>): string => localTitle(name, series);
@@ -33,7 +40,7 @@ export const subtitleOf = (event: Event): string =>
 
 /** What the markets of an event have traded. */
 export const tradedIn = (markets: Market[]): string =>
-  `${volume(markets.reduce((sum, market) => sum + Number(market.volume), 0))} traded`;
+  msg(str`${volume(markets.reduce((sum, market) => sum + Number(market.volume), 0))} traded`);
 
 /** "starts 18:30" for a match, else "closes 11 Mar" or "closed 11 Mar"; empty without a time. */
 export function timeWords(
@@ -41,10 +48,10 @@ export function timeWords(
   markets: CardMarket[],
   write: (time: number) => string,
 ): string {
-  if (markets.some((market) => market.postponed && !isOver(market))) return 'postponed';
+  if (markets.some((market) => market.postponed && !isOver(market))) return msg('postponed');
   const start = !series && markets.find((market) => !isOver(market))?.starts_at;
-  if (start) return `${start > now() ? 'starts' : 'started'} ${shortTime(start)}`;
-  return end ? `${markets.every(isOver) ? 'closed' : 'closes'} ${write(end)}` : '';
+  if (start) return start > now() ? msg(str`starts ${shortTime(start)}`) : msg(str`started ${shortTime(start)}`);
+  return end ? (markets.every(isOver) ? msg(str`closed ${write(end)}`) : msg(str`closes ${write(end)}`)) : '';
 }
 
 /** "Bergen v Oslo · Draw" */
@@ -65,7 +72,7 @@ export function pictureView(event: Card): TemplateResult {
 export function likeliestFirst<T extends CardMarket>(markets: T[]): T[] {
   const rank = (market: T): number =>
     (isOver(market) ? 0 : 2) + Number(market.result ?? market.proposal?.price ?? chanceOf(market));
-  return markets.toSorted((a, b) => rank(b) - rank(a));
+  return markets.slice().sort((a, b) => rank(b) - rank(a));
 }
 
 /** What a share costs now: what sellers ask. */
@@ -123,19 +130,19 @@ export const isCancelled = (market: Pick<CardMarket, 'id' | 'state' | 'result'>)
 /** What a market has come to, or is proposed to: YES, NO, or a price between them. */
 export const answerOf = (market: Omit<CardMarket, 'proposal'> & Partial<CardMarket>): string => {
   const { result, proposal } = market;
-  if (isCancelled(market)) return 'Cancelled';
-  if (result === null && proposal?.cancels) return 'Being cancelled';
+  if (isCancelled(market)) return msg('Cancelled');
+  if (result === null && proposal?.cancels) return msg('Being cancelled');
   const price = result ?? proposal?.price;
-  if (!price) return 'Answer to come';
+  if (!price) return msg('Answer to come');
   const winner = winnerOf(price);
-  const answer = winner ? sideName(market, winner) : `${cents(price)} for ${sideName(market, 'yes')}`;
-  return result === null ? `${proposal!.disputed ? 'Disputed' : 'Proposed'}: ${answer}` : answer;
+  const answer = winner ? sideName(market, winner) : msg(str`${cents(price)} for ${sideName(market, 'yes')}`);
+  return result === null ? `${proposal!.disputed ? msg('Disputed') : msg('Proposed')}: ${answer}` : answer;
 };
 
 export function payoutWords(amount: string, market?: Market): string {
   const refund = market && refundOf(market);
   if (refund) return refundWords(refund);
-  return Number(amount) ? `${dollars(amount)} was paid into your cash` : 'Your shares did not win';
+  return Number(amount) ? msg(str`${dollars(amount)} was paid into your cash`) : msg('Your shares did not win');
 }
 
 export function chanceView(market: Market): TemplateResult {
@@ -150,5 +157,7 @@ export function changeView(market: CardMarket): TemplateResult | string {
   const before = Number(market.last_price) - Number(market.change_24h);
   const points = Math.round((Number(chanceOf(market)) - before) * 100);
   if (!points) return '';
-  return html`<span class=${points > 0 ? 'up' : 'down'}>${points > 0 ? '+' : '−'}${Math.abs(points)} today</span>`;
+  return html`<span class=${points > 0 ? 'up' : 'down'}
+    >${msg(str`${points > 0 ? '+' : '−'}${Math.abs(points)} today`)}</span
+  >`;
 }

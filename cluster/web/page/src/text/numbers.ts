@@ -1,7 +1,13 @@
 // How numbers and times look and are read. Exact sums come from the server; what is computed here is only shown.
+import { msg, str } from '@lit/localize';
 import { now } from '../state/clock';
+import { language } from './language';
+import { stored } from '../state/storage';
 // The examples are those of an American visitor: everything follows the browser's locale.
 const LOCALE = visitorsLocale();
+/** For formats with words, such as dates: it follows a language that the user has chosen. */
+const WORDS_LOCALE =
+  language.startsWith(LOCALE.language) || (language === 'en' && !stored.language) ? LOCALE : language;
 type Amount = string | number;
 
 /** With Latin digits, as in the English text around the numbers. */
@@ -15,15 +21,21 @@ function visitorsLocale(): Intl.Locale {
 
 /** Marks for text from right to left would reorder an English sentence, so they are left out. */
 function numberFormat(options: Intl.NumberFormatOptions): { format: (value: number) => string } {
-  const { format } = new Intl.NumberFormat(LOCALE, options);
+  const { format } = new Intl.NumberFormat(options.notation ? WORDS_LOCALE : LOCALE, options);
   return { format: (value) => format(value).replace(/[\u200e\u200f\u061c]/g, '') };
 }
 
-const USD = { style: 'currency', currency: 'USD', currencyDisplay: 'narrowSymbol' } as const;
+// In Latin America, a bare $ means pesos.
+const USD = {
+  style: 'currency',
+  currency: 'USD',
+  currencyDisplay: language === 'en' ? 'narrowSymbol' : 'symbol',
+} as const;
 const whole = numberFormat({ maximumFractionDigits: 0 });
 const money = numberFormat(USD);
 const parts = numberFormat({ minimumFractionDigits: 2, maximumFractionDigits: 2 });
 const short = numberFormat({ notation: 'compact', maximumSignificantDigits: 3 });
+const shortMoney = numberFormat({ ...USD, notation: 'compact', maximumSignificantDigits: 3 });
 const percent = numberFormat({ style: 'percent' });
 const markOf = (type: string): string | undefined =>
   new Intl.NumberFormat(LOCALE).formatToParts(12_345.6).find((part) => part.type === type)?.value;
@@ -71,9 +83,11 @@ export const gain = (value: Amount, write = dollars): { text: string; tone: stri
   return { text: `${cents < 0 ? '' : '+'}${write(cents)}`, tone: cents < 0 ? 'down' : 'up' };
 };
 
-/** 845K shares: what a market has traded. The exchange counts that in shares, not in money. */
-export const volume = (value: Amount): string =>
-  `${(Number(value) < 1000 ? whole : short).format(Number(value))} shares`;
+/** $845K. The YES and NO sides of each traded share together stake $1.00, so that is what a share counts. */
+export const volume = (traded: Amount): string => {
+  const value = Math.round(Number(traded));
+  return playCurrency ? `${short.format(value)} ${playCurrency}` : shortMoney.format(value);
+};
 
 /** 1,200 or 160.07 */
 export const shares = (value: Amount): string =>
@@ -140,7 +154,7 @@ export const readPrice = (text: string): number | undefined => {
 };
 
 export const timeFormat = (options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat =>
-  new Intl.DateTimeFormat(LOCALE, options);
+  new Intl.DateTimeFormat(WORDS_LOCALE, options);
 const day = timeFormat({ day: 'numeric', month: 'short' });
 const dayOfYear = timeFormat({ day: 'numeric', month: 'short', year: 'numeric' });
 const clock = timeFormat({ timeStyle: 'short' });
@@ -178,7 +192,7 @@ export function duration(ms: number): string {
   const all = Math.ceil(ms / 1_000);
   const [days, hours, minutes] = [Math.floor(all / 86_400), Math.floor(all / 3_600) % 24, Math.floor(all / 60) % 60];
   const two = (value: number): string => String(value).padStart(2, '0');
-  return days ? `${days} d ${hours} h` : `${hours ? `${hours}:${two(minutes)}` : minutes}:${two(all % 60)}`;
+  return days ? msg(str`${days} d ${hours} h`) : `${hours ? `${hours}:${two(minutes)}` : minutes}:${two(all % 60)}`;
 }
 
 /** 97,123.456: a reading of a source, with all its digits. */

@@ -1,4 +1,5 @@
 // What a person has written into the ticket, and the order that it makes.
+import { msg, str } from '@lit/localize';
 import type { Market, NewOrder, Outcome, Side } from '../state/contract';
 import { ask, bid } from '../text/market-words';
 import { cents, decimal, fixed, playCurrency, read, readPrice, shares } from '../text/numbers';
@@ -70,12 +71,14 @@ export function stepPrice({ market, price }: Draft, direction: 1 | -1): string {
 export function orderOf({ market, outcome, side, kind, unit, ...written }: Draft): NewOrder | string {
   const amount = read(written.amount);
   const price = readPrice(written.price);
-  if (amount === undefined && written.amount.trim()) return `Write the amount like ${fixed(1234.5, 2)}`;
-  if (!amount) return 'Enter an amount';
-  if (price === undefined) return written.price.trim() ? `Write the price like ${cents(0.62)}` : 'Set a price';
+  if (amount === undefined && written.amount.trim()) return msg(str`Write the amount like ${fixed(1234.5, 2)}`);
+  if (!amount) return msg('Enter an amount');
+  if (price === undefined)
+    return written.price.trim() ? msg(str`Write the price like ${cents(0.62)}`) : msg('Set a price');
   const tick = Number(market.tick);
-  if (price < tick || price > 1 - tick + ABOUT_ZERO) return `Prices go from ${cents(tick)} to ${cents(1 - tick)}`;
-  if (!onGrid(price, tick)) return `Prices go in steps of ${cents(tick)}`;
+  if (price < tick || price > 1 - tick + ABOUT_ZERO)
+    return msg(str`Prices go from ${cents(tick)} to ${cents(1 - tick)}`);
+  if (!onGrid(price, tick)) return msg(str`Prices go in steps of ${cents(tick)}`);
   const order = {
     market: market.id,
     side,
@@ -86,8 +89,9 @@ export function orderOf({ market, outcome, side, kind, unit, ...written }: Draft
   if (unit === 'money' && kind === 'market' && side === 'buy') return { ...order, spend: decimal(amount) };
   const size =
     unit === 'shares' ? amount : Math.floor(amount / (price + feeEach(market, price)) / LOT + ABOUT_ZERO) * LOT;
-  if (!onGrid(size, LOT)) return 'Shares have two decimals';
-  if (size + ABOUT_ZERO < Number(market.least_shares)) return `Trade ${shares(market.least_shares)} shares or more`;
+  if (!onGrid(size, LOT)) return msg('Shares have two decimals');
+  if (size + ABOUT_ZERO < Number(market.least_shares))
+    return msg(str`Trade ${shares(market.least_shares)} shares or more`);
   return { ...order, shares: decimal(size) };
 }
 

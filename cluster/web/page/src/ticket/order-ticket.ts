@@ -1,34 +1,35 @@
+import { msg, str } from '@lit/localize';
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { askTerms, NEEDS_TERMS } from '../frame/access';
 import { reason } from '../state/api';
-import { askApproval, obtainApproval } from '../wallet/approval-dialog';
-import { loadApprovals, pageApproval } from '../wallet/approvals';
 import { elapsed } from '../state/clock';
 import { connect } from '../wallet/connect-dialog';
-import type { Market, NewOrder, Outcome, Preview, Side } from '../state/contract';
+import type { Market, NewOrder, Outcome, Side } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { eventNameOf, nameOf, sideName } from '../text/market-words';
 import { afterBet } from '../play/member-parts';
-import { cents, dollars, fee, shortTime, typed } from '../text/numbers';
+import { decimal, read, shortTime, typed } from '../text/numbers';
 import { MISSING } from '../parts/on-demand';
-import { type Draft, feeEach, firstPrice, type Kind, orderOf, type Unit, withSpareSize } from './order-draft';
+import { type Draft, firstPrice, type Kind, orderOf, type Unit, withSpareSize } from './order-draft';
 import { joining, mayJoin } from '../play/play';
 import { go } from '../frame/routes';
-import { delayOf, detailsView, payoutView, sentence, totals } from './order-words';
+import { delayOf, sentence } from './order-words';
 import { forgetOrder, maySendAgain, type Report, reportOf, sendAgain, sendOrder, type SentOrder } from './sent-orders';
 import { periodView } from '../event/series';
 import { draftOf, keepDraft, stored } from '../state/storage';
 import { choice } from '../parts/tabs';
 import { readEdits } from '../event/text-changes';
-import { amountField, type Entered, priceField, sidesField } from './ticket-fields';
-import { needsApproval, TicketPreview, UNAPPROVED } from './ticket-preview';
-import { noteOf, obstacleOf, offerOf, type Ticket } from './ticket-words';
+import { amountField, type Entered, headingView, priceField, sendingView, sidesField } from './ticket-fields';
+import { needsApproval, TicketPreview } from './ticket-preview';
+import { needsDeposit, type Ticket } from './ticket-words';
 import { redrawNow, View } from '../parts/view';
-import { testWalletOnOffer, walletTrouble } from '../wallet/wallet';
+import { hasRealMoney, testWalletOnOffer, walletTrouble } from '../wallet/wallet';
 import { estimate } from './estimate';
 import { hasDelay } from '../state/overload';
+import { Sheet } from './sheet';
+import { approveFor, costOf, depositStep, logInFrom } from './first-steps';
 
+const OPEN = 'open ticket';
+const PLAY_AMOUNT = '100';
 const JOINING_MS = 60_000; // after a longer wait, the order needs a new tap
 
 /** The order form: what an order would do, then what it has done. On phones it is a sheet from below. */
@@ -42,12 +43,16 @@ export class OrderTicket extends View {
   @state() private side: Side = 'buy';
   @state() private kind: Kind = 'market';
   @state() private unit: Unit = 'money';
-  @state() private amount = '100';
+  @state() private amount = '';
   @state() private price = '';
   @state() private joiningFor?: NewOrder;
   @state() private sent?: SentOrder;
   @state() private failure?: Report; // of a step before the order
-  @state() private isSheet = false; // then its headings are the only ones that can be reached
+  @state() private isLoggingIn = false;
+  /** The user has asked for the bet, so the ticket leads from one missing step to the next. */
+  @state() private isGuiding = false;
+  #isAmountChosen = false; // otherwise it is the proposed one
+  readonly #sheet = new Sheet(this, () => this.#closed());
   #isPriceFixed = false; // otherwise it follows the market
   #path = '';
   readonly #preview = new TicketPreview(
@@ -56,12 +61,42 @@ export class OrderTicket extends View {
   );
 
   /** Shows the ticket, which is hidden on phones. */
-  open(side: Side = 'buy'): void {
+  open(side: Side = 'buy', spend = 0): void {
     this.#use();
     if (side !== this.side || this.kind !== 'limit' || this.answer) this.#turn(side); // a limit price stays
-    const form = this.querySelector('form')!;
-    if (getComputedStyle(form).display === 'none') form.showPopover();
-    else form.querySelector<HTMLElement>('#amount')?.focus();
+    if (spend > 0 && side === 'buy') this.#enter({ kind: 'market', unit: 'money', amount: typed(spend) });
+    this.#sheet.open();
+    this.#keepOpen();
+  }
+
+  /** The query of a link to this bet. A link never sets a price. */
+  get choices(): Record<string, string> {
+    const spend = this.side === 'buy' && this.kind === 'market' && this.unit === 'money' && read(this.amount);
+    return {
+      market: String(this.market.id),
+      side: this.outcome,
+      deal: this.side,
+      ...(spend && { amount: decimal(spend) }),
+    };
+  }
+
+  /** A phone often reloads the page when its user returns from the wallet. */
+  #keepOpen(): void {
+    const sale = this.side === 'sell' && this.#isAmountChosen && { amount: this.amount };
+    keepDraft(OPEN, { path: this.#path, side: this.side, isGuiding: this.isGuiding, ...sale });
+  }
+
+  protected override firstUpdated(): void {
+    const left = draftOf<{ path: string; side: Side; isGuiding: boolean; amount?: string }>(OPEN);
+    if (left?.path !== this.#path) return;
+    this.isGuiding = left.isGuiding;
+    this.open(left.side);
+    if (left.amount) this.#enter({ amount: left.amount });
+  }
+
+  #guide(isGuiding: boolean): void {
+    this.isGuiding = isGuiding;
+    this.#keepOpen();
   }
 
   override connectedCallback(): void {
@@ -73,7 +108,7 @@ export class OrderTicket extends View {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#preview.stop();
-    this.#keepFocus(false);
+    keepDraft(OPEN);
     this.#release(location.pathname !== this.#path); // otherwise the market has closed under the ticket
   }
 
@@ -92,11 +127,12 @@ export class OrderTicket extends View {
   }
 
   private get sending(): string {
-    if (this.joiningFor) return 'Getting play money…';
+    if (this.isLoggingIn) return msg('Confirm in your wallet');
+    if (this.joiningFor) return msg('Getting play money…');
     if (this.sent?.state !== 'sending') return '';
-    if (hasDelay('busy')) return 'The exchange is busy. Trying again…';
+    if (hasDelay('busy')) return msg('The exchange is busy. Trying again…');
     const takes = this.sent.order.time_in_force !== 'gtc' || Number(estimate(this.market, this.sent.order).filled);
-    return takes && this.market.taker_delay_ms ? `Waiting ${delayOf(this.market)}…` : 'Sending…';
+    return takes && this.market.taker_delay_ms ? msg(str`Waiting ${delayOf(this.market)}…`) : msg('Sending…');
   }
 
   readonly #use = (): void => {
@@ -121,14 +157,15 @@ export class OrderTicket extends View {
     return position ? Number(position[this.outcome]) - Number(position[`${this.outcome}_locked`]) : 0;
   }
 
-  get #allHeld(): string {
+  get #proposedAmount(): string {
+    if (this.side === 'buy') return hasRealMoney() ? '' : PLAY_AMOUNT;
     return this.#held ? typed(this.#held) : '';
   }
 
   #turn(side: Side): void {
     if (side !== this.side) {
       this.unit = side === 'buy' ? 'money' : 'shares';
-      this.amount = side === 'buy' ? '100' : this.#allHeld;
+      this.#isAmountChosen = this.isGuiding = false;
     }
     this.side = side;
     this.#startAgain();
@@ -150,17 +187,25 @@ export class OrderTicket extends View {
 
   readonly #enter = (changes: Entered): void => {
     Object.assign(this, changes);
-    const { kind, unit, amount, price } = this;
+    this.#isAmountChosen ||= 'amount' in changes;
+    this.isGuiding = false;
     if (changes.kind) this.#startAgain();
-    else this.#isPriceFixed ||= 'price' in changes || kind === 'limit'; // an order that waits must not move unnoticed
+    else this.#isPriceFixed ||= 'price' in changes || this.kind === 'limit'; // an order that waits must not move unnoticed
+    this.#keepDraft();
+    this.#keepOpen();
+  };
+
+  #keepDraft(): void {
+    const { kind, unit, amount, price } = this;
     const keepsPrice = kind === 'limit' && this.#isPriceFixed && !this.market.series;
     if (this.side === 'buy') keepDraft(this.#draftName, { kind, unit, amount, ...(keepsPrice && { price }) });
-  };
+  }
 
   #restoreDraft(): void {
     const draft = draftOf<Entered>(this.#draftName);
     if (!draft) return;
     Object.assign(this, draft);
+    this.#isAmountChosen = true;
     this.#isPriceFixed = 'price' in draft;
     this.isDetailed ||= draft.kind === 'limit' || draft.unit === 'shares';
   }
@@ -179,43 +224,59 @@ export class OrderTicket extends View {
       const isNextPeriod = before?.series && before.event !== this.market.event;
       if (!isNextPeriod) this.#release();
       this.#isPriceFixed = false;
-      if (this.side === 'sell') this.amount = this.#allHeld;
+      if (this.side === 'sell') this.#isAmountChosen = false;
+      else if (this.#isAmountChosen) this.#keepDraft();
     }
     if (!this.hasUpdated) this.#restoreDraft();
+    if (!this.#isAmountChosen && !this.sent) this.amount = this.#proposedAmount;
     if (!readEdits.has(this.market.event)) readEdits.set(this.market.event, this.lastEdit);
     if (!this.#isPriceFixed) this.price = firstPrice(this.#draft);
   }
 
   protected override updated(): void {
-    if (!this.answer && !this.sending && this.querySelector('form')?.getClientRects().length)
-      this.#preview.ask(this.#draft);
+    if (this.answer || this.sending || !this.#sheet.isTicketShown) return;
+    if (!this.isGuiding) return this.#preview.ask(this.#draft);
+    const ticket = this.#ticket;
+    if (!exchange.balances || !ticket.preview || this.#isDepositing(ticket)) return;
+    this.#guide(false);
+    if (needsApproval(ticket.preview)) void this.#approve(ticket);
+  }
+
+  get #ticket(): Ticket {
+    const order = orderOf(this.#draft);
+    const preview = typeof order === 'string' ? undefined : this.#preview.of(order, this.market);
+    return { ...this.#draft, order, preview, held: this.#held, sending: this.sending, isDetailed: this.isDetailed };
+  }
+
+  #isDepositing(ticket: Ticket): boolean {
+    if (!this.isGuiding || !exchange.status?.vault || !exchange.session?.address || this.side === 'sell') return false;
+    return !exchange.session.account || costOf(ticket) > Number(exchange.balances?.cash ?? Infinity);
   }
 
   protected override render(): TemplateResult {
-    const { market, outcome, side, isDetailed, sending } = this;
-    const order = orderOf(this.#draft);
-    const preview = typeof order === 'string' ? undefined : this.#preview.of(order, market);
+    const [ticket, { isOpen, close }] = [this.#ticket, this.#sheet];
+    const heading = headingView(this.market, this.#sheet);
+    const content = this.#isDepositing(ticket)
+      ? html`<section class="ticket" id="ticket" tabindex="-1" aria-label=${msg('Order')} ?data-open=${isOpen}>
+          ${heading}${depositStep(ticket, () => this.#guide(false))}
+        </section>`
+      : this.#form(ticket, heading);
+    return html`${isOpen ? html`<span class="backdrop" @click=${close}></span>` : ''}${content}`;
+  }
 
-    const ticket: Ticket = { ...this.#draft, order, preview, held: this.#held, sending, isDetailed };
+  #form(ticket: Ticket, heading: TemplateResult): TemplateResult {
+    const { market, outcome, side, isDetailed } = ticket;
     return html`<form
       class="ticket ${outcome}"
       id="ticket"
-      popover
-      aria-label="Order"
+      tabindex="-1"
+      aria-label=${msg('Order')}
+      ?data-open=${this.#sheet.isOpen}
       ?data-answer=${Boolean(this.answer)}
       @submit=${(event: SubmitEvent) => this.#submit(event, ticket)}
-      @toggle=${({ newState }: ToggleEvent) => this.#toggled(newState === 'open')}
     >
-      <div class="bar">
-        <div class="name">
-          <small>${eventNameOf(market)}</small>
-          <h2 aria-level=${this.isSheet ? 1 : nothing}>${nameOf(market)}</h2>
-        </div>
-        <button type="button" class="close" popovertarget="ticket" popovertargetaction="hide" aria-label="Close">
-          ✕
-        </button>
-      </div>
-      ${market.series ? periodView(market, market) : ''} ${isDetailed || side === 'sell' ? this.#kinds() : ''}
+      ${heading} ${market.series ? periodView(market, market) : ''}
+      ${isDetailed || side === 'sell' ? this.#kinds() : ''}
       ${sidesField(ticket, (detail) => this.dispatchEvent(new CustomEvent('outcome', { detail })))}
       ${amountField(ticket, this.#enter)} ${isDetailed ? priceField(ticket, this.#enter) : ''}
       <div class="end">
@@ -225,96 +286,87 @@ export class OrderTicket extends View {
         <div class="answer" role="alert">${this.answer && this.#answerView(this.answer)}</div>
       </div>
       <button type="button" class="more" aria-expanded=${isDetailed} @click=${this.#toggleDetails}>
-        ${isDetailed ? 'Fewer options' : 'More options'}
+        ${isDetailed ? msg('Fewer options') : msg('More options')}
       </button>
     </form>`;
   }
 
-  #submit(event: SubmitEvent, { order, preview }: Ticket): void {
+  #submit(event: SubmitEvent, ticket: Ticket): void {
+    const { order, preview } = ticket;
     event.preventDefault();
     // Enter in a field submits, too.
     if (typeof order === 'string' || this.sending || this.answer || this.#hasUnreadEdit) return;
     const accepted = { ...withSpareSize(this.#preview.asShown(order), this.market), last_edit: this.lastEdit };
     if (!exchange.hasLostLogin && (testWalletOnOffer() || mayJoin())) void this.#sendWithPlayMoney(accepted);
-    else if (!exchange.session?.address) this.dispatchEvent(new Event('connect', { bubbles: true }));
+    else if (!exchange.session?.address) void this.#logIn();
+    else if (needsDeposit(ticket)) this.#guide(true);
     else if (!exchange.session.account) go('/portfolio');
-    else if (needsApproval(preview)) void this.#approve(preview!);
+    else if (needsApproval(preview)) void this.#approve(ticket);
     else this.#show(sendOrder(accepted, this.market));
   }
 
   #kinds(): TemplateResult {
-    const kinds = { market: 'Market', limit: 'Limit' };
+    const kinds = { market: msg('Market'), limit: msg('Limit') };
     return html`<div class="bar">
-      ${choice<Side>('side', 'Buy or sell', { buy: 'Buy', sell: 'Sell' }, this.side, (side) => this.#turn(side))}
-      ${this.isDetailed ? choice<Kind>('kind', 'Kind of order', kinds, this.kind, (kind) => this.#enter({ kind })) : ''}
+      ${choice<Side>('side', msg('Buy or sell'), { buy: msg('Buy'), sell: msg('Sell') }, this.side, (side) => this.#turn(side))}
+      ${this.isDetailed ? choice<Kind>('kind', msg('Kind of order'), kinds, this.kind, (kind) => this.#enter({ kind })) : ''}
     </div>`;
   }
 
   #summary(ticket: Ticket): TemplateResult {
-    const { market, outcome, side, order, preview, sending } = ticket;
-    const [name, stop] = [sideName(market, outcome), obstacleOf(ticket)];
-    const sum = typeof order === 'string' || !preview ? undefined : totals(market, order, preview);
+    const { order } = ticket;
     // While an order is on its way, the line keeps the price with which it was sent.
-    const worst =
-      (this.joiningFor ?? this.sent?.order)?.price ?? (typeof order === 'string' ? '' : this.#preview.show(order));
-    const mayWinLess = sum && market.taker_delay_ms && typeof order !== 'string' && order.spend;
-    const least = mayWinLess ? sum.total / (Number(worst) + feeEach(market, Number(worst))) : undefined;
-    return html`${this.isDetailed ? detailsView(side, sum) : ''}
-      ${payoutView(side, name, sum, exchange.position(market.id)?.average_price, least)}
-      <p class="worst">Worst price <b>${worst ? cents(worst) : '–'}</b> · Fee <b>${fee(sum?.fee ?? 0)}</b></p>
-      <button class="send" ?disabled=${Boolean(stop || sending)}>
-        ${sending || stop || offerOf(ticket, `${side === 'buy' ? 'Buy' : 'Sell'} ${name} for ${dollars(sum?.total ?? 0)}`)}
-      </button>
-      <p class="note" role="status">${noteOf(ticket)}</p>`;
+    const sent = this.joiningFor ?? this.sent?.order;
+    return sendingView(ticket, sent?.price ?? (typeof order === 'string' ? '' : this.#preview.show(order)));
   }
 
   #editNotice(): TemplateResult {
     const confirm = (): void => {
       readEdits.set(this.market.event, this.lastEdit);
       this.requestUpdate();
-      if (this.isSheet) this.querySelector('form')!.hidePopover();
+      this.#sheet.close();
       const changes = document.querySelector('.changes');
       changes?.setAttribute('open', '');
       changes?.scrollIntoView({ block: 'nearest' });
     };
-    return html`<p class="warning" role="alert"><b>This question was just edited.</b> Read it again before you bet.</p>
-      <button type="button" @click=${confirm}>Show what changed</button>`;
+    return html`<p class="warning" role="alert">
+        <b>${msg('This question was just edited.')}</b> ${msg('Read it again before you bet.')}
+      </p>
+      <button type="button" @click=${confirm}>${msg('Show what changed')}</button>`;
   }
 
-  #answerView({ title, text, next = 'New order' }: Report): TemplateResult {
+  #answerView({ title, text, next = msg('New order') }: Report): TemplateResult {
     const { sent } = this;
     const period = sent?.market.id !== this.market.id && sent?.market.series;
     const [label, act] =
       sent && maySendAgain(sent)
-        ? ['Send again (it counts once)', () => sendAgain(sent)]
+        ? [msg('Send again (it counts once)'), () => sendAgain(sent)]
         : text === MISSING
-          ? ['Load the page again', () => location.reload()]
+          ? [msg('Load the page again'), () => location.reload()]
           : [next, () => this.#startAgain()];
-    return html`<h3 aria-level=${this.isSheet ? 2 : nothing}>${title}</h3>
-      <p>${text} ${period ? `This order was for the period until ${shortTime(period.ends_at)}.` : ''}</p>
+    return html`<h3 aria-level=${this.#sheet.isOpen ? 2 : nothing}>${title}</h3>
+      <p>${text} ${period ? msg(str`This order was for the period until ${shortTime(period.ends_at)}.`) : ''}</p>
       ${/^[✓◐]/.test(title) ? afterBet() : ''}
       <button type="button" class="main" @click=${act}>${label}</button>`;
   }
 
-  /** Asks for the approval that the order lacks. The order is not sent: its price may have moved meanwhile. */
-  async #approve({ code }: Preview): Promise<void> {
-    try {
-      await loadApprovals();
-      if (code === NEEDS_TERMS) await askTerms();
-      else if (!UNAPPROVED.includes(code)) await askApproval();
-      else if (!pageApproval()) await obtainApproval();
-    } catch (error) {
-      this.failure = { title: '✕ Not approved', text: sentence(reason(error)), next: 'Try again' };
-    }
-    this.#preview.forget();
+  async #logIn(): Promise<void> {
+    this.isLoggingIn = true;
+    this.#guide(true);
+    await logInFrom(this).catch(
+      (error) =>
+        (this.failure = { title: `✕ ${msg('Not logged in')}`, text: walletTrouble(error), next: msg('Try again') }),
+    );
+    this.isLoggingIn = false;
   }
 
-  /** Returns false if that took a dialog: prices may have moved meanwhile. A dialog closes the sheet. */
-  async #join(): Promise<boolean> {
-    const wasSheet = this.isSheet;
-    const isReady = await (await joining()).joinAtOnce();
-    if (wasSheet && this.isConnected) this.querySelector('form')?.togglePopover(true);
-    return isReady;
+  async #approve({ market, order, preview }: Ticket): Promise<void> {
+    try {
+      await approveFor(market, order as NewOrder, preview!);
+    } catch (error) {
+      this.failure = { title: `✕ ${msg('Not approved')}`, text: sentence(reason(error)), next: msg('Try again') };
+    }
+    this.#preview.forget();
   }
 
   /** Joins or makes a test wallet, and then places the order that was tapped, or says why not. */
@@ -323,13 +375,14 @@ export class OrderTicket extends View {
     this.joiningFor = order;
     try {
       if (isTest) await connect(testWalletOnOffer()!);
-      else if (!(await this.#join())) return;
-      const hasMoved = this.market.event !== market.event && 'The period ended while you joined.';
-      const hasLeft = (!this.isConnected || this.market.id !== market.id) && 'You left the order while you joined.';
-      const isOld = elapsed() - tappedAt > JOINING_MS && 'You have joined, but prices may have moved meanwhile.';
+      else if (!(await (await joining()).joinAtOnce())) return; // that took a dialog, and prices may have moved
+      const hasMoved = this.market.event !== market.event && msg('The period ended while you joined.');
+      const hasLeft =
+        (!this.isConnected || this.market.id !== market.id) && msg('You left the order while you joined.');
+      const isOld = elapsed() - tappedAt > JOINING_MS && msg('You have joined, but prices may have moved meanwhile.');
       this.#show(sendOrder(order, market, hasMoved || hasLeft || isOld || ''));
     } catch (error) {
-      this.failure = { title: '✕ Not placed', text: walletTrouble(error), next: 'Try again' };
+      this.failure = { title: `✕ ${msg('Not placed')}`, text: walletTrouble(error), next: msg('Try again') };
     } finally {
       this.joiningFor = undefined;
     }
@@ -339,21 +392,14 @@ export class OrderTicket extends View {
     this.sent = sent;
     this.#preview.forget();
     keepDraft(this.#draftName);
-    if (!this.querySelector('form')?.getClientRects().length) this.#release(false);
+    keepDraft(OPEN);
+    if (!this.isConnected || !this.#sheet.isTicketShown) this.#release(false);
   }
 
-  #toggled(open: boolean): void {
-    this.#keepFocus(open);
-    if (open || !this.sent) return;
+  #closed(): void {
+    keepDraft(OPEN);
+    if (!this.sent) return;
     if (this.sent.state === 'done') forgetOrder(this.sent);
     else this.#release();
-  }
-
-  /** While the sheet is open, the rest of the page cannot be reached. */
-  #keepFocus(open: boolean): void {
-    this.isSheet = open;
-    document
-      .querySelectorAll('.top, demo-strip, .split > div, .buy')
-      .forEach((part) => part.toggleAttribute('inert', open));
   }
 }

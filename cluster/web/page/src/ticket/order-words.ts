@@ -1,10 +1,14 @@
 // What an order would do and has done, in words.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Market, NewOrder, PlacedOrder, Preview, Side } from '../state/contract';
-import { sideName } from '../text/market-words';
-import { average, bare, cents, dollars, gain, shares } from '../text/numbers';
-import { feeEach, LOT } from './order-draft';
+import { betName, sideName } from '../text/market-words';
+import { average, bare, cents, dollars, gain, shares, typed } from '../text/numbers';
+import { type Draft, feeEach, LOT } from './order-draft';
+import { exchange } from '../state/exchange';
+import { withMarkup } from '../text/language';
 
+const WIDE_TOLERANCE = 0.1;
 const ROUNDING = 0.02; // of an amount to spend, because shares have two decimals
 
 export interface Totals {
@@ -43,39 +47,51 @@ function gainView(value: number): TemplateResult {
   return html`<span class=${tone}>${text}</span>`;
 }
 
-/**
- * What a purchase wins, or a sale brings. `paid` is the average price of the shares that are held. `least` is what the
- * amount wins at the worst price, where prices can move during a delay.
- */
-export function payoutView(
-  side: Side,
-  name: string,
-  sum?: Totals,
-  paid?: string | null,
-  least?: number,
-): TemplateResult {
+/** What a market order wins or brings if all of it fills at its worst price. */
+function leastOf(market: Market, order: NewOrder, { count, total }: Totals): number | undefined {
+  if (order.time_in_force === 'gtc' || !count) return undefined;
+  const price = Number(order.price);
+  const each = feeEach(market, price, market.fee.taker_bps);
+  if (order.side === 'buy' && !order.spend) return undefined;
+  const least = order.side === 'buy' ? Math.min(count, total / (price + each)) : count * (price - each);
+  return Math.floor(100 * least + 1e-6) / 100;
+}
+
+/** What a purchase wins, or a sale brings. If the worst price allows much less, that is the large figure. */
+export function payoutView({ market, outcome, side }: Draft, order?: NewOrder, sum?: Totals): TemplateResult {
   const { count = 0, total = 0 } = sum ?? {};
-  const profit = side === 'buy' ? count - total : paid ? total - Number(paid) * count : undefined;
-  return html`<dl class="payout">
-    <dt>
-      ${side === 'buy' ? `If ${name}, you get${least ? ' about' : ''}` : 'You receive'}
-      <small
-        >${least ? `At least ${bare(Math.floor(100 * least) / 100)}` : count && profit !== undefined ? html`Profit ${gainView(profit)}` : '\u00a0'}</small
-      >
-    </dt>
-    <dd class="live">${count ? bare(side === 'buy' ? count : total) : '–'}</dd>
-  </dl>`;
+  const [buys, name, paid] = [side === 'buy', betName(market, outcome), exchange.position(market.id)?.average_price];
+  const expected = buys ? count : total;
+  const least = order && sum && leastOf(market, order, sum);
+  const view = (title: string, detail: unknown, figure: number): TemplateResult =>
+    html`<dl class="payout">
+      <dt>${title} <small>${detail}</small></dt>
+      <dd class="live">${count ? bare(figure) : '–'}</dd>
+    </dl>`;
+  if (least !== undefined && least < expected * (1 - WIDE_TOLERANCE))
+    return view(
+      buys ? msg(str`If ${name}, you get at least`) : msg('You receive at least'),
+      msg(str`About ${bare(expected)} at present prices`),
+      least,
+    );
+  const gained = buys ? count - total : paid ? total - Number(paid) * count : undefined;
+  const profit = count && gained !== undefined ? html`${withMarkup(str`Profit ${gainView(gained)}`)}` : undefined;
+  if (least !== undefined && !buys)
+    return view(msg('You receive about'), [msg(str`At least ${bare(least)}`), profit && [' · ', profit]], expected);
+  if (least !== undefined && market.taker_delay_ms)
+    return view(msg(str`If ${name}, you get about`), msg(str`At least ${bare(least)}`), expected);
+  return view(buys ? msg(str`If ${name}, you get`) : msg('You receive'), profit ?? '\u00a0', expected);
 }
 
 /** The figures that only the detailed ticket shows. */
 export function detailsView(side: Side, sum?: Totals): TemplateResult {
   return html`<dl class="preview">
     <div>
-      <dt>${side === 'buy' ? 'You get' : 'You sell'}</dt>
-      <dd>${shares(sum?.count ?? 0)} shares</dd>
+      <dt>${side === 'buy' ? msg('You get') : msg('You sell')}</dt>
+      <dd>${msg(str`${shares(sum?.count ?? 0)} shares`)}</dd>
     </div>
     <div>
-      <dt>Average price</dt>
+      <dt>${msg('Average price')}</dt>
       <dd>${average(sum?.average ?? 0)}</dd>
     </div>
   </dl>`;
@@ -94,40 +110,47 @@ export function accepted(
   if (Number(placed.filled)) {
     const paid =
       placed.average_price && placed.total
-        ? `At ${average(placed.average_price)} on average: ${dollars(placed.total)} with the fee.`
-        : 'The price follows in your history.';
-    const done = `${order.side === 'buy' ? 'Bought' : 'Sold'} ${shares(placed.filled)}`;
+        ? msg(str`At ${average(placed.average_price)} on average: ${dollars(placed.total)} with the fee.`)
+        : msg('The price follows in your history.');
+    const [buys, whole] = [order.side === 'buy', `${shares(placed.filled)} ${name}`];
     // Without a total, no share has cost more than the worst price.
     const each = Number(order.price) + feeEach(market, Number(order.price));
     const unspent = Number(order.spend ?? 0) - Number(placed.total ?? Number(placed.filled) * each);
-    if (rest < LOT / 2 && unspent < ROUNDING) return { title: `✓ ${done} ${name}`, text: paid };
+    if (rest < LOT / 2 && unspent < ROUNDING)
+      return { title: `✓ ${buys ? msg(str`Bought ${whole}`) : msg(str`Sold ${whole}`)}`, text: paid };
+    const part = order.spend ? whole : msg(str`${shares(placed.filled)} of ${shares(order.shares!)}`) + ` ${name}`;
     const missing = order.spend
-      ? `${placed.total ? `${dollars(unspent)} of your ${dollars(order.spend)}` : 'The rest'} was not spent`
-      : `The other ${shares(rest)} were not traded`;
+      ? placed.total
+        ? msg(str`${dollars(unspent)} of your ${dollars(order.spend)} was not spent`)
+        : msg('The rest was not spent')
+      : msg(str`The other ${shares(rest)} were not traded`);
     return {
-      title: `◐ Partly filled: ${done.toLowerCase()} ${order.spend ? '' : `of ${shares(order.shares!)} `}${name}`,
-      text: `${paid} ${waits ? `The other ${shares(rest)} wait in the book.` : wasCancelled ? `${missing}: the order was cancelled.` : `${missing}: nobody offers more at ${price} or better.`}`,
+      title: `◐ ${buys ? msg(str`Partly filled: bought ${part}`) : msg(str`Partly filled: sold ${part}`)}`,
+      text: `${paid} ${waits ? msg(str`The other ${shares(rest)} wait in the book.`) : wasCancelled ? msg(str`${missing}: the order was cancelled.`) : msg(str`${missing}: nobody offers more at ${price} or better.`)}`,
     };
   }
   if (wasCancelled)
     return {
-      title: '✕ Cancelled during the delay',
-      text: 'This happens if the market closes or pauses, or a match starts. Nothing was traded and no money moved.',
+      title: `✕ ${msg('Cancelled during the delay')}`,
+      text: msg(
+        'This happens if the market closes or pauses, or a match starts. Nothing was traded and no money moved.',
+      ),
     };
+  const waiting = `${shares(rest)} ${name}`;
   if (waits)
     return {
-      title: '✓ Your order is in the book',
-      text: `${order.side === 'buy' ? 'Buy' : 'Sell'} ${shares(rest)} ${name} at ${price}. It fills when somebody takes it.`,
+      title: `✓ ${msg('Your order is in the book')}`,
+      text: `${order.side === 'buy' ? msg(str`Buy ${waiting} at ${price}`) : msg(str`Sell ${waiting} at ${price}`)}. ${msg('It fills when somebody takes it.')}`,
     };
   return {
-    title: '✕ Not filled: the price moved',
-    text: `Nobody offers ${price} or better any more. Nothing was traded and no money moved.`,
-    next: 'See the new price',
+    title: `✕ ${msg('Not filled: the price moved')}`,
+    text: msg(str`Nobody offers ${price} or better any more. Nothing was traded and no money moved.`),
+    next: msg('See the new price'),
   };
 }
 
 /** "1.25 s" */
-export const delayOf = (market: Market): string => `${market.taker_delay_ms / 1000} s`;
+export const delayOf = (market: Market): string => `${typed(market.taker_delay_ms / 1000)} s`;
 
 export const sentence = (text: string): string =>
   text && `${text[0]!.toUpperCase()}${text.slice(1)}${/[.!?]$/.test(text) ? '' : '.'}`;

@@ -1,4 +1,5 @@
 // Orders from the tap until their result has been shown. Only a tap sends one. A lost answer is looked up.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { Failure, get, newKey, post, reason, SETTLED_MS } from '../state/api';
 import { elapsed, now, sleep } from '../state/clock';
@@ -37,18 +38,22 @@ const REPEATABLE_MS = 100_000; // the server recognises a repetition for two min
 const REMEMBERED_MS = 600_000; // nodes may have dropped older events
 const TOO_LARGE = ['size_out_of_range', 'order_too_large', 'position_limit_exceeded', 'reduce_only'];
 const UNKNOWN: Report = {
-  title: '? We don’t know yet',
-  text: 'The connection broke before the answer came. Your order may have gone through. We keep asking until we know.',
-  next: 'Keep asking in the background',
+  title: `? ${msg('We don’t know yet')}`,
+  text: msg(
+    'The connection broke before the answer came. Your order may have gone through. We keep asking until we know.',
+  ),
+  next: msg('Keep asking in the background'),
 };
 const NOT_FOUND: Report = {
-  title: '✕ Order not found',
-  text: 'The connection broke when you sent it, and it was not sent again. Your portfolio shows all that you hold.',
+  title: `✕ ${msg('Order not found')}`,
+  text: msg(
+    'The connection broke when you sent it, and it was not sent again. Your portfolio shows all that you hold.',
+  ),
 };
 
-const notPlaced = (why: string, next = 'Try again'): Report => ({
-  title: '✕ Not placed',
-  text: `${sentence(why)} Nothing was traded and no money moved.`,
+const notPlaced = (why: string, next = msg('Try again')): Report => ({
+  title: `✕ ${msg('Not placed')}`,
+  text: `${sentence(why)} ${msg('Nothing was traded and no money moved.')}`,
   next,
 });
 
@@ -93,7 +98,7 @@ export const maySendAgain = (sent: SentOrder): boolean =>
 /** What is known of an order. Without its login, nothing more can be learned. */
 export const reportOf = (sent: SentOrder): Report | undefined =>
   sent.state === 'unknown' && sent.account !== exchange.session?.account
-    ? { ...UNKNOWN, text: 'Your order may have gone through. Log in again to see what became of it.' }
+    ? { ...UNKNOWN, text: msg('Your order may have gone through. Log in again to see what became of it.') }
     : sent.report;
 
 /** For a new tap. The key is the same, so the order runs once. */
@@ -124,7 +129,11 @@ async function transmit(sent: SentOrder, isFirst: boolean, tappedAt = elapsed())
     }
     // That a repetition has failed says nothing about the first request.
     if (isFirst && error instanceof Failure && error.status !== 'unknown')
-      return note(sent, 'done', notPlaced(reason(error), error.status === 'refused' ? undefined : 'Change the order'));
+      return note(
+        sent,
+        'done',
+        notPlaced(reason(error), error.status === 'refused' ? undefined : msg('Change the order')),
+      );
     note(sent, 'unknown', UNKNOWN);
     void lookUp(sent);
   }
@@ -149,7 +158,7 @@ async function lookUp(sent: SentOrder): Promise<void> {
       if (misses < 2 || age < SETTLED_MS) continue;
       await exchange.checkLogin(); // another tab may have changed the account
       if (mayAsk() && sent.lastSentAt === lastSentAt)
-        note(sent, 'done', age > REMEMBERED_MS ? NOT_FOUND : notPlaced('The connection broke.'));
+        note(sent, 'done', age > REMEMBERED_MS ? NOT_FOUND : notPlaced(msg('The connection broke.')));
     }
   }
   lookedFor.delete(sent);
@@ -164,13 +173,15 @@ export const orderNotices = (): TemplateResult[] =>
     .map((sent) => {
       const [{ order, market }, report] = [sent, reportOf(sent)];
       const name = sideName(market, order.outcome);
-      const what = order.spend ? `${name} for ${dollars(order.spend)}` : `${shares(order.shares!)} ${name}`;
+      const what = order.spend ? msg(str`${name} for ${dollars(order.spend)}`) : `${shares(order.shares!)} ${name}`;
       return html`<div class="panel">
         <p>
-          <b>${report?.title ?? 'Sending…'}</b> ${report?.text}
-          <small>Your order of ${shortTime(sent.firstSentAt)}: ${order.side} ${what}</small>
+          <b>${report?.title ?? msg('Sending…')}</b> ${report?.text}
+          <small
+            >${order.side === 'buy' ? msg(str`Your order of ${shortTime(sent.firstSentAt)}: buy ${what}`) : msg(str`Your order of ${shortTime(sent.firstSentAt)}: sell ${what}`)}</small
+          >
           <a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>
         </p>
-        ${report ? html`<button class="close" aria-label="Dismiss" @click=${() => forgetOrder(sent)}>✕</button>` : ''}
+        ${report ? html`<button class="close" aria-label=${msg('Dismiss')} @click=${() => forgetOrder(sent)}>✕</button>` : ''}
       </div>`;
     });

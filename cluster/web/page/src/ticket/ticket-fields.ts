@@ -1,12 +1,19 @@
 // The fields of the order ticket. Each reports what a person has changed.
-import { html, type TemplateResult } from 'lit';
-import type { Outcome } from '../state/contract';
+import { msg, str } from '@lit/localize';
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Market, Outcome } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { offerText, priceText, sideName } from '../text/market-words';
-import { dollars, playCurrency, shares, typed } from '../text/numbers';
+import { eventNameOf, nameOf, offerText, priceText, sideName } from '../text/market-words';
+import { cents, dollars, fee, playCurrency, shares, typed } from '../text/numbers';
 import { type Draft, stepPrice, type Unit } from './order-draft';
 import { choice } from '../parts/tabs';
-import type { Ticket } from './ticket-words';
+import { noteOf, obstacleOf, offerOf, type Ticket } from './ticket-words';
+import { Sheet } from './sheet';
+import { detailsView, payoutView, totals } from './order-words';
+import { hasRealMoney } from '../wallet/wallet';
+
+import { translatable } from '../text/translatable';
+import { withMarkup } from '../text/language';
 
 export type Entered = Partial<Pick<Draft, 'kind' | 'unit' | 'amount' | 'price'>>;
 type Enter = (changes: Entered) => void;
@@ -18,7 +25,7 @@ export const sidesField = (
   choose: (one: Outcome) => void,
 ): TemplateResult =>
   html`<fieldset class="sides">
-    <legend class="hidden">Your answer</legend>
+    <legend class="hidden">${msg('Your answer')}</legend>
     ${(['yes', 'no'] as const).map(
       (each) =>
         html`<label class=${each}
@@ -36,18 +43,20 @@ export function amountField(
   enter: Enter,
 ): TemplateResult {
   const [buys, cash] = [side === 'buy', exchange.balances?.cash];
-  const units = { money: playCurrency || '$', shares: 'Shares' };
+  const units = { money: playCurrency || '$', shares: msg('Shares') };
   const most: Entered = buys
     ? { unit: 'money', amount: typed(Math.floor(Number(cash ?? 0) * 100) / 100) }
     : { unit: 'shares', amount: typed(held) };
   const quick = html`<div class="quick">
     ${['10', '50', '100'].map((one) => html`<button type="button" @click=${() => enter({ amount: one })}>${one}</button>`)}
-    <button type="button" @click=${() => enter(most)}>Max</button>
+    <button type="button" @click=${() => enter(most)} ?disabled=${buys && !cash}>${msg('Max')}</button>
   </div>`;
   return html`<div>
     <div class="bar">
-      <label for="amount"><b>Amount</b></label>
-      <small>${buys ? cash && `Cash ${dollars(cash)}` : `You hold ${shares(held)} ${sideName(market, outcome)}`}</small>
+      <label for="amount"><b>${msg('Amount')}</b></label>
+      <small
+        >${buys ? cash && msg(str`Cash ${dollars(cash)}`) : msg(str`You hold ${shares(held)} ${sideName(market, outcome)}`)}</small
+      >
     </div>
     <div class="amount">
       <input
@@ -58,20 +67,22 @@ export function amountField(
         .value=${amount}
         @input=${(event: InputEvent) => enter({ amount: textOf(event) })}
       />
-      ${buys && isDetailed ? choice<Unit>('unit', 'Amount in', units, unit, (one) => enter({ unit: one })) : html`<span class="unit">${units[unit]}</span>`}
+      ${buys && isDetailed ? choice<Unit>('unit', msg('Amount in'), units, unit, (one) => enter({ unit: one })) : html`<span class="unit">${units[unit]}</span>`}
     </div>
-    ${isDetailed ? quick : ''}
+    ${isDetailed || (buys && hasRealMoney()) ? quick : ''}
   </div>`;
 }
 
 export const priceField = (draft: Draft, enter: Enter): TemplateResult =>
   html`<div class="price">
     <label for="price"
-      ><b>${draft.kind === 'market' ? 'Worst price' : 'Limit price'}</b><br /><small
-        >${draft.side === 'buy' ? 'pay this or less' : 'get this or more'}</small
+      ><b>${draft.kind === 'market' ? msg('Worst price') : msg('Limit price')}</b><br /><small
+        >${draft.side === 'buy' ? msg('pay this or less') : msg('get this or more')}</small
       ></label
     >
-    <button type="button" aria-label="Lower price" @click=${() => enter({ price: stepPrice(draft, -1) })}>−</button>
+    <button type="button" aria-label=${msg('Lower price')} @click=${() => enter({ price: stepPrice(draft, -1) })}>
+      −
+    </button>
     <input
       type="text"
       id="price"
@@ -80,5 +91,31 @@ export const priceField = (draft: Draft, enter: Enter): TemplateResult =>
       .value=${draft.price}
       @input=${(event: InputEvent) => enter({ price: textOf(event) })}
     />
-    <button type="button" aria-label="Higher price" @click=${() => enter({ price: stepPrice(draft, 1) })}>+</button>
+    <button type="button" aria-label=${msg('Higher price')} @click=${() => enter({ price: stepPrice(draft, 1) })}>
+      +
+    </button>
   </div>`;
+
+/** In an open sheet, the ticket's headings are the only ones that can be reached. */
+export const headingView = (market: Market, { isOpen, close }: Sheet): TemplateResult =>
+  html`<div class="bar">
+    <div class="name">
+      <small>${eventNameOf(market)}</small>
+      <h2 aria-level=${isOpen ? 1 : nothing}>${translatable(nameOf(market))}</h2>
+    </div>
+    <button type="button" class="close" aria-label=${msg('Close')} @click=${close}>✕</button>
+  </div>`;
+
+/** What the order would do at the price `worst` or better, and the button that sends it. */
+export function sendingView(ticket: Ticket, worst: string): TemplateResult {
+  const { market, side, preview, sending, isDetailed } = ticket;
+  const order = typeof ticket.order === 'string' ? undefined : { ...ticket.order, price: worst };
+  const sum = order && preview && totals(market, order, preview);
+  const [stop, note] = [sending || obstacleOf(ticket), noteOf(ticket)];
+  return html`${isDetailed ? detailsView(side, sum) : ''} ${payoutView(ticket, order, sum)}
+    <p class="worst">
+      ${withMarkup(str`Worst price ${html`<b>${worst ? cents(worst) : '–'}</b>`} · Fee ${html`<b>${fee(sum?.fee ?? 0)}</b>`}`)}
+    </p>
+    <button class="send" ?disabled=${Boolean(stop)}>${stop || offerOf(ticket, sum?.total ?? 0)}</button>
+    <p class="note" role="status">${typeof note === 'string' ? translatable(note) : note}</p>`;
+}

@@ -1,4 +1,5 @@
 // Approvals: what the wallet allows this exchange's server to do for its account.
+import { msg } from '@lit/localize';
 import { Failure, get, post, remove } from '../state/api';
 import { now } from '../state/clock';
 import type { Market, NewOrder, Schemas } from '../state/contract';
@@ -9,6 +10,7 @@ import { redrawNow } from '../parts/view';
 import { isContract, passkeyWallet, type Wallet } from './wallet';
 import { forgetWithdrawalKeys } from '../money/withdrawal-key';
 import { feeEach } from '../ticket/order-draft';
+import { Unconfirmed } from '../money/receipts';
 
 export type Approval = Schemas['Approval'];
 
@@ -19,6 +21,7 @@ type Prepared = Schemas['PreparedApproval'] & { typed_data: { message: Record<st
 export const PROPOSED = { budget: 500, days: 90 };
 export const DAY_MS = 86_400_000;
 
+const BUDGET_STEP = 50;
 const SIGNED_PATIENCE_MS = 30_000;
 const CHAIN_PATIENCE_MS = 3_600_000;
 
@@ -58,7 +61,7 @@ function checkTerms(
     Number(message.budgetUsdc) === Number(terms.budget) &&
     Number(message.periodSeconds) * 1_000 >= DAY_MS &&
     Math.abs(Number(message.expiry) / 1e6 - Number(terms.expires_at)) < 1_000;
-  if (!isWithin) throw new Error('The server has prepared another approval than yours. Nothing was signed.');
+  if (!isWithin) throw new Error(msg('The server has prepared another approval than yours. Nothing was signed.'));
 }
 
 /**
@@ -72,13 +75,18 @@ export async function approve(wallet: Wallet, terms: object, sent?: () => void):
   if (wallet === passkeyWallet) checkTerms(prepared.typed_data.message, terms);
   if (chain) await prepareWallet(wallet, owner, chain);
   let signature: unknown;
-  if (chain && transaction && (await isContract(wallet, owner))) await transact(wallet, chain, [transaction], sent);
+  let patienceMs = CHAIN_PATIENCE_MS;
+  if (chain && transaction && (await isContract(wallet, owner)))
+    await transact(wallet, chain, [transaction], sent).catch((error) => {
+      if (!(error instanceof Unconfirmed)) throw error;
+      patienceMs = exchange.status!.vault!.deposit_seconds * 1_000 + SIGNED_PATIENCE_MS; // it may have run under another hash
+    });
   else
     signature = await wallet.request({
       method: 'eth_signTypedData_v4',
       params: [owner, JSON.stringify(prepared.typed_data)],
     });
-  const until = now() + (signature ? SIGNED_PATIENCE_MS : CHAIN_PATIENCE_MS);
+  const until = now() + (signature ? SIGNED_PATIENCE_MS : patienceMs);
   for (;;) {
     try {
       const done = await post<Approval>('/v1/approvals', { approval, signature });
@@ -110,4 +118,12 @@ export function budgetFor(market: Market, order: NewOrder): number {
   const price = Number(order.price);
   const counted = order.side === 'buy' ? price : Math.max(price, 1 - price);
   return Number(order.shares) * (counted + feeEach(market, counted));
+}
+
+/** The budget that has room for this order and, after a purchase of `count` shares, for their sale at any price. */
+export function sufficientBudget(market: Market, order: NewOrder, count: number): number {
+  const own = approvals()?.data.find(({ slot }) => slot === 0);
+  const used = Number(own?.spent ?? 0) + Number(own?.reserved ?? 0);
+  const sale = count * (1 + Math.max(feeEach(market, 0.5), feeEach(market, 1)));
+  return Math.ceil((used + sale + (order.side === 'buy' ? budgetFor(market, order) : 0)) / BUDGET_STEP) * BUDGET_STEP;
 }

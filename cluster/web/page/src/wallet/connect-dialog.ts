@@ -1,3 +1,4 @@
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { obtainApproval } from './approval-dialog';
@@ -20,6 +21,9 @@ import {
 } from './wallet';
 import { withJitter } from '../state/overload';
 
+import type { OrderTicket } from '../ticket/order-ticket';
+import { stored } from '../state/storage';
+
 const PLAY_MONEY = '1000';
 const ASK_AGAIN_MS = 5_000;
 
@@ -31,16 +35,19 @@ export async function connect(wallet: Wallet): Promise<void> {
   if ((await loadApprovals()).required && !pageApproval()) await obtainApproval();
 }
 
-/** Links that open this page in the browser of a wallet app. */
+/** Links that open this page in the browser of a wallet app. That has its own storage, so they carry all choices. */
 function walletApps(): TemplateResult {
-  const here = encodeURIComponent(location.href);
+  const address = new URL(location.href);
+  const choices = { ...document.querySelector<OrderTicket>('order-ticket')?.choices, lang: stored.language };
+  for (const [name, value] of Object.entries(choices)) if (value) address.searchParams.set(name, value);
+  const here = encodeURIComponent(address.href);
   const links = {
-    MetaMask: `https://metamask.app.link/dapp/${location.host}${location.pathname}`,
+    MetaMask: `https://metamask.app.link/dapp/${location.host}${address.pathname}${address.search}`,
     'Coinbase Wallet': `https://go.cb-w.com/dapp?cb_url=${here}`,
     'Trust Wallet': `https://link.trustwallet.com/open_url?coin_id=60&url=${here}`,
   };
-  return html`<p>On a phone, open this page in a wallet app. On a computer, install a wallet’s extension.</p>
-    ${Object.entries(links).map(([name, link]) => html`<a class="button" href=${link} rel="noreferrer">Open in ${name}</a>`)}`;
+  return html`<p>${msg('On a phone, open this page in a wallet app. On a computer, install a wallet’s extension.')}</p>
+    ${Object.entries(links).map(([name, link]) => html`<a class="button" href=${link} rel="noreferrer">${msg(str`Open in ${name}`)}</a>`)}`;
 }
 
 /** Why passkeys do not work in this browser, although the exchange offers them. */
@@ -48,8 +55,12 @@ function withoutPasskeys(): TemplateResult {
   const local = new URL(location.href);
   local.hostname = 'localhost';
   return ['127.0.0.1', '[::1]'].includes(location.hostname)
-    ? html`<p>Passkeys do not work at this address. <a href=${local.href}>Open the page on localhost</a> for them.</p>`
-    : html`<p>This browser cannot use passkeys here. Try Safari or Chrome, at an address with https and a name.</p>`;
+    ? html`<p>
+        ${msg('Passkeys do not work at this address.')} <a href=${local.href}>${msg('Open the page on localhost')}</a>
+      </p>`
+    : html`<p>
+        ${msg('This browser cannot use passkeys here. Try Safari or Chrome, at an address with https and a name.')}
+      </p>`;
 }
 
 /** Lets a person choose a wallet and log in with it. */
@@ -70,6 +81,7 @@ export class ConnectDialog extends View {
   }
 
   open(): void {
+    this.requestUpdate();
     this.trouble = '';
     // Loaded now, so that the device's question follows the tap at once.
     if (hasPasskeys()) onDemand(import('./passkey')).catch(() => undefined);
@@ -80,32 +92,32 @@ export class ConnectDialog extends View {
     const all = wallets();
     return html`<dialog class="panel connect" aria-labelledby="connect" @click=${this.#leave}>
       <div class="bar">
-        <h2 id="connect">Connect a wallet</h2>
-        <button class="close" aria-label="Close" @click=${this.#close}>✕</button>
+        <h2 id="connect">${msg('Connect a wallet')}</h2>
+        <button class="close" aria-label=${msg('Close')} @click=${this.#close}>✕</button>
       </div>
-      <p>Your wallet proves who you are. Connecting it costs nothing and moves no money.</p>
+      <p>${msg('Your wallet proves who you are. Connecting it costs nothing and moves no money.')}</p>
       ${hasPasskeys() ? this.#passkeys() : exchange.status?.passkeys ? withoutPasskeys() : ''}
       ${all.map((wallet) =>
         this.#button(
           wallet.name,
-          isTestWallet(wallet) ? 'Getting play money…' : 'Waiting for the wallet…',
+          isTestWallet(wallet) ? msg('Getting play money…') : msg('Waiting for the wallet…'),
           () => wallet,
           !hasPasskeys(),
         ),
       )}
-      ${exchange.status?.test_wallet ? html`<small>The test wallet has play money of this development chain. This browser keeps it.</small>` : ''}
+      ${exchange.status?.test_wallet ? html`<small>${msg('The test wallet has play money of this development chain. This browser keeps it.')}</small>` : ''}
       <p class="note" role="alert">${this.trouble}</p>
-      ${this.isUnsupported || !(all.length || hasPasskeys()) ? walletApps() : ''}
+      ${this.isUnsupported || !all.length ? walletApps() : ''}
     </dialog>`;
   }
 
   #passkeys(): TemplateResult {
-    const [waiting, isKnown] = ['Waiting for the passkey…', knowsPasskey()];
-    const signUp = this.#button('Sign up with a passkey', waiting, newPasskeyWallet, !isKnown);
-    const back = this.#button('Log in with your passkey', waiting, () => passkeyWallet, isKnown);
+    const [waiting, isKnown] = [msg('Waiting for the passkey…'), knowsPasskey()];
+    const signUp = this.#button(msg('Sign up with a passkey'), waiting, newPasskeyWallet, !isKnown);
+    const back = this.#button(msg('Log in with your passkey'), waiting, () => passkeyWallet, isKnown);
     return html`${isKnown ? [back, signUp] : [signUp, back]}
       <small>
-        ${isKnown ? 'Signing up again makes another, empty wallet.' : 'A passkey makes a wallet with your fingerprint, face or PIN. You need no app.'}
+        ${isKnown ? msg('Signing up again makes another, empty wallet.') : msg('A passkey makes a wallet with your fingerprint, face or PIN. You need no app.')}
       </small>`;
   }
 

@@ -1,4 +1,5 @@
 // Answers as a browser's wallet does (EIP-1193), with a key that the page itself holds.
+import { msg } from '@lit/localize';
 import { exchange } from '../state/exchange';
 import { chainIdOf } from './network';
 import { fromHex, type WalletCall } from './wallet';
@@ -6,7 +7,7 @@ import { type Key, keyOf } from './wallet-keys';
 
 // Such a wallet does not show what it signs. So it signs only what it knows, whatever the server sends.
 function refuse(): never {
-  throw new Error('The server asked for a signature that this wallet does not give.');
+  throw new Error(msg('The server asked for a signature that this wallet does not give.'));
 }
 
 function checkLogin(hex: string): void {
@@ -41,11 +42,11 @@ export async function answer(
     case 'eth_signTypedData_v4': {
       const typed = checked(second);
       if (exchange.status?.play && address && address.toLowerCase() !== first.toLowerCase())
-        throw new Error('Only the passkey or browser with which you first joined can approve an agent.');
+        throw new Error(msg('Only the passkey or browser with which you first joined can approve an agent.'));
       return (await keyFor(first)).signData(typed);
     }
     default:
-      throw new Error('This wallet cannot pay for gas. For this step, open your recovery words in a wallet app.');
+      throw new Error(msg('This wallet cannot pay for gas. For this step, open your recovery words in a wallet app.'));
   }
 }
 

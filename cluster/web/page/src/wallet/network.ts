@@ -1,4 +1,5 @@
 // Has a wallet use the exchange's network (EIP-3326, EIP-3085) and the account that is logged in.
+import { msg, str } from '@lit/localize';
 import { exchange } from '../state/exchange';
 import { shortAddress } from '../text/numbers';
 import type { Wallet } from './wallet';
@@ -13,10 +14,10 @@ const KNOWN: Record<number, { name: string; rpc?: string; explorer?: string }> =
     rpc: 'https://sepolia-rollup.arbitrum.io/rpc',
     explorer: 'https://sepolia.arbiscan.io',
   },
-  31337: { name: 'Development chain' },
+  31337: { name: msg('Development chain') },
 };
 
-export const networkName = (chain: number): string => KNOWN[chain]?.name ?? `Network ${chain}`;
+export const networkName = (chain: number): string => KNOWN[chain]?.name ?? msg(str`Network ${chain}`);
 
 export const chainIdOf = (chain: number): string => `0x${chain.toString(16)}`;
 
@@ -42,7 +43,8 @@ export async function useNetwork(wallet: Wallet, chain: number): Promise<void> {
     await addNetwork(wallet, chain);
     if (!(await isOn(wallet, chain))) await change(); // adding a network need not select it
   }
-  if (!(await isOn(wallet, chain))) throw new Error(`Switch your wallet to ${networkName(chain)}, then try again.`);
+  if (!(await isOn(wallet, chain)))
+    throw new Error(msg(str`Switch your wallet to ${networkName(chain)}, then try again.`));
 }
 
 const isUsersChoice = (error: unknown): boolean => codeOf(error) === REFUSED_BY_USER || codeOf(error) === ALREADY_ASKED;
@@ -50,7 +52,9 @@ const isUsersChoice = (error: unknown): boolean => codeOf(error) === REFUSED_BY_
 async function addNetwork(wallet: Wallet, chain: number): Promise<void> {
   const { rpc: usual, explorer } = KNOWN[chain] ?? {};
   const rpc = exchange.status?.vault?.rpc ?? usual;
-  const byHand = new Error(`Add ${networkName(chain)} (chain ID ${chain}) to your wallet, select it, then try again.`);
+  const byHand = new Error(
+    msg(str`Add ${networkName(chain)} (chain ID ${chain}) to your wallet, select it, then try again.`),
+  );
   if (!rpc) throw byHand;
   const network = {
     chainId: chainIdOf(chain),
@@ -70,6 +74,6 @@ export async function prepareWallet(wallet: Wallet, owner: string, chain: number
   // A wallet that is locked or disconnected shows no account.
   if (!accounts.length) accounts = (await wallet.request({ method: 'eth_requestAccounts' })) as string[];
   if (!accounts.some((account) => account.toLowerCase() === owner.toLowerCase()))
-    throw new Error(`Your wallet uses another account. Select ${shortAddress(owner)} there, or log out here.`);
+    throw new Error(msg(str`Your wallet uses another account. Select ${shortAddress(owner)} there, or log out here.`));
   await useNetwork(wallet, chain);
 }

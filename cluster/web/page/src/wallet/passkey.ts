@@ -1,4 +1,5 @@
 // A wallet whose key comes from a passkey (WebAuthn's extension PRF). The key is stored nowhere.
+import { msg, str } from '@lit/localize';
 import { now } from '../state/clock';
 import { answer } from './key-wallet';
 import { shortAddress } from '../text/numbers';
@@ -17,7 +18,7 @@ export class Unsupported extends Error {
   readonly code = 'passkey_unsupported';
 
   constructor() {
-    super('This device’s passkeys cannot hold a wallet. Use a newer phone or browser, or a wallet app.');
+    super(msg('This device’s passkeys cannot hold a wallet. Use a newer phone or browser, or a wallet app.'));
   }
 }
 
@@ -31,7 +32,7 @@ const random = (): Uint8Array<ArrayBuffer> => crypto.getRandomValues(new Uint8Ar
 function explain(error: unknown): never {
   const { name } = error as DOMException;
   if (name === 'NotAllowedError' || name === 'AbortError')
-    throw new Error('The passkey was not confirmed. Nothing has changed.');
+    throw new Error(msg('The passkey was not confirmed. Nothing has changed.'));
   throw ['NotSupportedError', 'ConstraintError', 'UnknownError'].includes(name) ? new Unsupported() : error;
 }
 
@@ -100,7 +101,7 @@ export async function createPasskey(): Promise<void> {
 export async function unlock(owner: string): Promise<Key> {
   const key = await keyFrom(await touch(stored.passkey ? fromHex(stored.passkey) : undefined));
   if (key.address.toLowerCase() !== owner.toLowerCase())
-    throw new Error(`This passkey is not that of wallet ${shortAddress(owner)}. Log out, then log in again.`);
+    throw new Error(msg(str`This passkey is not that of wallet ${shortAddress(owner)}. Log out, then log in again.`));
   return key;
 }
 

@@ -1,4 +1,5 @@
 // Shows a passkey wallet's recovery words, and checks that they were written down.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { exchange } from '../state/exchange';
@@ -31,8 +32,8 @@ export class WordsDialog extends View {
     return html`<dialog class="panel" aria-labelledby="words" @close=${() => this.remove()}>
       <div class="money">
         <div class="bar">
-          <h2 id="words">Your recovery words</h2>
-          <button class="close" aria-label="Close" @click=${this.#close}>✕</button>
+          <h2 id="words">${msg('Your recovery words')}</h2>
+          <button class="close" aria-label=${msg('Close')} @click=${this.#close}>✕</button>
         </div>
         ${this.asked.length ? this.#questions() : this.#words()}
       </div>
@@ -43,27 +44,26 @@ export class WordsDialog extends View {
     const network = networkName(exchange.status!.vault!.chain_id);
     // A browser's translation would change the words.
     return html`<p>
-        Write them on paper, in this order. They open your money if you lose the passkey, or if this site is gone.
-        <b>Whoever has them can take it.</b> We never ask for all of them.
+        ${msg('Write them on paper, in this order. They open your money if you lose the passkey, or if this site is gone.')}
+        <b>${msg('Whoever has them can take it.')}</b> ${msg('We never ask for all of them.')}
       </p>
       <ol class="words" translate="no">
         ${this.words.map((word) => html`<li>${word}</li>`)}
       </ol>
       <small
-        >Also keep this: your cash is on ${network}, in the vault ${vault()}. Never send USDC there: it would be
-        lost.</small
+        >${msg(str`Also keep this: your cash is on ${network}, in the vault ${vault()}. Never send USDC there: it would be lost.`)}</small
       >
       <button class="main" @click=${hasSavedWords(this.owner) ? this.#close : this.#ask}>
-        I have written them down
+        ${msg('I have written them down')}
       </button>`;
   }
 
   #questions(): TemplateResult {
     return html`<form @submit=${this.#check} @input=${() => (this.trouble = '')}>
-      <p>Enter these words from your copy.</p>
+      <p>${msg('Enter these words from your copy.')}</p>
       ${this.asked.map(
         (place) =>
-          html`<label for="word-${place}"><b>Word ${place + 1}</b></label>
+          html`<label for="word-${place}"><b>${msg(str`Word ${place + 1}`)}</b></label>
             <input
               type="text"
               id="word-${place}"
@@ -73,8 +73,8 @@ export class WordsDialog extends View {
               spellcheck="false"
             />`,
       )}
-      <button class="main">Confirm</button>
-      <button type="button" @click=${() => (this.asked = [])}>Show the words again</button>
+      <button class="main">${msg('Confirm')}</button>
+      <button type="button" @click=${() => (this.asked = [])}>${msg('Show the words again')}</button>
       <p class="note" role="alert">${this.trouble}</p>
     </form>`;
   }
@@ -91,7 +91,8 @@ export class WordsDialog extends View {
     event.preventDefault();
     const entered = [...this.querySelectorAll('input')].map(({ value }) => value.trim().toLowerCase());
     const wrong = this.asked.find((place, index) => entered[index] !== this.words[place]);
-    if (wrong !== undefined) return void (this.trouble = `Word ${wrong + 1} is not right. Look at the words again.`);
+    if (wrong !== undefined)
+      return void (this.trouble = msg(str`Word ${wrong + 1} is not right. Look at the words again.`));
     stored[`words saved ${this.owner}`] = 'yes';
     this.#close();
     redrawNow();

@@ -1,4 +1,5 @@
 // Wallets in the browser (EIP-1193, found by EIP-6963), passkeys, the test wallet of development chains, and logging in.
+import { msg } from '@lit/localize';
 import { Failure, post } from '../state/api';
 import type { Schemas, Session } from '../state/contract';
 import { exchange } from '../state/exchange';
@@ -6,6 +7,7 @@ import { ALREADY_ASKED, codeOf, isOn, REFUSED_BY_USER, useNetwork } from './netw
 import { onDemand } from '../parts/on-demand';
 import { canStore, stored } from '../state/storage';
 import { redraw } from '../parts/view';
+import { playCurrency } from '../text/numbers';
 
 export interface WalletCall {
   method: string;
@@ -30,7 +32,7 @@ dispatchEvent(new Event('eip6963:requestProvider'));
 const TEST = 'quorumbook.test';
 const testWallet: Wallet = {
   id: TEST,
-  name: 'Test wallet',
+  name: msg('Test wallet'),
   async request({ method, params = [] }) {
     const wallet = (stored.testWallet ??= Array.from(crypto.getRandomValues(new Uint8Array(16)), hexadecimal).join(''));
     return (await post<Schemas['WalletAnswer']>('/v1/test-wallet', { wallet, method, params })).result;
@@ -40,7 +42,7 @@ const testWallet: Wallet = {
 /** Logs in with a passkey that exists. Its libraries are loaded when it is first used. */
 export const passkeyWallet: Wallet = {
   id: 'quorumbook.passkey',
-  name: 'Passkey',
+  name: msg('Passkey'),
   request: async (call) => (await onDemand(import('./passkey'))).request(call),
 };
 
@@ -53,11 +55,11 @@ export async function newPasskeyWallet(): Promise<Wallet> {
 /** A key that this browser keeps in the clear, for play money only. It is made when it is first used. */
 export const storedWallet: Wallet = {
   id: 'quorumbook.stored',
-  name: 'This browser',
+  name: msg('This browser'),
   async request(call) {
     if (!stored.storedSecret && !canStore())
       throw new Error(
-        'This browser blocks site data, so it would lose your account. Allow cookies, or use another browser.',
+        msg('This browser blocks site data, so it would lose your account. Allow cookies, or use another browser.'),
       );
     const secret = (stored.storedSecret ??= toHex(crypto.getRandomValues(new Uint8Array(32))));
     return (await onDemand(import('./key-wallet'))).answerWithSecret(call, fromHex(secret));
@@ -78,7 +80,7 @@ export function wallets(): Wallet[] {
   const { ethereum } = window as unknown as { ethereum?: Wallet };
   const older =
     !found.size && ethereum
-      ? [{ id: 'injected', name: 'Browser wallet', request: ethereum.request.bind(ethereum) }]
+      ? [{ id: 'injected', name: msg('Browser wallet'), request: ethereum.request.bind(ethereum) }]
       : [];
   return [...found.values(), ...older, ...(exchange.status?.test_wallet ? [testWallet] : [])];
 }
@@ -93,6 +95,9 @@ export const testWalletOnOffer = (): Wallet | undefined =>
     ? testWallet
     : undefined;
 
+/** With real money, the page proposes no amount. */
+export const hasRealMoney = (): boolean => !playCurrency && !exchange.status?.test_wallet;
+
 export const isTestWallet = ({ id }: Wallet): boolean => id === TEST;
 
 function hexadecimal(byte: number): string {
@@ -106,7 +111,7 @@ export const fromHex = (hex: string): Uint8Array<ArrayBuffer> =>
 /** Has the wallet sign that it wants to log in here. `link` is the token of a link that works once. */
 export async function logIn(wallet: Wallet, link?: string): Promise<void> {
   const [address] = (await wallet.request({ method: 'eth_requestAccounts' })) as string[];
-  if (!address) throw new Error('Your wallet shows no account. Unlock it, then try again.');
+  if (!address) throw new Error(msg('Your wallet shows no account. Unlock it, then try again.'));
   const session = await signIn(wallet, address, link).catch(async (error) => {
     if (error instanceof Failure && error.code === 'wallet_ended') forget(wallet);
     // A contract wallet's signature is valid on one network only. Other wallets log in on any.
@@ -148,8 +153,10 @@ export async function isContract(wallet: Wallet, address: string): Promise<boole
 /** What went wrong in a wallet, in one sentence. */
 export function walletTrouble(error: unknown): string {
   const [code, { message }] = [codeOf(error), (error ?? {}) as { message?: string }];
-  if (code === 'chain_unavailable') return 'The exchange cannot reach the network at the moment. Try again later.';
-  if (code === REFUSED_BY_USER) return 'You refused in your wallet. No money was moved.';
-  if (code === ALREADY_ASKED) return 'Your wallet already waits for your answer. Open it.';
-  return message || 'The wallet did not answer.';
+  if (code === 'chain_unavailable') return msg('The exchange cannot reach the network at the moment. Try again later.');
+  if (code === REFUSED_BY_USER) return msg('You refused in your wallet. No money was moved.');
+  if (code === ALREADY_ASKED) return msg('Your wallet already waits for your answer. Open it.');
+  if (/insufficient funds|gas required exceeds/i.test(message ?? ''))
+    return msg('Your wallet has too little ETH for the network’s fee. No money was moved.');
+  return message || msg('The wallet did not answer.');
 }

@@ -1,9 +1,0 @@
-import{c as b}from"./chunk-TDMC75YQ.js";import{Da as $,Oa as d,Pa as m,Qa as w,T as l,W as p,ba as c,i as a,na as u,ua as f,va as h,wa as i}from"./chunk-5PQNY5ZP.js";var T=e=>e.find(({event_kind:o,result:s,proposal:r})=>o!=="independent"&&d(s??r?.price??null)==="yes");function A(e){let o=T(e),s=o?.proposal&&{...o.proposal,price:"0"};return e.map(r=>s&&r.state==="closed"&&!r.proposal?{...r,proposal:s}:r)}var x=({source:e,source_url:o})=>/^https?:/i.test(o)?a`<a href=${o} rel="noreferrer nofollow" target="_blank">${e||o}</a>`:e;function M(e){let{state:o,result:s,proposal:r}=e,n=f(e);if(n)return`${h(n)}.`;if(s!==null){if(o==="resolved"&&d(s))return"Shares of the right answer were paid out into the cash of their owners.";let[y,g]=[p(100*Number(s)),p(100-100*Number(s))];return`Every 100 shares of ${i(e,"yes")} paid ${y}, and of ${i(e,"no")} ${g}, whatever they had cost.`}if(o!=="closed")return"The answer is final. One moment\u2026";if(!r)return"Trading is over. The answer has not been proposed yet.";if(r.disputed)return l?"This result was stopped. A moderator decides again.":"The proposed answer is disputed. Somebody else decides.";let t=l?r.cancels?"":", unless a moderator corrects it":", unless this is disputed or corrected";return`${r.cancels?"All bets are refunded":"It becomes final"}${r.final_at?` on ${u(r.final_at)}`:""}${t}.`}function R(e,o){let s=b.position(e.id),r=["yes","no"].filter(t=>Number(s?.[t])).map(t=>`${c(s[t])} ${i(e,t)}`),n=o.length>1&&!m(e)&&T(o);return a`<section class="panel answer outcome" aria-label="Answer">
-    <small>${$(e)}</small>
-    <h2>${w(e)}</h2>
-    ${n?a`<p>${n.result?"Winner":"Proposed winner"}: <b>${n.name}</b></p>`:""}
-    <p>${M(e)}</p>
-    ${r.length?a`<p>You hold ${r.join(" and ")}.</p>`:""}
-    ${e.source?a`<small>Source: ${x(e)}</small>`:""}
-    <a class="button" href="/portfolio">Your portfolio</a>
-  </section>`}export{T as a,A as b,x as c,R as d};

@@ -1,3 +1,0 @@
-import{i as t}from"./chunk-5PQNY5ZP.js";var i={name:"Quorumbook"},s=document.querySelector("meta[name=site]")?.content,e=s?JSON.parse(s):i,n=document.documentElement;for(let[o,r]of Object.entries(e.colors??{}))n.style.setProperty(o,r);var l=()=>n.dataset.theme?n.dataset.theme==="dark":matchMedia("(prefers-color-scheme: dark)").matches,m=()=>e.logo?t`<img src=${l()&&e.dark_logo||e.logo} alt="" />`:t`<svg viewBox="0 0 24 24" aria-hidden="true">
-        <path d="M2 3h9v5H2zM5 10h6v4H5zM8 16h3v5H8zM13 3h3v5h-3zM13 10h6v4h-6zM13 16h9v5h-9z" />
-      </svg>`;function g(){let o=(e.links??[]).map(([r,a])=>t`<a href=${a} target="_blank" rel="noreferrer">${r}</a>`);return o.length?t`<footer class="bottom"><b>${e.name}</b>${o}</footer>`:""}export{e as a,l as b,m as c,g as d};

@@ -1,6 +1,0 @@
-import{b as f}from"./chunk-YM45BGAR.js";import{n as i}from"./chunk-22JW2IEE.js";import{c as a}from"./chunk-TDMC75YQ.js";import{a as u,b as d}from"./chunk-BXUDQWXJ.js";import{J as c,T as o,i as e,r as n}from"./chunk-5PQNY5ZP.js";var l=()=>o&&a.session?.csrf_token||"",s=new d(async()=>l()?c("/v1/moderation"):{role:"member"}),m,r={time:0,path:""},w=2e4;function x(){return m!==l()&&(m=l(),s.value=void 0,r.path=""),(r.path!==location.pathname||m&&f()&&n()-r.time>w)&&(r={time:n(),path:location.pathname},s.start()),s.value?.role??"member"}var p=()=>x()!=="member",h=t=>i("moderator",()=>import("./moderator-page-JQIMMBCH.js"),t),g=t=>o&&i("record",()=>import("./public-record-6FFP6ETR.js"),t),L=t=>g(()=>e`<question-history .about=${t}></question-history>`),M=()=>g(()=>e`<gift-list></gift-list>`),_=()=>p()?e`<p class="tools">
-        <a class="button main" href="/moderate/new">New question</a>
-      </p>`:"",P=(t,y,R)=>p()?h(()=>e`<question-tools .about=${t} .market=${y} @changed=${R}></question-tools>`):"",S={moderate:()=>p()?h(()=>e`<moderator-page></moderator-page>`):a.session?s.show(()=>e`<h1>Only for moderators</h1>
-          <p>
-            ${o?"Log in, or ask the founder to appoint you.":"Only an exchange with play money has them."}
-          </p>`):u(1)};export{x as a,p as b,L as c,M as d,_ as e,P as f,S as g};

@@ -1,1 +1,0 @@
-import{r as e}from"./chunk-5PQNY5ZP.js";var i=6e4,[o,t]=[-1/0,-1/0];for(let n of["pointerdown","keydown","input"])addEventListener(n,()=>o=t=e(),!0);for(let n of["wheel","visibilitychange"])addEventListener(n,()=>t=e(),{capture:!0,passive:!0});var r=()=>e()-o,d=()=>!document.hidden&&e()-t<i;export{r as a,d as b};

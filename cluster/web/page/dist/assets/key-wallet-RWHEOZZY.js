@@ -1,1 +1,0 @@
-import{d as a,e as b}from"./chunk-4LT57BD2.js";import"./chunk-22JW2IEE.js";import"./chunk-TDMC75YQ.js";import"./chunk-BXUDQWXJ.js";import"./chunk-5PQNY5ZP.js";export{a as answer,b as answerWithSecret};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-R7C3TCUT.js";import"./chunk-4LT57BD2.js";import"./chunk-MT765HFY.js";import"./chunk-22JW2IEE.js";import"./chunk-TDMC75YQ.js";import"./chunk-BXUDQWXJ.js";import"./chunk-5PQNY5ZP.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

@@ -1,1 +1,0 @@
-import{b as a,c as b,d as c}from"./chunk-YYSX5VGZ.js";import"./chunk-YM45BGAR.js";import"./chunk-YUGXYYUZ.js";import"./chunk-BXUDQWXJ.js";import"./chunk-5PQNY5ZP.js";export{c as GiftList,b as QuestionHistory,a as editView};
