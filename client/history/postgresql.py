@@ -70,6 +70,17 @@ def _lines_of_integers(rows: Sequence[Sequence[object]]) -> str | None:
         return None
 
 
+def _arrays_of_integers(rows: Sequence[Sequence[object]]) -> list[str] | None:
+    """Return each column as the text of an array; None unless there are only integers."""
+    if not rows or not all(type(value) is int for value in rows[0]):
+        return None
+    array = "{" + ",".join(["%d"] * len(rows)) + "}"
+    try:
+        return [array % column for column in zip(*rows, strict=True)]
+    except TypeError:  # A later row has something else.
+        return None
+
+
 def _lock_key(name: str) -> tuple[int, int]:
     """Return the numbers under which the server knows a lock."""
     return _LOCKS, crc32(name.encode()) - (1 << 31)
@@ -113,22 +124,26 @@ class PostgresqlTransaction(Transaction):
         key: Sequence[str],
         changes: Mapping[str, str] | None = None,
     ) -> None:
-        """Insert rows, or change those whose `key` exists; many by way of a temporary table."""
+        """Insert rows, or change those whose `key` exists, with as few statements as possible."""
         names = ", ".join(columns)
-        if len(rows) < COPIED_LEAST:
-            places = ", ".join("?" * len(columns))
-            statement = f"INSERT INTO {table} ({names}) VALUES ({places}) "  # noqa: S608
-            self.execute_many(statement + on_conflict(columns, key, changes), rows)
-            return
-        self._connection.execute(
-            f"CREATE TEMPORARY TABLE IF NOT EXISTS new_{table} (LIKE {table}) ON COMMIT DELETE ROWS"
-        )
-        self.insert(f"new_{table}", columns, rows)
-        self._connection.execute(
-            f"INSERT INTO {table} ({names}) SELECT {names} FROM new_{table} "  # noqa: S608
-            + on_conflict(columns, key, changes)
-        )
-        self._connection.execute(f"TRUNCATE new_{table}")
+        insert, conflict = f"INSERT INTO {table} ({names})", on_conflict(columns, key, changes)
+        of_one_row = f"{insert} VALUES ({', '.join('?' * len(columns))}) {conflict}"
+        if len(rows) == 1:
+            self.execute(of_one_row, rows[0])
+        elif arrays := _arrays_of_integers(rows):
+            # The text is the same for any number of rows, so the server plans it only once.
+            places = ", ".join(["CAST(? AS BIGINT[])"] * len(columns))
+            self.execute(f"{insert} SELECT * FROM unnest({places}) {conflict}", arrays)  # noqa: S608
+        elif len(rows) >= COPIED_LEAST:
+            new = f"new_{table}"
+            self._connection.execute(
+                f"CREATE TEMPORARY TABLE IF NOT EXISTS {new} (LIKE {table}) ON COMMIT DELETE ROWS"
+            )
+            self.insert(new, columns, rows)
+            self._connection.execute(f"{insert} SELECT {names} FROM {new} {conflict}")  # noqa: S608
+            self._connection.execute(f"TRUNCATE {new}")
+        elif rows:
+            self.execute_many(of_one_row, rows)
 
     def rows(self, statement: str, parameters: Sequence[object] = ()) -> list[Row]:
         """Return all rows of a query."""

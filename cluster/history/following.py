@@ -23,6 +23,9 @@ WRITE_BYTES: Final = 8 << 20
 """Of each feed, in one transaction."""
 PAUSE_SECONDS: Final = 0.05
 """Between two transactions, so that each has many events when there are many."""
+BUSY_PAUSE_SECONDS: Final = 0.15
+BUSY_EVENTS: Final = 3_000
+"""From so many a second, the pause is longer: a busy account's rows are then written less often."""
 CONFIRM_SECONDS: Final = 2.0
 """Without news, so often the node is asked, and the database is told that nothing has happened."""
 _HEAD: Final = Struct("<ihxxq")
@@ -46,6 +49,7 @@ class Following:
         self._progress = progress
         self._claim = claim
         self._confirmed_at = -CONFIRM_SECONDS
+        self._last_turn = 0.0
         self._news = asyncio.Event()
         self._streams: dict[int, EventStream] = {}
         self._held = {VENUE: b"", EXECUTIONS: b""}
@@ -66,6 +70,7 @@ class Following:
             while connection.is_open:
                 if EXECUTIONS not in self._streams and self._is_nearly_drained():
                     await self._begin(EXECUTIONS)
+                    self._progress.has_gap = False
                 await self._turn(connection)
         finally:
             for stream in self._streams.values():
@@ -114,13 +119,16 @@ class Following:
                 ready[feed] = self._take_whole(feed, new[feed], applied)
         # Before the database is asked, which may not answer for long.
         self._progress.advance(max(applied, self._newest()), self._progress.recorded_index)
+        before = self._progress.events
         await self._write(ready)
         self._progress.advance(
             max(applied, self._newest()), min(self._whole[feed] for feed in self._streams)
         )
         if any(self._held.values()) or not all(one.is_empty for one in self._streams.values()):
             self._news.set()
-        await asyncio.sleep(max(0.0, PAUSE_SECONDS - (time.monotonic() - began)))
+        is_busy = self._progress.events - before > BUSY_EVENTS * (began - self._last_turn)
+        pause, self._last_turn = BUSY_PAUSE_SECONDS if is_busy else PAUSE_SECONDS, began
+        await asyncio.sleep(max(0.0, pause - (time.monotonic() - began)))
 
     def _newest(self) -> int:
         """Return the log index of the last event that has come."""

@@ -22,6 +22,8 @@ class Progress:
         self.failures = {"database": 0, "exchange": 0}
         self.trouble = "starting"
         """Why this process neither records nor stands by; "" if it does."""
+        self.has_gap = False
+        """Whether the nodes have deleted events that the database lacks."""
         self._behind_since: float | None = time.monotonic()
         self._awaited_index = 0
         """Where the exchange was at that time."""

@@ -24,20 +24,28 @@ _OWNER_DAYS: Final = f"""
     SELECT DISTINCT {_OWNER} AS owner, d.market, d.day_ns
     FROM history_account_days d LEFT JOIN history_accounts a ON a.account = d.account
     WHERE d.fills > 0"""  # noqa: S608
+Counted = set[tuple[int, int, int]]
+"""Days, owners and markets that the counts of users include already."""
+_COUNTED_MOST: Final = 200_000
 _log = structlog.get_logger()
 
 
 def add_to_totals(
-    transaction: Transaction, accounting: Accounting, owners: Mapping[int, int], events: int
+    transaction: Transaction,
+    accounting: Accounting,
+    owners: Mapping[int, int],
+    events: int,
+    counted: Counted | None = None,
 ) -> None:
     """Add the entries that are being written. `owners` has the owner of each subaccount.
 
-    Call it before `add_entries`, which marks the profit of the positions as summed.
+    Call it before `add_entries`, which marks the profit of the positions as summed. A caller that
+    keeps `counted` saves a query, and must forget it if a transaction fails.
     """
     fills = [entry for entry in accounting.entries if entry[5] == _FILL]
     _add_results(transaction, accounting, fills, events)
     if fills:
-        _count_users(transaction, fills, owners)
+        _count_users(transaction, fills, owners, set() if counted is None else counted)
 
 
 def _add_results(
@@ -65,13 +73,17 @@ def _add_results(
 
 
 def _count_users(
-    transaction: Transaction, fills: Sequence[Entry], owners: Mapping[int, int]
+    transaction: Transaction, fills: Sequence[Entry], owners: Mapping[int, int], counted: Counted
 ) -> None:
     """Count each owner's first fill of a day, in its market and in all."""
     active = {
         (entry[1] - entry[1] % DAY_NS, owners.get(entry[0], entry[0]), entry[6]) for entry in fills
     }
     active |= {(day, owner, ALL) for day, owner, _ in active}
+    active = active.difference(counted)
+    if len(counted) > _COUNTED_MOST:
+        counted.clear()
+    counted |= active
     last = _last_days(transaction, sorted({(owner, market) for _, owner, market in active}))
     newer: dict[tuple[int, int], int] = {}
     counts: Counter[tuple[int, int, int]] = Counter()

@@ -19,15 +19,15 @@ from quorumbook.cluster.history.event_rows import ORDER_COLUMNS, EventRows, Mark
 from quorumbook.cluster.history.expiry import expire_orders
 from quorumbook.cluster.history.partitions import Month, Partitions, partition_of
 from quorumbook.cluster.history.saved_books import save_books
-from quorumbook.cluster.history.totals import add_to_totals, catch_up_totals, mark_totaled
+from quorumbook.cluster.history.totals import Counted, add_to_totals, catch_up_totals, mark_totaled
 from quorumbook.node.domain.terms import NET, SELL_NO, SELL_YES
 from quorumbook.node.protocol.event_routes import event_count, last_frame_offset
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, VENUE
 
 FEEDS: Final = (VENUE, MARKET_DATA, EXECUTIONS)
 """In the order in which they are written: later ones refer to accounts and markets."""
-LOG_ROW_BYTES: Final = 64 << 10
-"""A row of the log grows up to here before the next one begins."""
+LOG_ROW_BYTES: Final = 8 << 10
+"""A row of the log grows up to here before the next begins. Each transaction rewrites it."""
 BOOKS_EVERY: Final = 200_000
 """Public events between two saved depths of all markets that have changed."""
 KNOWN_MOST: Final = 1_000_000
@@ -80,6 +80,7 @@ class HistoryWriter:
         self._rows = EventRows(self._accounting)
         self._partitions = Partitions()
         self._log_rows: dict[int, _LogRow] = {}
+        self._counted: Counted = set()
         self._loading: Transaction | None = None
         self._knows_all = False
         """Whether all balances and positions are in memory: what is not there does not exist."""
@@ -229,7 +230,7 @@ class HistoryWriter:
             self._write_orders(transaction)
         if accounting.entries:
             transaction.insert("history_entries", ENTRY_COLUMNS, accounting.entries)
-            add_to_totals(transaction, accounting, rows.owners, private_events)
+            add_to_totals(transaction, accounting, rows.owners, private_events, self._counted)
             add_entries(transaction, accounting)
             self._write_holdings(transaction)
         rows.new_accounts.clear()

@@ -171,3 +171,19 @@ def test_history_address_comes_from_environment_then_saved_address_then_default(
     assert history_address(tmp_path) == "postgresql://one"
     monkeypatch.setenv("QUORUMBOOK_HISTORY", "two.db")
     assert history_address(tmp_path) == "two.db"
+
+
+@pytest.mark.parametrize("count", [0, 1, 2, 600])
+@pytest.mark.parametrize("last", [-(1 << 62), None])
+def test_upsert_adds_to_any_number_of_rows(address: str, count: int, last: int | None) -> None:
+    rows: list[tuple[int, int | None]] = [(key, key + (1 << 61)) for key in range(count)]
+    rows[-1:] = [(count, last)] if count else []
+    database = open_database(address)
+    with database.transaction() as transaction:
+        transaction.execute("CREATE TABLE sums (id BIGINT PRIMARY KEY, n BIGINT)")
+        for _ in range(2):
+            adding = {"n": "sums.n + excluded.n"}
+            transaction.upsert("sums", ("id", "n"), rows, key=("id",), changes=adding)
+        found = transaction.rows("SELECT * FROM sums ORDER BY id")
+    database.close()
+    assert found == [(key, value and 2 * value) for key, value in rows]

@@ -150,6 +150,7 @@ async def test_recorder_catches_up_on_a_large_backlog_without_reconnecting(
         patch.setattr(event_stream, "WAITING_MOST", 20_000)
         patch.setattr(following, "WRITE_BYTES", 20_000)
         patch.setattr(following, "PAUSE_SECONDS", 0.0)
+        patch.setattr(following, "BUSY_PAUSE_SECONDS", 0.0)
         await set_up_market(node)
         trader = await RawClient.connect_trader(node.port, TRADERS[0])
         frames = CommandFrames(1)
