@@ -1,16 +1,26 @@
-"""Makes the history end where a restored cluster begins. That needs backups and the recorder."""
+"""Records the history from the backups: up to a restored cluster's start, or across a gap."""
 
+import sys
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Final
 
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.log_marks import read_mark
 from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.replaying import Start, Tell, entries_after, newest_start
+from quorumbook.cluster.backups.replaying import (
+    LogGapError,
+    Start,
+    Tell,
+    entries_after,
+    newest_start,
+)
 from quorumbook.cluster.backups.restore_point import RestorePoint
 from quorumbook.cluster.backups.store import Store
 from quorumbook.cluster.history.rebuild import record_replay
 from quorumbook.cluster.history.rewind import rewind
+
+_CLAIM_SECONDS: Final = 30.0
 
 
 def align_history(
@@ -42,6 +52,35 @@ def align_history(
     if recorded < index:
         raise StoreError(f"the log in {store.address} ends at {recorded}, before index {index}")
     return f"recorded from log index {mark.complete_index} to {recorded}"
+
+
+def fill_gap(
+    store: Store, database: Database, scratch: Path, tell: Tell, warn: Tell
+) -> Iterator[int]:
+    """Record all that the backups have and the history lacks, and yield the log indexes."""
+    index = read_mark(database).complete_index
+    start = newest_start(store, scratch, tell, warn, index=index, time_ns=None)
+    if start is None:
+        raise StoreError(
+            f"the history ends at log index {index}, before the oldest backup in {store.address}. "
+            "Name the folders of `history archive`, or first load a newer dump of the database"
+        )
+    state, gaps = start.state, []
+
+    def events() -> Iterator[tuple[int, bytes]]:
+        try:
+            yield from _events_until(store, start, sys.maxsize, tell)
+        except LogGapError as error:  # What came before it must still be written.
+            gaps.append(error)
+
+    yield from record_replay(
+        database, state.genesis.cluster_id, events(), state.index, _CLAIM_SECONDS
+    )
+    if gaps:
+        raise StoreError(
+            f"the log in {store.address} is missing, damaged or forged after index {state.index}: "
+            "see `quorumbook backup verify`. The recorder goes on only if the nodes have the rest"
+        ) from gaps[0]
 
 
 def _events_until(

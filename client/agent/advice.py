@@ -35,6 +35,10 @@ _BY_CODE: Final = {
         "QUORUMBOOK_URL."
     ),
     "timestamp_invalid": "Ask your owner to correct the clock of this server's machine.",
+    "history_behind": (
+        "Your newest orders may have filled, so do not place them again. list_positions and "
+        "list_orders are current. Repeat this call in ten seconds."
+    ),
     "not_found": "Take numbers from search_events or list_orders.",
     "unknown_market": "Take the number of a market from search_events.",
     "unknown_order": "The order has filled, expired or been cancelled. See list_orders.",

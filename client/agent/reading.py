@@ -141,7 +141,7 @@ class ReadingTools:
     ) -> str:
         """List your trades, and the payouts of resolved markets, the newest first.
 
-        One may take a second to appear. For older payouts, name their market.
+        For older payouts, name their market.
         """
         found = await self._exchange.api.get("/v1/fills", market=market, limit=limit, cursor=cursor)
         fills = [

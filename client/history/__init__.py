@@ -2,6 +2,6 @@
 
 from quorumbook.client.history.paging import Page, all_items
 from quorumbook.client.history.queries import History
-from quorumbook.client.history.source import HistoryMismatchError
+from quorumbook.client.history.source import HistoryBehindError, HistoryMismatchError
 
-__all__ = ["History", "HistoryMismatchError", "Page", "all_items"]
+__all__ = ["History", "HistoryBehindError", "HistoryMismatchError", "Page", "all_items"]

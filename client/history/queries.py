@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
@@ -45,7 +46,12 @@ from quorumbook.client.history.records import (
 )
 from quorumbook.client.history.revenue import Revenue, read_revenue
 from quorumbook.client.history.schema import check_recorded
-from quorumbook.client.history.source import Source, read_source, require_readable
+from quorumbook.client.history.source import (
+    HistoryBehindError,
+    Source,
+    read_source,
+    require_readable,
+)
 from quorumbook.client.history.tax_lots import disposals_of
 from quorumbook.client.history.totals import (
     ChangedStandings,
@@ -60,6 +66,7 @@ Record = TypeVar("Record", bound=tuple[Any, ...])
 FOREVER_NS: Final = (1 << 63) - 1
 ORDERS_SEARCHED: Final = 50_000
 LIMIT_MOST: Final = 100_000
+_LOOK_SECONDS: Final = 0.05
 QUERY_LIMITS: Final = WaitLimits(statement=600.0)
 """A ranking or an export may read a whole table."""
 
@@ -77,7 +84,8 @@ class History:
     Prices are in units of 0.0001 USDC, sizes in lots of 0.01 share, money in micro-USDC, and times
     in nanoseconds since 1970. Periods include `since_ns` and end before `until_ns`. Whoever can
     read the database can read all accounts. Queries raise HistoryMismatchError if the cluster has
-    lost events that are recorded.
+    lost events that are recorded. They return only what is recorded, so call `await_index` before
+    you rely on the absence of an order or a fill.
     """
 
     def __init__(self, database: Database) -> None:
@@ -134,6 +142,19 @@ class History:
         """Return the log index up to which everything is recorded."""
         with self._reading() as transaction:
             return _recorded_index(transaction)
+
+    def await_index(self, log_index: int, seconds: float = 5.0) -> None:
+        """Wait until everything up to a log index is recorded. Raises HistoryBehindError.
+
+        Take the index from a reply, or from `queries.status(linearizable=True)`.
+        """
+        end = time.monotonic() + seconds
+        while (recorded := self.recorded_index()) < log_index:
+            if time.monotonic() >= end:
+                raise HistoryBehindError(
+                    f"the history is behind: it has {recorded:,} of {log_index:,} log entries"
+                )
+            time.sleep(_LOOK_SECONDS)
 
     def revenue(
         self,

@@ -9,7 +9,7 @@ from __future__ import annotations
 import time
 from typing import Final, NamedTuple
 
-from quorumbook.client.history.database import DatabaseError, Transaction
+from quorumbook.client.history.database import DatabaseError, DatabaseUnavailableError, Transaction
 
 SCHEMA: Final = "history_source"
 TABLE: Final = "history_source"
@@ -23,6 +23,10 @@ class HistoryMismatchError(DatabaseError):
 
 class OtherClusterError(HistoryMismatchError):
     """The history belongs to another cluster."""
+
+
+class HistoryBehindError(DatabaseUnavailableError):
+    """The recorder has not written the newest events yet. Try again in a few seconds."""
 
 
 class Source(NamedTuple):

@@ -16,6 +16,7 @@ from quorumbook.client.transport.connection import Address
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.history_lag import partial_option, require_current
 from quorumbook.cluster.commands.reporting.currency import money
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
@@ -153,6 +154,7 @@ def odds(file: Path) -> Result:
     show_default=True,
     help="How many events to list, the newest first. The totals count all.",
 )
+@partial_option
 @data_option
 @prints_result
 def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
@@ -163,6 +165,7 @@ def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
 
     Example: quorumbook maker report
     """
+    from quorumbook.client.history import History
     from quorumbook.client.history.database import open_database
     from quorumbook.cluster.markets.maker.report import read_report
 
@@ -174,6 +177,7 @@ def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
             )
         owner = Wallet.load(wallet or wallet_file(data)).address
         with closing(open_database(history_address(data), create=False)) as database:
+            require_current(History(database), data)
             account, cash, events, fees = read_report(database, owner)
     address = f"0x{owner.hex()}"
     realized = sum(one.realized for one in events)

@@ -42,6 +42,7 @@ class RecorderMetrics(Collector):
             ("recorded_index", "Up to here, everything is in the database", now.recorded_index),
             ("lag_seconds", "How long the database has been behind", now.lag_seconds),
             ("delay_seconds", "How late the newest event was recorded", now.delay_seconds),
+            ("gap", "1 if the nodes have deleted events that the database lacks", now.has_gap),
         )
         for name, text, value in gauges:
             yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)

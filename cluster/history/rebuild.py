@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Final
@@ -23,6 +24,7 @@ from quorumbook.node.audit.saved_log import read_genesis, replay_events
 from quorumbook.node.protocol.event_routes import behind_position, select_events
 
 WRITE_BYTES: Final = 16 << 20
+_CLAIM_PAUSE_SECONDS: Final = 0.2
 
 
 def rebuild(database: Database, folders: Sequence[Path]) -> Iterator[int]:
@@ -35,12 +37,21 @@ def rebuild(database: Database, folders: Sequence[Path]) -> Iterator[int]:
 
 
 def record_replay(
-    database: Database, cluster_id: bytes, replay: Iterable[tuple[int, bytes]], start: int = 0
+    database: Database,
+    cluster_id: bytes,
+    replay: Iterable[tuple[int, bytes]],
+    start: int = 0,
+    wait_seconds: float = 0,
 ) -> Iterator[int]:
-    """Do the same with the events of each entry after `start`, up to which all is recorded."""
-    give_up = database.claim("recorder")
-    if give_up is None:
-        raise DeploymentError(f"a recorder works with {database.name}: stop it first")
+    """Do the same with the events of each entry after `start`, up to which all is recorded.
+
+    A recorder that cannot go on frees the database between its attempts, within `wait_seconds`.
+    """
+    end = time.monotonic() + wait_seconds
+    while (give_up := database.claim("recorder")) is None:
+        if time.monotonic() >= end:
+            raise DeploymentError(f"a recorder works with {database.name}: stop it first")
+        time.sleep(_CLAIM_PAUSE_SECONDS)
     try:
         prepare(database)
         mark = read_mark(database)

@@ -62,6 +62,7 @@ class Recorder:
                     raise
                 part = "database" if isinstance(error, DatabaseError) else "exchange"
                 self.progress.fail(part, _explained(error))
+                self.progress.has_gap |= _is_gap(error)
                 if isinstance(error, HistoryMismatchError):
                     _log.error("history_mismatch", reason=str(error))
                 else:
@@ -91,6 +92,7 @@ class Recorder:
             if give_up is not None:
                 return give_up
             self.progress.trouble, self._has_started = "", True
+            self.progress.has_gap = False  # Whoever has the claim reports or fills it.
             if not is_told:
                 _log.info("history_standby", database=database.name)
                 is_told = True
@@ -118,13 +120,14 @@ class Recorder:
             await reader.close()
 
 
+def _is_gap(error: Exception) -> bool:
+    return isinstance(error, SubscriptionRefusedError) and error.reason is Refusal.TOO_OLD
+
+
 def _explained(error: Exception) -> str:
     """Return what happened, and what to do if waiting does not help."""
-    if isinstance(error, SubscriptionRefusedError) and error.reason is Refusal.TOO_OLD:
-        return (
-            f"{error}; `quorumbook history rebuild` records the missing events from the log of a "
-            "node"
-        )
+    if _is_gap(error):
+        return f"{error}; `quorumbook history rebuild` records the missing events from the backups"
     return str(error)
 
 

@@ -13,6 +13,7 @@ from quorumbook.client.history.records import EntryType
 from quorumbook.cluster.commands.history.recorded_markets import MARKET, MARKET_OR_ALL
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Duration
+from quorumbook.cluster.commands.options.history_lag import partial_option, require_current
 from quorumbook.cluster.commands.options.subjects import account_number
 from quorumbook.cluster.commands.options.timestamps import TIME
 from quorumbook.cluster.commands.options.values import NUMBER_OR_ALL
@@ -39,6 +40,7 @@ def _ask(data: Path, question: Callable[["History"], _T]) -> _T:
     from quorumbook.cluster.deploy.history import open_history
 
     with failures_explained(ClientError), open_history(data) as history:
+        require_current(history, data)
         return question(history)
 
 
@@ -57,6 +59,7 @@ def _listed(command: Callable[..., None]) -> Callable[..., None]:
     for option in (
         json_option,
         data_option,
+        partial_option,
         wide_option,
         click.option("--oldest-first", is_flag=True, help="Instead of the newest."),
         click.option("--cursor", default="", help="Go on where an earlier page ended."),
@@ -186,6 +189,7 @@ def trades(
 )
 @click.option("--since", "since_ns", type=TIME, help="By default 100 candles before --until.")
 @click.option("--until", "until_ns", type=TIME, help="By default now.")
+@partial_option
 @data_option
 @json_option
 def candles(
@@ -224,6 +228,7 @@ def _moment(command: Callable[..., None]) -> Callable[..., None]:
 @click.argument("account")
 @_market
 @_moment
+@partial_option
 @data_option
 @json_option
 def positions(account: str, *, market: int, data: Path, as_json: bool, **when: int) -> None:
@@ -260,6 +265,7 @@ def _position(one: Any) -> dict[str, Any]:  # noqa: ANN401
 @_market
 @_moment
 @_period
+@partial_option
 @data_option
 @json_option
 def profit(
@@ -311,6 +317,7 @@ def profit(
 @click.command("book")
 @click.argument("market", type=MARKET)
 @click.option("--log-index", type=click.IntRange(0), default=0, help="By default the last one.")
+@partial_option
 @data_option
 @json_option
 def book(market: int, *, log_index: int, data: Path, as_json: bool) -> None:
@@ -331,6 +338,7 @@ def book(market: int, *, log_index: int, data: Path, as_json: bool) -> None:
 @click.option("--event", type=NUMBER_OR_ALL, default=0, help="Only those of one event.")
 @_period
 @wide_option
+@partial_option
 @data_option
 @json_option
 def markets(*, event: int, data: Path, as_json: bool, **period: int) -> None:
@@ -348,6 +356,7 @@ def markets(*, event: int, data: Path, as_json: bool, **period: int) -> None:
 )
 @_market
 @click.option("--limit", type=click.IntRange(1, 100_000), default=20, show_default=True)
+@partial_option
 @data_option
 @json_option
 def leaders(*, by: str, market: int, limit: int, data: Path, as_json: bool) -> None:

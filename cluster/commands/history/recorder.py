@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections.abc import Callable
-from contextlib import closing, suppress
+from contextlib import ExitStack, closing, suppress
 from pathlib import Path
 from typing import Final
 
@@ -14,6 +14,14 @@ from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.commands.options.addresses import Place as Place  # noqa: PLC0414 - a released name
 from quorumbook.cluster.commands.options.addresses import metrics_option as metrics_option  # noqa: PLC0414 - a released name
+from quorumbook.cluster.commands.options.backup_options import (
+    KeyChoice,
+    backup_failures_explained,
+    key_options,
+    scratch_folder,
+    scratch_option,
+    warn,
+)
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.key_options import role_key_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
@@ -141,37 +149,68 @@ def archive(*, node: Path, archive: Path, once: bool, as_json: bool) -> None:
 
 
 @click.command("rebuild")
-@click.argument(
-    "folders",
-    nargs=-1,
-    required=True,
-    type=click.Path(exists=True, file_okay=False, path_type=Path),
-)
-@data_option
+@click.argument("folders", nargs=-1, metavar="[STORE | FOLDERS...]")
+@scratch_option
+@key_options
 @json_option
-def rebuild(*, folders: tuple[Path, ...], data: Path, as_json: bool) -> None:
-    """Record from saved logs, without the exchange: all that the database lacks.
+def rebuild(
+    *,
+    folders: tuple[Path | str, ...],
+    scratch: Path | None = None,
+    key: Path | None = None,
+    unverified: bool = False,
+    data: Path,
+    as_json: bool,
+) -> None:
+    """Record all that the database lacks, from the backups or from saved logs.
 
-    FOLDERS are archives of one node, and its data folder for the newest part.
+    Without arguments, it reads this exchange's backups. On a server, run it as root. The recorder
+    then goes on by itself.
 
-    Example: quorumbook history rebuild /backup/log .quorumbook/node-1
+    STORE names other backups. FOLDERS are archives of one node, and its data folder for the newest
+    part.
+
+    Example: quorumbook history rebuild
     """
     from quorumbook.client.history.database import open_database
+    from quorumbook.cluster.commands.history.backups import open_backups, recorders_database
     from quorumbook.cluster.history.rebuild import rebuild as run
+    from quorumbook.cluster.restored_history import fill_gap
     from quorumbook.node.audit.saved_log import LOG_ERRORS
 
-    index = 0
+    index, logs = 0, _saved_logs(folders)
+    if logs and (key or unverified or scratch):
+        raise click.UsageError("--backup-key, --unverified and --scratch are only for backups")
     with (
-        failures_explained(ClientError, *LOG_ERRORS),
-        closing(open_database(history_address(data))) as database,
+        backup_failures_explained(),
+        failures_explained(*LOG_ERRORS),
+        ExitStack() as ending,
         Progress(quiet=as_json) as progress,
     ):
-        for index in run(database, folders):
+        choice = KeyChoice(key, unverified, data)
+        store = None if logs else open_backups(str(folders[0]) if folders else "", choice)
+        database = ending.enter_context(closing(open_database(recorders_database(data))))
+        if store is None:
+            steps = run(database, logs)
+        else:
+            downloads = ending.enter_context(scratch_folder(scratch))
+            steps = fill_gap(store, database, downloads, progress, warn)
+        for index in steps:
             progress(f"recorded up to log index {index:,}")
     if as_json:
         print_json({"recorded_index": index, "database": database.name})
     else:
         print_lines(f"recorded up to log index {index} in {database.name}")
+
+
+def _saved_logs(named: tuple[Path | str, ...]) -> list[Path]:
+    """Return the folders of a node's log; none if the arguments mean backups."""
+    if len(named) == 1 and ("://" in str(named[0]) or Path(named[0], "store.json").exists()):
+        return []
+    for one in named:
+        if not Path(one).is_dir():
+            raise click.UsageError(f"there is no folder {one}")
+    return [*map(Path, named)]
 
 
 @click.command("rewind")

@@ -13,6 +13,7 @@ from quorumbook.cluster.catalogue.reward_earnings import Cost, costs_by_day
 from quorumbook.cluster.catalogue.reward_terms import day_of, day_text
 from quorumbook.cluster.commands.history.queries import FOREVER_NS
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.history_lag import partial_option, require_current
 from quorumbook.cluster.commands.options.subjects import account_record, typed_address
 from quorumbook.cluster.commands.options.timestamps import TIME
 from quorumbook.cluster.commands.reporting.currency import money
@@ -43,6 +44,7 @@ _REWARD_COLUMNS = ("day", "net", "liquidity rewards", "referrals", "net after re
     help="The market maker's account or address. Default: the maker of this cluster.",
 )
 @wide_option
+@partial_option
 @data_option
 @prints_result
 def revenue(since_ns: int, until_ns: int, markets: int, maker: str | None, *, data: Path) -> Result:
@@ -65,6 +67,7 @@ def revenue(since_ns: int, until_ns: int, markets: int, maker: str | None, *, da
         else:
             address = typed_address(maker) or account_record(data, maker).address
         with open_history(data) as history:
+            require_current(history, data)
             found = history.revenue(since_ns, until_ns, maker=address, limit=markets)
     if maker is not None and not found.maker_account:
         raise click.ClickException(f"the history has no owner's account for --maker {maker}")

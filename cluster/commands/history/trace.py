@@ -8,6 +8,7 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.event_types.vault_events import BatchCut
 from quorumbook.cluster.commands.history.recorded_markets import MARKET_OR_ALL
+from quorumbook.cluster.commands.options.history_lag import partial_option, require_current
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.vault_options import Access, place_options
@@ -36,6 +37,7 @@ class _Stage(NamedTuple):
 @click.option(
     "--market", type=MARKET_OR_ALL, default=0, help="The fill's market, to find it faster."
 )
+@partial_option
 @place_options
 @prints_result
 def trace(*, order_id: int | None, fill_id: int | None, market: int, access: Access) -> Result:
@@ -50,6 +52,7 @@ def trace(*, order_id: int | None, fill_id: int | None, market: int, access: Acc
     if (order_id is None) == (fill_id is None):
         raise click.UsageError("give either --order or --fill")
     with failures_explained(ClientError), open_history(access.data) as history:
+        require_current(history, access.data)
         orders, fills = _find(history, order_id or 0, fill_id or 0, market)
         batches = history.batches_of(fills)
         sealed = list(dict.fromkeys(filter(None, batches.values())))

@@ -11,6 +11,8 @@ import psycopg
 import pytest
 from msgspec import structs, to_builtins
 
+from quorumbook.cluster.backups.backup_key import BackupKey, write_key
+from quorumbook.cluster.commands.options import history_lag
 from quorumbook.cluster.deploy.settings_text import dotted
 from quorumbook.cluster.launch import local_settings
 from quorumbook.cluster.launch.settings import limits_of, needs_of
@@ -135,3 +137,31 @@ def test_withdrawal_reaches_a_wallet_without_eth(exchange: ReferenceExchange) ->
     owner = checksummed(exchange.add_trader("alice", 100_000_000).address)
     exchange.command("account", "withdraw", "alice", 40)
     exchange.wait(lambda: exchange.chain.usdc_of(owner) != 40_000_000)
+
+
+@pytest.mark.slow
+def test_history_that_is_behind_is_refused_until_the_backups_fill_it(
+    exchange: ReferenceExchange, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(history_lag, "WAIT_SECONDS", 0.5)
+    exchange.await_backup()
+    exchange.add_trader("bob", 10_000_000)
+    machine, operator = exchange.machines[SERVER], Terminal(exchange.data)
+    machine.processes.pop("quorumbook-recorder").kill()
+    exchange.add_trader("carol", 7_000_000)
+    for words in (["statement", "carol"], ["leaders"], ["revenue"], ["trace", "--order", "1"]):
+        assert "the history is behind" in operator("history", *words, code=1)
+    assert operator("history", "statement", "carol", "--partial")["items"] == []
+
+    server = Terminal(machine.data)
+    assert not list(machine.root.rglob("backup.key"))
+    write_key(other := tmp_path / "other.key", BackupKey.new())
+    assert "FORGED" in server("history", "rebuild", "--backup-key", str(other), code=1)
+    needed = clients.read(exchange.data, lambda client: client.queries.status()).log_index
+    exchange.wait(lambda: server("history", "rebuild")["recorded_index"] < needed)
+    (deposit,) = operator("history", "statement", "carol", "--partial")["items"]
+    assert deposit["amount"] == 7_000_000
+    machine.start(["quorumbook-recorder"])
+    monkeypatch.setattr(history_lag, "WAIT_SECONDS", 120)
+    exchange.add_trader("dora", 5_000_000)
+    assert len(operator("history", "statement", "dora")["items"]) == 1

@@ -1,0 +1,51 @@
+"""Finds the backups from which `history rebuild` fills a gap, and the key that verifies them."""
+
+import os
+from pathlib import Path
+from typing import Final
+
+from quorumbook.client.history import location
+from quorumbook.cluster.backups import backup_key
+from quorumbook.cluster.backups.store import Store, open_files
+from quorumbook.cluster.backups.trust import open_for_reading
+from quorumbook.cluster.commands.options.backup_options import KeyChoice, warn
+from quorumbook.cluster.deploy.wanted import read_wanted
+from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.output.failure import DeploymentError
+
+_STORE: Final = "QUORUMBOOK_BACKUPS"
+
+
+def recorders_database(data: Path) -> str:
+    """Return the database's address. A server's other commands may have another role there."""
+    given = _of_unit(data, "recorder.env") | dict(os.environ)
+    return given.get(location.VARIABLE) or location.history_address(data)
+
+
+def open_backups(address: str, choice: KeyChoice) -> Store:
+    """Return the named backups, or else this exchange's. Raises DeploymentError, OSError."""
+    of_unit = _of_unit(choice.data, "backup.env")
+    variables = of_unit | dict(os.environ)
+    address = address or variables.get(_STORE) or read_wanted(choice.data).backups
+    if not address:
+        raise DeploymentError(
+            "no backups are known here: run this as root on the recorder's server, or name their "
+            "folder, s3://BUCKET/PREFIX, or the folders of `history archive`"
+        )
+    key: backup_key.BackupKey | None
+    if backup_key.VARIABLE in of_unit and choice.file is None:
+        # Root's file counts over the data folder, to which programs can write.
+        key = backup_key.parse_key(variables[backup_key.VARIABLE], backup_key.VARIABLE)
+    else:
+        key = choice.key()
+    files = open_files(address, variables)
+    return open_for_reading(files, key, warn, unverified=choice.unverified, restores=True)[0]
+
+
+def _of_unit(data: Path, name: str) -> dict[str, str]:
+    """Return a unit's variables, if this is a server's data folder and they may be read."""
+    data = data.absolute()
+    for machine in map(Machine, data.parents):
+        if machine.data == data and os.access(machine.settings / name, os.R_OK):
+            return machine.variables(name)
+    return {}
