@@ -22,6 +22,9 @@ from quorumbook.cluster.local.signals import end_on_sigterm
 @click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @safe_option
 @click.option("--replace", metavar="HOST", help="Replace this lost machine, at the same address.")
+@click.option(
+    "--add", is_flag=True, help="Add the new programs of FILE, such as the claimer, while it runs."
+)
 @click.option("--anew", is_flag=True, help="Begin again. The earlier invitations stop counting.")
 @click.option(
     "--to-index",
@@ -37,6 +40,7 @@ def command(
     *,
     safe: Path | None,
     replace: str | None,
+    add: bool = False,
     anew: bool,
     to_index: int | None = None,
     fingerprint: str | None,
@@ -56,6 +60,8 @@ def command(
 
     if safe and replace is not None:
         raise click.UsageError("--safe restores all machines, and --replace one: choose one")
+    if add and (safe or replace is not None):
+        raise click.UsageError("--add goes with neither --safe nor --replace")
     if to_index is not None and not safe:
         raise click.UsageError("--to-index needs --safe")
     with failures_explained():
@@ -63,5 +69,5 @@ def command(
     end_on_sigterm()  # A closed terminal must not leave the invitations unencrypted.
     operator = operator_here(data, safe, fingerprint, allows_older=allow_older_settings)
     return operators_result(
-        follow(launch(file, operator, replace=host, anew=anew, to_index=to_index))
+        follow(launch(file, operator, replace=host, anew=anew, to_index=to_index, adds=add))
     )

@@ -4,13 +4,14 @@ import time
 from collections import Counter
 from collections.abc import Callable
 from contextlib import suppress
+from functools import cached_property
 from pathlib import Path
 from typing import Final
 
 from msgspec import to_builtins
 
 from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.launch import operator_folder, review, signed_settings
+from quorumbook.cluster.launch import additions, operator_folder, review, signed_settings, undoing
 from quorumbook.cluster.launch.limit_votes import cast_votes, votes_for_change
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.proposing import bucket_access
@@ -27,6 +28,7 @@ from quorumbook.cluster.launch.upkeep import catching_up, delivery
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
+from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.public_file import file_checks, named_files
 from quorumbook.cluster.public_file.exchange_file import (
     ExchangeFile,
@@ -44,7 +46,8 @@ from quorumbook.node.domain.limits import Limit
 _FIXED: Final = "`apply` cannot change this: see docs/exchange/changing-settings.md"
 _REASONS: Final = {
     "vault.deposits": "`apply` cannot change this, because each settler needs suitable providers "
-    "and a restart. See docs/exchange/changing-settings.md#fast-or-final-deposits"
+    "and a restart. See docs/exchange/changing-settings.md#fast-or-final-deposits",
+    **dict.fromkeys(additions.KEYS, f"`launch --add` adds programs. {additions.MISSED}"),
 }
 
 
@@ -80,6 +83,10 @@ def machines_behind(file: ExchangeFile, version: int) -> list[str]:
     return found
 
 
+def _change_text(change: SignedSettings, names: list[str]) -> str:
+    return f"the change of {', '.join(names)} from {at_text(version_of(change))}"
+
+
 class _Applying:
     def __init__(self, operator: Operator) -> None:
         """Bring the operator's folder up to date."""
@@ -95,6 +102,7 @@ class _Applying:
         self._name, self._key = operator_folder.own_key(data, own.file)
         bucket_access(own.file.backups, operator)
         self._bucket = delivery.SettingsBucket(own.file.backups, own.cluster_id, person.environment)
+        self._last_seen = own.applied
         own, self._doubtful = catching_up.catch_up(own, [own.file.backups], operator)
         self._own, self._current = self._saved(own), own.settings
         for limit, named, voted in zip(Limit, limits_of(own.file), in_log, strict=False):
@@ -111,11 +119,34 @@ class _Applying:
             unchanged = Settings(text, self._current.files, self._quorum)
             return self._sign(self._new_version(unchanged), confirm)
         if signed := self._from_file(path) if path else self._waiting():
+            if path:
+                self._refuse_outdated(path, signed.settings)
             return self._sign(signed, confirm)
         self._person.tell("There is no change to sign. To end an earlier proposal, use --cancel.")
         if self._own.applied:  # Somebody may have deleted or overwritten it.
             self._bucket.publish(self._own.applied)
         return version_of(self._own.applied)
+
+    @cached_property
+    def _earlier(self) -> list[SignedSettings | None]:
+        offers = []
+        with suppress(DeploymentError, OSError):  # `catch_up` has reported that.
+            offers = self._bucket.offers()
+        return [self._last_seen, *undoing.earlier_changes(self._own, offers)]
+
+    def _refuse_outdated(self, path: Path, settings: Settings) -> None:
+        """Refuse a file that undoes a change of which this operator has learnt only now."""
+        own_key = self._file.operators[self._name]
+        for change, names in undoing.undone_changes(self._own, self._earlier, settings):
+            if (
+                version_of(change) > version_of(self._last_seen)
+                and own_key not in change.signatures
+            ):
+                raise RefusedError(
+                    f"{path} is outdated: it would undo {_change_text(change, names)}, which was "
+                    f"applied without you. Nothing was signed. Edit a new copy of "
+                    f"{self._data / PUBLIC_FILE}, and of the files in {self._data / 'files'}"
+                )
 
     def _sign(self, signed: SignedSettings, confirm: Callable[[], None]) -> int:
         self._show(signed)
@@ -277,6 +308,11 @@ class _Applying:
             tell("No setting changes. Once this is applied, no earlier proposal can be completed.")
         if new.quorum != old.quorum:
             tell(f"All machines learn the revoked keys, and that {new.quorum.size} must agree.")
+        for change, names in undoing.undone_changes(self._own, self._earlier, new):
+            self._person.warn(
+                f"this UNDOES {_change_text(change, names)}. Unless that is intended, the file is "
+                "an outdated copy: do not sign it"
+            )
         tell(f"Signed so far by: {', '.join(self._signers(signed)) or 'nobody'}.")
 
     def _vote(self, signed: SignedSettings, *, is_last: bool) -> list[str]:

@@ -96,7 +96,7 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
     proposed = first.agreement
     data, person, proposal = operator.data, operator.person, proposed.proposal
     person.check_release(proposal.file.release)
-    if proposal.replaced:
+    if proposal.only_hosts:
         old = operator_folder.current_files(data)
     else:
         operator_folder.require_no_exchange(data)
@@ -112,7 +112,7 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
     review.check_proposal(proposed, old)
     needs, vault = needs_of(proposal, data), VaultWork(proposal.file, person)
     person.passphrase()
-    for line in review.describe(proposal, old if is_late and proposal.replaced else last_seen):
+    for line in review.describe(proposal, old if is_late and proposal.only_hosts else last_seen):
         person.tell(line)
     if markets := markets_of(proposal, data / "proposed"):
         person.tell(f"Read {markets.file.path} too: resolvers believe the sources that it names.")
@@ -134,7 +134,7 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
         awaited = f"{proposal.first_operator} to deploy the vault"
         proposed = (yield from guest.letter(awaited, lambda one: one.agreement.vault)).agreement
     agreement = Agreement(proposal, listed.machines, proposed.vault, proposed.vault_block)
-    if proposal.replaced and old is not None:
+    if proposal.only_hosts and old is not None:
         review.check_other_machines(agreement, old.agreement, data)
     yield from retried("the chain", lambda: vault.check(agreement))
     return agreement

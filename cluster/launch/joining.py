@@ -19,7 +19,7 @@ from quorumbook.cluster.launch.settings import Local, markets_of, needs_of, scra
 from quorumbook.cluster.launch.upkeep import configuring
 from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError, Waits, reworded
 from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.machines.own_keys import new_secret, public_part
 from quorumbook.cluster.markets.resolvers.sources import check_readable
 from quorumbook.cluster.markets.secret_addresses import VARIABLE
@@ -36,7 +36,7 @@ class Options(NamedTuple):
     public_address: str = ""
 
 
-class _Progress(Struct):
+class Progress(Struct):
     """Saved before each step that others can see."""
 
     proposal_hash: bytes
@@ -68,15 +68,26 @@ def _join(
 ) -> Waits[Agreement]:
     guest = Guest(invitation)
     letter = yield from guest.letter()
-    with locked(machine.progress):
-        return (yield from _Joining(guest, letter, machine, person, options, screen=screen).run())
+    addition, procedure, folder = letter.agreement.proposal.addition, Joining, machine.progress
+    if addition and person.safe:
+        raise FixedTextError("this invitation adds programs: leave --safe out")
+    if addition and guest.name not in addition.new_servers:
+        from quorumbook.cluster.launch.extending import Extending  # It imports this module.
+
+        # With another lock, the machine goes on fetching settings while people take their time.
+        make_folder(machine.progress)
+        procedure, folder = Extending, machine.progress / "addition"
+    with locked(folder):
+        return (yield from procedure(guest, letter, machine, person, options, screen=screen).run())
 
 
 def _hash_of(safe: Safe | None) -> bytes:
     return messages.digest_of(safe.files) if safe else b""
 
 
-class _Joining:
+class Joining:
+    """The steps of an empty server."""
+
     def __init__(
         self,
         guest: Guest,
@@ -93,7 +104,7 @@ class _Joining:
         self._screen = screen
         with screen.failing_as("the proposed file or its markets cannot be used"):
             self._all_needs = needs_of(self._proposal, machine.progress)
-        if self._host not in self._all_needs or self._proposal.replaced not in {"", self._host}:
+        if self._host not in self._all_needs.keys() & (self._proposal.only_hosts or [self._host]):
             raise FixedTextError("this invitation is for an operator: use `approve`")
         self._needs = self._all_needs[self._host]
         with own_errors():  # Also when repeated: only this checks the new safe's passphrase.
@@ -106,11 +117,11 @@ class _Joining:
         self._local = self._check() if self._progress.answer.stage is Stage.JOINED else Local()
         self._save()
 
-    def _saved(self) -> _Progress | None:
+    def _saved(self) -> Progress | None:
         file = self._machine.progress / _FILE
         if not file.exists():
             return None
-        found = messages.decode(file.read_bytes(), _Progress, file)
+        found = messages.decode(file.read_bytes(), Progress, file)
         if found.proposal_hash != self._guest.invitation.proposal_hash:
             return None
         if found.host != self._host:
@@ -120,7 +131,7 @@ class _Joining:
     def _save(self) -> None:
         replace(self._machine.progress / _FILE, messages.encode(self._progress))
 
-    def _begin(self, proposed: Agreement, safe: Safe | None) -> _Progress:
+    def _begin(self, proposed: Agreement, safe: Safe | None) -> Progress:
         self._require_empty()
         keys = machine_keys.choose_keys(
             self._host, self._needs, proposed, safe, allows_new=self._options.allows_new_keys
@@ -132,7 +143,7 @@ class _Joining:
         kinds = kinds_of(self._needs, with_copies=False)
         answer = Answer({name: public_part(kind, keys[name]) for name, kind in kinds.items()})
         digest = self._guest.invitation.proposal_hash
-        return _Progress(
+        return Progress(
             digest, self._host, new_secret(), keys, sorted(operators), answer, _hash_of(safe)
         )
 
@@ -201,6 +212,7 @@ class _Joining:
             raise RefusedError(f"the markets' sources need these variables: {', '.join(missing)}")
 
     def run(self) -> Waits[Agreement]:
+        """Go on from the last saved step."""
         progress = self._progress
         # Nothing that the first operator has written: it could pose as the fingerprint.
         self._person.tell(f"This machine runs {', '.join(self._needs.parts)}.")
@@ -213,18 +225,20 @@ class _Joining:
         if progress.answer.stage is Stage.JOINED:
             yield from self._install(progress.agreement)
         if progress.answer.stage is Stage.INSTALLED:
-            units = self._machine.units + configuring.upkeep_units(
-                self._machine, self._proposal.file
-            )
-            if nodes := [one for one in units if one.startswith("quorumbook-node@")]:
-                self._machine.start(nodes)
-            yield from self._guest.signed_letter("checked", progress.agreement, progress.operators)
-            if others := [one for one in units if one not in nodes]:
-                self._machine.start(others)
+            yield from self._start(progress.agreement)
             yield from self._answer(stage=Stage.STARTED)
-        if not self._proposal.is_new:
+        if self._proposal.replaced or self._proposal.restore:
             local_settings.warn_of_lost_settings(self._safe, self._person)
         return progress.agreement
+
+    def _start(self, agreement: Agreement) -> Waits[None]:
+        machine = self._machine
+        units = machine.units + configuring.upkeep_units(machine, self._proposal.file)
+        if nodes := [one for one in units if one.startswith("quorumbook-node@")]:
+            machine.start(nodes)
+        yield from self._guest.signed_letter("checked", agreement, self._progress.operators)
+        if others := [one for one in units if one not in nodes]:
+            machine.start(others)
 
     def _answer(self, **changes: object) -> Waits[None]:
         self._progress.answer = structs.replace(self._progress.answer, **changes)
@@ -279,7 +293,7 @@ class _Joining:
     def _share_web_keys(self, agreement: Agreement) -> Waits[dict[str, bytes]]:
         """Return all keys of this machine. The installation compares them with the approved."""
         keys, sealed = self._progress.keys, {}
-        if self._proposal.replaced:
+        if self._proposal.only_hosts:
             return keys
         for host, needs in self._all_needs.items():
             if copies := {k.name: keys[k.name] for k in needs.keys if k.made_on == self._host}:

@@ -65,7 +65,7 @@ def compare_fingerprint(agreement: Agreement, operator: Operator, terms: Sequenc
     The right one is not shown, so that nobody can confirm it without hearing it. The terms come
     last, so that no text can push them off the screen.
     """
-    hosts = agreement.proposal.replaced or ", ".join(agreement.machines)
+    hosts = ", ".join(agreement.proposal.only_hosts or agreement.machines)
     operator.person.tell(
         "Call the administrators of these machines. Each must tell you the fingerprint that `join` "
         "shows on each machine. Go on only if all are the same."

@@ -1,4 +1,4 @@
-"""`quorumbook launch`: the first operator leads a launch, a restore or a replacement."""
+"""`quorumbook launch`: the first operator leads a launch, restore, replacement or addition."""
 
 import secrets
 from dataclasses import replace as changed
@@ -47,14 +47,16 @@ def launch(
     replace: str = "",
     anew: bool = False,
     to_index: int | None = None,
+    adds: bool = False,
 ) -> Waits[Agreement]:
     """Go on until the exchange runs. With the person's safe, restore it.
 
     `replace` is the host of one lost machine. `anew` ends the earlier invitations. A restore
-    ends at `to_index`, if that is given. Raises DeploymentError, OSError.
+    ends at `to_index`, if that is given. `adds` gives a running exchange the file's new programs.
+    Raises DeploymentError, OSError.
     """
     with locked(operator.data):
-        leading = _Leading(file, operator, replace, anew=anew, to_index=to_index)
+        leading = _Leading(file, operator, replace, anew=anew, to_index=to_index, adds=adds)
         try:
             return (yield from leading.run())
         finally:
@@ -63,19 +65,26 @@ def launch(
 
 class _Leading:
     def __init__(
-        self, path: Path, operator: Operator, host: str, *, anew: bool, to_index: int | None
+        self,
+        path: Path,
+        operator: Operator,
+        host: str,
+        *,
+        anew: bool,
+        to_index: int | None,
+        adds: bool,
     ) -> None:
         """Check all that can be checked before anybody is invited."""
         self._operator, self._data, self._person = operator, operator.data, operator.person
-        self._to_index = to_index
+        self._to_index, self._adds = to_index, adds
         text = read_text(path)
         self._file = file = parse_exchange(text, str(path))
         self._person.check_release(file.release)
         self._old = operator_folder.old_safe(operator)
         self._name, self._key = operator_folder.own_key(self._data, file)
-        if host:
+        if host or adds:
             self._old = operator_folder.current_files(self._data)
-            if host not in (hosts := self._old.agreement.machines):
+            if host and host not in (hosts := self._old.agreement.machines):
                 raise RefusedError(f"the exchange has no machine {host}, only {', '.join(hosts)}")
         proposing.bucket_access(file.backups, operator)
         self._last_seen = self._old
@@ -86,7 +95,7 @@ class _Leading:
         agreement = saved.agreement if saved else self._propose(text, markets, host)
         self._proposal = agreement.proposal
         self._needs = needs_of(self._proposal, self._data)
-        self._hosts = [host] if host else list(self._needs)
+        self._hosts = self._proposal.only_hosts or list(self._needs)
         self._others = {name: key for name, key in file.operators.items() if name != self._name}
         invited = {name: secrets.token_bytes(32) for name in (*self._hosts, *self._others)}
         self._progress = saved or Progress(agreement, invited, dict(self._others))
@@ -101,7 +110,7 @@ class _Leading:
             buckets = [self._old.file.backups, self._file.backups]
             self._old = old = with_newest(self._old, buckets, self._operator)
             files = read_named_files(path.parent, self._file, old.settings.files_by_path)
-            if host or old.applied:
+            if host or self._adds or old.applied:
                 current = merged_text(text, old.settings.text), old.settings.files
                 if current != (text, files):
                     self._person.warn(
@@ -123,8 +132,9 @@ class _Leading:
         has_same_file = (was.settings.files, was.text) == (self._files, text)
         if saved.is_done and not was.is_new:  # Settings may have been applied since.
             has_same_file = with_settings(self._file, was.file) == was.file
-        options = (markets, host, not self._old, self._to_index)
-        if has_same_file and (was.markets, was.replaced, was.is_new, to_index) == options:
+        options = (markets, host, not self._old, self._to_index, self._adds)
+        earlier = (was.markets, was.replaced, was.is_new, to_index, bool(was.addition))
+        if has_same_file and earlier == options:
             if was.restore and self._old:  # It may be the safe of this restore, for the next.
                 if self._old.agreement.proposal.store == was.store:
                     operator_folder.require_no_exchange(self._data)
@@ -139,12 +149,19 @@ class _Leading:
         return None
 
     def _propose(self, text: str, markets: dict[str, bytes], host: str) -> Agreement:
-        if not host:
+        if not host and not self._adds:
             operator_folder.require_no_exchange(self._data)
         if self._old is None:
             self._vault.check_terms()
         agreement = proposing.propose(
-            text, markets, self._name, self._operator, self._old, host, self._to_index
+            text,
+            markets,
+            self._name,
+            self._operator,
+            self._old,
+            host,
+            self._to_index,
+            adds=self._adds,
         )
         if not agreement.proposal.applied:
             proposal = structs.replace(agreement.proposal, files=self._files)
@@ -213,7 +230,7 @@ class _Leading:
             progress.signatures["checked"] = yield from self._await_operators("checked", what)
         yield from self._await_machines(Stage.STARTED, "to start, with `quorumbook join`")
         yield from until_done("the nodes", self._unconfirmed_nodes)
-        if not self._proposal.replaced:
+        if not self._proposal.only_hosts:
             yield from until_done("the bucket", self._missing_backup)
 
     def _await_machines(self, stage: Stage, what: str) -> Waits[None]:
@@ -240,7 +257,7 @@ class _Leading:
 
     def _list_keys(self) -> None:
         progress = self._progress
-        old = self._old.agreement if self._old and self._proposal.replaced else None
+        old = self._old.agreement if self._old and self._proposal.only_hosts else None
         machines = dict(old.machines) if old else {}
         for host in self._hosts:
             machines[host] = MachineKeys(progress.identities[host], progress.answers[host].keys)

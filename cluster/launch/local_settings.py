@@ -108,4 +108,5 @@ def _lines(file: Path) -> list[bytes]:
     """Return a file without comments, and without what `join` adds to it."""
     added = rb"tls /etc/caddy/certificate.pem.*|- job_name: quorumbook-machine\n.*\n.*"
     lines = map(bytes.strip, re.sub(added, b"", file.read_bytes()).splitlines())
-    return [line for line in lines if line and not line.startswith(b"#")]
+    kept = [line for line in lines if line and not line.startswith(b"#")]
+    return sorted(kept) if file.name == "prometheus.yml" else kept  # Added jobs come first.

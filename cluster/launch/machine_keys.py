@@ -52,6 +52,11 @@ def choose_keys(
                 raise FixedTextError(
                     f"{safe.origin} is the file of {owner}, not of the invited host"
                 )
+        elif proposal.replaced and (lost := safe.agreement.machines[host].keys.keys() - names):
+            raise FixedTextError(
+                f"the proposal lacks the programs with these keys: {', '.join(sorted(lost))}. An "
+                "operator who has taken part in adding them must lead"
+            )
         kept |= {name: safe.files.get(_file_of(name), b"") for name in names}
     missing = [name for name in kept if not kept[name] and not _RENEWED.fullmatch(name)]
     if proposal.replaced and WEB_KEYS.intersection(missing):
@@ -60,7 +65,7 @@ def choose_keys(
             "web machine. `quorumbook safe write` makes one on a machine that runs. If there is "
             "none, restore the exchange: docs/on-call/lost-machines.md"
         )
-    if safe is None and not proposal.is_new and not allows_new:
+    if safe is None and not (proposal.is_new or proposal.addition or allows_new):
         raise FixedTextError(
             "this invitation needs the lost machine's file: add --safe FILE. If there is none, "
             "add --new-keys"

@@ -49,6 +49,20 @@ class Restore(Struct, frozen=True, omit_defaults=True):
                 raise ValueError(f"the point's {name} is not hexadecimal")
 
 
+class Addition(Struct, frozen=True):
+    """The programs that a running exchange adds. Each operator computes it again."""
+
+    programs: dict[_Name, list[_Name]]
+    """For each server that takes part. One without new programs only updates its settings."""
+    new_servers: list[_Name]
+    changes_markets: bool
+
+    @property
+    def parts(self) -> list[str]:
+        """The new programs of all servers."""
+        return sorted(part for parts in self.programs.values() for part in parts)
+
+
 class Proposal(Struct, frozen=True):
     """What the first operator proposes. Each invitation has its hash.
 
@@ -82,6 +96,23 @@ class Proposal(Struct, frozen=True):
     """The last change that operators have applied. `text` has the same settings."""
     secrets_from_safe: bool = False
     """The leading operator lacks the shared secrets, so the new machine's safe must have them."""
+    added: Addition | msgspec.UnsetType = msgspec.UNSET
+    """Left out of the JSON if unset, so that proposals of earlier releases keep their hashes."""
+
+    @property
+    def addition(self) -> Addition | None:
+        """The programs that it adds, if that is its purpose."""
+        return None if self.added is msgspec.UNSET else self.added
+
+    @property
+    def only_hosts(self) -> list[str]:
+        """The servers that take part while the exchange runs; none for a launch or a restore."""
+        return list(self.addition.programs) if self.addition else [*filter(None, [self.replaced])]
+
+    def __post_init__(self) -> None:
+        """Refuse an addition that could pass for another procedure."""
+        if self.addition and (self.replaced or self.restore or not self.addition.parts):
+            raise ValueError("an addition must add programs, and do nothing else")
 
     @property
     def settings(self) -> Settings:
@@ -103,11 +134,13 @@ class Proposal(Struct, frozen=True):
     @property
     def is_new(self) -> bool:
         """Whether it launches a new exchange."""
-        return self.restore is None and not self.replaced
+        return self.restore is None and not self.only_hosts
 
     @property
     def title(self) -> str:
         """Its name for people."""
+        if self.addition:
+            return f"the addition of {', '.join(self.addition.parts)}"
         if self.replaced:
             return f"the replacement of {self.replaced}"
         return "the launch" if self.is_new else "the restore"

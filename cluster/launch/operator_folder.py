@@ -124,7 +124,7 @@ def write_folder(data: Path, agreement: Agreement, secrets: Secrets) -> None:
     with scratch_in(data) as scratch:
         root = write_folders(scratch, agreement, secrets, Local()).deployment.root
         record_signing(root, KeptKeys(replicas=replicas_of(agreement)))
-        if proposal.replaced:
+        if proposal.only_hosts:
             files = safes.files_in(root, "roles.toml", replica_keys.FILE)
         else:
             files = safes.files_in(root, *_WRITTEN, "authority/authorities.pem")

@@ -10,7 +10,7 @@ from msgspec import structs
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.files import StoreError, is_address
 from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE, S3Settings
-from quorumbook.cluster.launch import restored_data
+from quorumbook.cluster.launch import additions, restored_data
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Secrets, decode, encode
 from quorumbook.cluster.launch.operator_folder import seal_secrets
 from quorumbook.cluster.launch.people import Operator
@@ -72,11 +72,16 @@ def propose(
     old: Safe | None,
     host: str,
     to_index: int | None = None,
+    *,
+    adds: bool = False,
 ) -> Agreement:
-    """Propose a launch; with `old` a restore; with `host` too, that machine's replacement."""
+    """Propose a launch; with `old` a restore; with `host` too, that machine's replacement.
+
+    With `old` and `adds`, propose the programs that the file has in addition.
+    """
     data, file = operator.data, parse_exchange(text, "the public file")
-    if host:
-        _check_replaceable(data, host)
+    if runs := bool(host) or adds:
+        _check_running(data, host)
     else:
         _make_secrets(data, file)
     seal_secrets(data)
@@ -97,11 +102,11 @@ def propose(
     if old is None:
         return Agreement(proposal)
     before = old.agreement
-    restore, quorum = (None, old.quorum) if host else _find_point(operator, old, file, to_index)
+    restore, quorum = (None, old.quorum) if runs else _find_point(operator, old, file, to_index)
     proposal = structs.replace(
         proposal,
         genesis=before.proposal.genesis,
-        store=old_store(file.backups, old) if host else proposal.store,
+        store=old_store(file.backups, old) if runs else proposal.store,
         restore_number=restore.point.restored_ns if restore else before.proposal.restore_number,
         restore=restore,
         replaced=host,
@@ -109,7 +114,21 @@ def propose(
         applied=old.applied,
         secrets_from_safe=not (data / _PASSWORDS).exists(),
     )
+    if adds:
+        additions.require_only_programs(old.file, file)
+        proposal = _with_addition(proposal, before.proposal)
     return Agreement(proposal, {}, file.vault.address or before.vault, before.vault_block)
+
+
+def _with_addition(proposal: Proposal, before: Proposal) -> Proposal:
+    added = additions.addition_between(before, proposal)
+    for host in added.programs.keys() - {proposal.file.hosts.database}:
+        if proposal.secrets_from_safe and additions.logins_for(added, host):
+            raise RefusedError(
+                f"{host} needs a password of the database. Only the operator who led the last "
+                "launch or restore has it, and must lead"
+            )
+    return structs.replace(proposal, added=added)
 
 
 def _make_secrets(data: Path, file: ExchangeFile) -> None:
@@ -154,7 +173,7 @@ def _find_point(
     return Restore(address, replicas, point, to_index), quorum
 
 
-def _check_replaceable(data: Path, host: str) -> None:
+def _check_running(data: Path, host: str) -> None:
     cluster = deployment.open_deployment(data)
     running = [one for one in poll_status(cluster).values() if one]
     if cluster.members_version or any(one.members.version for one in running):
@@ -194,6 +213,8 @@ def operators_secrets(data: Path, *, is_first: bool) -> Secrets:
 def machines_secrets(operator: Operator, proposal: Proposal, host: str, needs: Needs) -> Secrets:
     """Return those that one machine needs."""
     data, found = operator.data, Secrets()
+    if proposal.addition:
+        return Secrets(_passwords(data, additions.logins_for(proposal.addition, host)))
     key = backup_key.read_key(data / backup_key.FILE)
     reads = needs.runs("postgresql") and not proposal.is_new
     reads = reads or (needs.runs("node") and proposal.restore is not None)

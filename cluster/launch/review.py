@@ -10,6 +10,7 @@ from msgspec import structs, to_builtins
 
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.deploy.settings_text import dotted
+from quorumbook.cluster.launch import additions
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore
 from quorumbook.cluster.launch.quoting import quoted
 from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
@@ -51,7 +52,7 @@ def check_proposal(proposed: Agreement, old: Safe | None) -> None:
     file = proposal.file
     if file.kind != "real":
         raise RefusedError('only kind = "real" is launched this way: see `quorumbook create`')
-    if not proposal.replaced and proposal.store != store_of(file.backups, proposal.id):
+    if not proposal.only_hosts and proposal.store != store_of(file.backups, proposal.id):
         raise RefusedError("the backups would go to another place than the file names")
     mistakes = list(mistakes_in_files(file, proposal.settings.files))
     if mistakes := mistakes + list(errors_of(file) if proposal.is_new else ()):
@@ -74,8 +75,8 @@ def check_proposal(proposed: Agreement, old: Safe | None) -> None:
         raise RefusedError(f"the exchange has the vault {vault} on chain {old.file.vault.chain_id}")
     if proposed.vault_block != old.agreement.vault_block:
         raise RefusedError(f"the exchange began in block {old.agreement.vault_block}")
-    if proposal.replaced:
-        _check_replacement(proposal, old.with_applied(proposal.applied))
+    if proposal.only_hosts:
+        _check_running(proposal, old.with_applied(proposal.applied))
     elif proposal.restore:
         _check_restore(proposal, proposal.restore, old)
 
@@ -165,16 +166,25 @@ def _check_restore(proposal: Proposal, restore: Restore, old: Safe) -> None:
         raise RefusedError(f"the restore is dated {at_text(point.restored_ns)}: check the clocks")
 
 
-def _check_replacement(proposal: Proposal, old: Safe) -> None:
+def _check_running(proposal: Proposal, old: Safe) -> None:
+    """Check a replacement or an addition."""
     before = old.agreement.proposal
     if proposal.settings.files != old.settings.files:
         raise RefusedError("the proposal has other terms, blocked wallets or pictures")
     if proposal.quorum != old.quorum:
         raise RefusedError("the proposal has another quorum of operators than the exchange")
-    if structs.replace(proposal.file, release=old.file.release) != old.file:
+    if proposal.addition:
+        additions.require_only_programs(old.file, proposal.file)
+        if proposal.addition != additions.addition_between(before, proposal):
+            raise RefusedError(
+                f"the file adds other programs than are proposed. {additions.MISSED}"
+            )
+        if mistakes := list(set(errors_of(proposal.file)) - set(errors_of(old.file))):
+            raise RefusedError(". ".join(located(proposal.text, "the proposed file", mistakes)))
+    elif structs.replace(proposal.file, release=old.file.release) != old.file:
         raise RefusedError(
             f"only `release` may differ from {old.origin / PUBLIC_FILE}: the new machine takes "
-            "the old one's address and programs"
+            f"the old one's address and programs. {additions.MISSED}"
         )
     if advice := missing_prefix(old.file.backups, old):
         raise RefusedError(advice)
@@ -188,10 +198,12 @@ def _check_replacement(proposal: Proposal, old: Safe) -> None:
 
 
 def check_other_machines(proposed: Agreement, old: Agreement, data: Path) -> None:
-    """Refuse a replacement that changes the keys of a machine which does not take part."""
+    """Refuse a replacement or an addition that changes the keys of a machine which stays."""
     active, replaced = active_keys(data), proposed.proposal.replaced
     for host in old.machines.keys() - {replaced}:
         before, now = old.machines[host].keys, proposed.machines[host].keys
+        if before.keys() - now.keys():
+            raise RefusedError(f"the proposal lacks programs of {host}. Lead this step yourself")
         # This operator may have missed an earlier replacement, which has revoked the old keys.
         changed = [name for name in before if before[name] != now[name]]
         is_renewed = any(now[name] in active for name in changed)
@@ -222,8 +234,20 @@ def describe(proposal: Proposal, old: Safe | None) -> list[str]:
         is_changed = markets or values or files
         lines += markets if is_changed else ["The file and its markets are unchanged."]
     title = f"{proposal.first_operator} proposes {proposal.title} of {proposal.file.url}."
+    if proposal.addition:
+        title = f"{proposal.first_operator} proposes to add programs to {proposal.file.url}."
+        for host, parts in proposal.addition.programs.items():
+            server = "The NEW server" if host in proposal.addition.new_servers else "The server"
+            values.append(f"{server} {host} gets {', '.join(parts) or 'only new settings'}.")
     values += [f"The bucket is at {proposal.bucket_url}."] * bool(proposal.bucket_url)
-    return lines + quoted([title, *values])
+    return lines + quoted([title, *values]) + (_ending(old.file, proposal.file) if old else [])
+
+
+def _ending(before: ExchangeFile, after: ExchangeFile) -> list[str]:
+    """Return a warning if a restore leaves out programs, which may have been added later."""
+    old, new = (dotted(to_builtins(one)) for one in (before, after))
+    names = ", ".join(name for name in additions.KEYS if old[name] and not new[name])
+    return [f"The file NO LONGER HAS {names}. Is it an outdated copy?"] * bool(names)
 
 
 def changed_values(before: ExchangeFile, after: ExchangeFile) -> list[str]:
@@ -272,6 +296,10 @@ def main_terms(proposal: Proposal) -> list[str]:
         if revoked := [name for name in operators if name not in valid]:
             lines.append(f"REVOKED PERMANENTLY: {', '.join(revoked)}. Sign only if you know that.")
         lines += _age_of_settings(proposal)
+    if proposal.addition:  # `check_proposal` has computed the same names.
+        lines.append(f"These programs are added: {', '.join(proposal.addition.parts)}.")
+        if any(part.startswith("resolver") for part in proposal.addition.parts):
+            lines.append("RESOLVERS DECIDE RESULTS. Check who controls each of their servers.")
     if proposal.file.vault.deposits == "fast":
         lines.append(f"Deposits are fast: {RISK}.")
     if proposal.restore and proposal.restore.to_index is not None:

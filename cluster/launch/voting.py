@@ -18,6 +18,7 @@ from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.machines.roles import read_grants
 from quorumbook.cluster.releases.quorum import LEAST
+from quorumbook.cluster.releases.services import program_of
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
@@ -29,6 +30,7 @@ _REPEAT_SECONDS: Final = 60.0
 """A vote can end or be dropped, so it is sent again."""
 _FRESH_VOTE_SECONDS: Final = 600.0
 _WITHDRAWAL_TERMS: Final = (DEFAULT_MINIMUM, 0, DEFAULT_PER_DAY)
+_OTHER_VOTES: Final = "another operator's votes on keys, which `quorumbook votes list` shows"
 _Commands = dict[str, Callable[[], Awaitable[object]]]
 
 
@@ -55,6 +57,8 @@ class Voting:
 
     def step(self) -> str:
         """Send what is missing, and return what to wait for; "" if the exchange is as agreed."""
+        if self._proposal.addition:
+            return trade(self._data, self._add)
         if not self._proposal.replaced:
             # A node that misses these votes would not confirm them.
             deployment = open_deployment(self._data)
@@ -155,6 +159,23 @@ class Voting:
         }
         return [text for text, differs in found.items() if differs]
 
+    async def _add(self, client: Client) -> str:
+        """Give the keys of the added programs their roles, and touch no other key."""
+        assert self._proposal.addition is not None
+        names = []
+        for part in self._proposal.addition.parts:
+            kind, number = program_of(f"quorumbook-{part}")
+            names += [kind.key.format(n=number)] if kind and kind.key else []
+        known = {one.public_key: one for one in await client.queries.keys()}
+        added = {bytes.fromhex(self._agreement.keys[name]): name for name in names}
+        for key in added.keys() & known.keys():
+            if known[key].revoked or known[key].role != self._roles[key]:
+                raise RefusedError(f"the new key {added[key]} is revoked, or has another role")
+        grants = self._grants(client, known)
+        commands = {key.hex(): grants[key.hex()] for key in added if key not in known}
+        await self._send(commands)
+        return _OTHER_VOTES if commands else ""
+
     async def _renew(self, client: Client) -> str:
         known = {one.public_key: one for one in await client.queries.keys()}
         commands = self._grants(client, known)
@@ -180,7 +201,7 @@ class Voting:
             commands["protect"] = partial(client.admin.protect, size)  # The restore has undone it.
         if commands := commands or _revocations(client, ended):
             await self._send(commands)
-            return "another operator's votes on keys, which `quorumbook votes list` shows"
+            return _OTHER_VOTES
         for name, grant in read_grants(self._data).items():
             if (key := known.get(bytes.fromhex(grant.public_key))) and key.revoked:
                 self._person.warn(f"the key {name} is revoked: was its safe out of date?")

@@ -259,7 +259,12 @@ def with_settings(own: ExchangeFile, other: ExchangeFile) -> ExchangeFile:
 def merged_text(own: str, other: str) -> str:
     """Return the same for two texts. Comments stay if one of them says exactly that."""
     first, second = (parse_exchange(text, FILE) for text in (own, other))
-    merged = with_settings(first, second)
+    return rewritten_text(with_settings(first, second), own, other)
+
+
+def rewritten_text(merged: ExchangeFile, own: str, other: str) -> str:
+    """Return the text of a file that combines two texts, with the comments of one if possible."""
+    first = parse_exchange(own, FILE)
     if merged == first:
         return own
     # An upgrade notes the commit beside the release, and a restore needs it.

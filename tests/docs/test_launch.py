@@ -13,8 +13,10 @@ from tests.support.namespaces.hosts import (
 )
 from tests.support.namespaces.launching import (
     ANA,
+    BEN,
     FILE,
     LARGE_HOSTS,
+    add_programs,
     admit_traders,
     await_settled,
     block_a_country,
@@ -70,7 +72,12 @@ def test_small_exchange_outlives_its_web_machine_and_its_first_operator(tmp_path
     with running_world(tmp_path, (11, 12, 13, SERVER)) as world:
         team, heartbeat = world.team, Notice("heartbeat", "Watchdog", "firing")
         describe(world)
+        world.file = world.file.replace(claimer := 'claimer = "10.0.0.8"\n', "")
         launch(world)
+        add_programs(world, claimer, SERVER)
+        wallet = team.read(BEN, r"claimer-wallet: (\w+)")[1]
+        world.chain.ask("anvil_setBalance", wallet, hex(10**16))
+        team.type(SERVER, "until curl -fs http://10.0.0.8:7408/readyz; do sleep 3; done")
         admit_traders(world)
         make_api_keys(world)
         trade(world)

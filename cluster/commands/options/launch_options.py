@@ -124,6 +124,9 @@ def operators_result(agreement: "Agreement") -> Result:
     ]
     wallets = {name: one for name, one in agreement.keys.items() if name.endswith("-wallet")}
     lines += [f"{name}: {address}" for name, address in sorted(wallets.items())]
+    added = proposal.addition.parts if proposal.addition else []
+    funds = {"claimer": "0.01 ETH", "payer": "ETH and USDC", "maker": "a deposit"}
+    lines += [f"{name}-wallet is empty, and needs {funds[name]}" for name in funds if name in added]
     if proposal.restore:
         lines.append(
             "A restored exchange is halted. Repeat lost revocations, stops and disputes. Then "

@@ -113,10 +113,13 @@ def write_web_settings(
     old = web_settings_of(machine, before) if before else {}
     with machine.as_programs_user():
         for number in numbers:
-            _update(machine.data / f"web-{number}/web.toml", old, web_settings_of(machine, file))
+            update_web_file(
+                machine.data / f"web-{number}/web.toml", old, web_settings_of(machine, file)
+            )
 
 
-def _update(path: Path, old: Mapping[str, Any], new: Mapping[str, Any]) -> None:
+def update_web_file(path: Path, old: Mapping[str, Any], new: Mapping[str, Any]) -> None:
+    """Replace the `old` settings in a web.toml with the `new` ones, and keep all others."""
     document = {name: one for name, one in read(path).items() if name in new or name not in old}
     for name, table in new.items():
         if not isinstance(table, dict):

@@ -21,7 +21,12 @@ from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.machines.units import REPORTER, unit_name
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.public_file.exchange_file import merged_text, read_exchange, with_settings
+from quorumbook.cluster.public_file.exchange_file import (
+    ExchangeFile,
+    merged_text,
+    read_exchange,
+    with_settings,
+)
 from quorumbook.cluster.public_file.named_files import mistakes_in_files
 from quorumbook.cluster.releases import quorum
 from quorumbook.cluster.releases.installing import Releases
@@ -41,6 +46,15 @@ def sync(machine: Machine, person: Person, *, renews: bool = False) -> Status:
     """Take each step, also if another one fails. The person is warned of each failure."""
     with locked(machine.progress):
         return _Sync(machine, person).run(renews=renews)
+
+
+def restart_in_turn(machine: Machine, file: ExchangeFile, units: list[str]) -> None:
+    """Restart those units that run, at a time when no other web server does."""
+    turns = Turns(open_deployment(machine.data), file, units)
+    end = time.monotonic() + _TURN_SECONDS_MAX
+    while time.monotonic() < end and (turns.open_turn(time.time()) is None or turns.troubles()):
+        time.sleep(0.5)
+    machine.restart(units, if_running=True)
 
 
 class _Sync:
@@ -130,8 +144,7 @@ class _Sync:
         write_whole(self._path, merged_text(read_text(self._path), settings.text).encode(), 0o644)
         self._file = read_exchange(self._path)
         if units and (is_repeated or self._web_part(before) != self._web_part(settings)):
-            self._await_turn(units)
-            machine.restart(units, if_running=True)
+            restart_in_turn(machine, self._file, units)
         if not quorum.servers_key(machine.data):
             revoked = quorum.stored_quorum(machine.settings).revoked | settings.quorum.revoked
             quorum.store_quorum(machine.settings, quorum.Quorum(settings.quorum.size, revoked))
@@ -143,12 +156,6 @@ class _Sync:
         files = {name: one for name, one in settings.files.items() if name != "access.block_list"}
         file = with_settings(self._file, settings.file)
         return configuring.web_settings_of(self._machine, file), files
-
-    def _await_turn(self, units: list[str]) -> None:
-        turns = Turns(open_deployment(self._machine.data), self._file, units)
-        end = time.monotonic() + _TURN_SECONDS_MAX
-        while time.monotonic() < end and (turns.open_turn(time.time()) is None or turns.troubles()):
-            time.sleep(0.5)
 
     def _compare_access(self) -> None:
         """Report a hand-made rule on who may trade now, while this machine still has it."""

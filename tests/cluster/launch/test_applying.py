@@ -176,6 +176,30 @@ def test_keys_machines_and_the_vault_cannot_be_changed(running: Founders) -> Non
             sign(running, "ana", file)
 
 
+def test_outdated_copy_undoes_no_change_unnoticed(running: Founders) -> None:
+    listed, tables = running.folder / "list.csv", f'{BLOCKING}block_list = "list.csv"\n'
+    listed.write_text("198.51.100.1\n")
+    agree(running, changed(running, tables))
+    sign(running, "ben")
+    listed.write_text("198.51.100.1\n198.51.100.2\n")
+    running.screens["cleo"] = ""
+    agree(running, changed(running, tables.replace('"US"', '"US", "NZ"')))
+    assert "UNDOES" not in running.screens["cleo"]
+
+    listed.write_text("198.51.100.1\n198.51.100.3\n")
+    copy = changed(running, tables.replace('"US"', '"US", "PE"'))
+    change = "the change of access.block_list, access.blocked_countries"
+    with pytest.raises(RefusedError, match=f"outdated: it would undo {change}"):
+        sign(running, "ben", copy)
+    with pytest.raises(VotesMissingError):  # His folder has the change now, but his copy does not.
+        sign(running, "ben", copy)
+    sign(running, "cleo")
+    assert all(f"UNDOES {change}" in running.screens[name] for name in ("ben", "cleo"))
+    sign(running, "ana")
+    agree(running, changed(running, ""))
+    sign(running, "ben")
+
+
 def test_machine_refuses_older_files_and_those_without_a_quorum(running: Founders) -> None:
     agree(running, changed(running, '[site]\nname = "Older"'))
     older = own_files(running.folder / "cleo").applied

@@ -42,7 +42,7 @@ from tests.support.settlement.development_chain import need_anvil
 PAGE: Final = (ROOT / "docs/exchange/real-money-launch.md").read_text()
 FILE, MARKETS = re.findall(r"```(?:toml|csv)\n(.*?)```", PAGE, re.DOTALL)
 KEY, CHECK, LAUNCH, JOIN, APPROVE, IMPORT = blocks_of("real-money-launch.md")
-PROPOSE, SIGN = blocks_of("changing-settings.md")
+PROPOSE, SIGN, ADD = blocks_of("changing-settings.md")
 SIGN_RELEASE, UPGRADE = blocks_of("upgrades.md")[:2]
 (RENEW,) = blocks_of("certificates.md")
 LARGE_HOSTS, BLOCKING = (
@@ -303,6 +303,18 @@ def replace(world: World, number: int) -> None:
     team.accept(BEN, number, JOIN_AGAIN)
     team.accept(BEN, CLEO, APPROVE)
     team.call((BEN, CLEO), [number])
+    team.finish()
+
+
+def add_programs(world: World, hosts: str, number: int) -> None:
+    """Add lines to [hosts] that concern only one server."""
+    team = world.team
+    world.file += hosts
+    world.lead(BEN, ADD)
+    team.accept(BEN, number, JOIN, is_new=False)
+    for operator in (ANA, CLEO):
+        team.accept(BEN, operator, APPROVE)
+    team.call(OPERATORS, [number])
     team.finish()
 
 

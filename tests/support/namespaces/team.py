@@ -81,13 +81,15 @@ class Team:
         """End that command as a crash does."""
         self.type(number, "kill -KILL $(cat pid); until [ -s code ]; do sleep 0.1; done")
 
-    def accept(self, leader: int, number: int, command: str) -> None:
+    def accept(self, leader: int, number: int, command: str, *, is_new: bool = True) -> None:
         """Begin a command with the person's invitation, and the newest file of their safe."""
         self.read(leader, "invitations.txt")
         invitations = invitations_in(self.home(leader) / "exchange")
         command = self.with_safe(number, command).strip()
         # Without it, the proxy would ask Let's Encrypt.
-        self.begin(number, command + " --certificate trade.pem" * (number in {PROXY, SERVER}))
+        self.begin(
+            number, command + " --certificate trade.pem" * (is_new and number in {PROXY, SERVER})
+        )
         self.type(number, f"echo {invitations[NAMES.get(number, f'10.0.0.{number}')]} >keyboard")
 
     def with_safe(self, number: int, command: str) -> str:

@@ -1,0 +1,197 @@
+"""A quorum adds programs to an exchange that runs."""
+
+from collections.abc import Iterator
+from contextlib import ExitStack, closing
+from pathlib import Path
+
+import pytest
+from msgspec.structs import replace
+
+from quorumbook.cluster.launch import messages
+from quorumbook.cluster.launch.approving import approve
+from quorumbook.cluster.launch.invitations import invitations_in
+from quorumbook.cluster.launch.joining import join
+from quorumbook.cluster.launch.leading import launch
+from quorumbook.cluster.launch.machine_keys import choose_keys
+from quorumbook.cluster.launch.operator_folder import own_files
+from quorumbook.cluster.launch.review import check_other_machines, check_proposal
+from quorumbook.cluster.launch.safes import files_in, open_safe
+from quorumbook.cluster.launch.settings import needs_of
+from quorumbook.cluster.launch.voting import active_keys
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import exchange_text
+from quorumbook.cluster.releases.quorum import Quorum, store_quorum
+from quorumbook.node.domain.terms import Role
+from tests.cluster.launch import changes
+from tests.cluster.launch.founders import NODES, WEBS, Founders
+from tests.support.reference.exchange import reference_exchange
+from tests.support.reference.public_file import SERVER
+from tests.support.series_file import SERIES
+from tests.support.settlement.development_chain import Development
+from tests.support.terminal import settle
+
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
+HOST = WEBS[1]
+CLAIMER = f'claimer = "{HOST}"\n'
+
+
+def launched(founders: Founders, ending: ExitStack) -> Founders:
+    """Launch an exchange without a claimer."""
+    founders.run_until("to find a leader")
+    founders.start_nodes()
+    founders.run_until("to start")
+    founders.step(*founders.machines)
+    changes.start_reporters(founders, ending)
+    founders.caller, founders.leader = HOST, "ben"
+    return founders
+
+
+@pytest.fixture(scope="module")
+def running(tmp_path_factory: pytest.TempPathFactory, chain: Development) -> Iterator[Founders]:
+    """Return an exchange to which no test adds anything."""
+    with ExitStack() as ending:
+        yield launched(Founders(tmp_path_factory.mktemp("adding"), chain, ending), ending)
+
+
+def propose(founders: Founders, hosts: str, top: str = "", *, anew: bool = True) -> None:
+    """End all commands, and let Ben run `launch --add`."""
+    founders.kill(*founders.commands)
+    file = changes.changed(founders, hosts, top)
+    founders.commands["ben"] = launch(file, founders.operator("ben"), adds=True, anew=anew)
+    founders.step("ben")
+
+
+@pytest.mark.parametrize(
+    ("hosts", "top", "reason"),
+    [
+        ("", "", "adds no program"),
+        (f'audit = "{NODES[0]}"', "", "beside a node's signer"),
+        (f'{CLAIMER}recorder = "{HOST}"', "", "cannot change hosts.recorder"),
+        (CLAIMER, "encrypt_backups = false", "cannot change encrypt_backups"),
+        (f'payer = "{HOST}"', "", "needs a password of the database"),
+    ],
+)
+def test_other_changes_are_refused(running: Founders, hosts: str, top: str, reason: str) -> None:
+    with pytest.raises(RefusedError, match=reason):
+        propose(running, hosts, top)
+
+
+def test_apply_names_the_command_that_adds_the_claimer(running: Founders) -> None:
+    with pytest.raises(DeploymentError, match="launch --add"):
+        changes.sign(running, "ana", changes.changed(running, CLAIMER))
+    with pytest.raises(DeploymentError, match="passkeys: such wallets have no ETH"):
+        changes.sign(running, "ana", changes.changed(running, "", "passkeys = true"))
+
+
+def test_one_operator_adds_nothing(running: Founders) -> None:
+    machine = running.machines[HOST]
+    before = files_in(machine.root, "etc/**/*", "var/lib/quorumbook/**/*")
+    propose(running, CLAIMER)
+    running.run_until("to run `quorumbook approve`", WEBS)
+    key, agreement = running.keys["ben"], running.letter(HOST).agreement
+    alone = {"approved": {messages.public_of(key): agreement.sign("approved", key)}}
+    running.forge(HOST, lambda letter: replace(letter, signatures=alone), "ben")
+    with pytest.raises(RefusedError, match="no 2 operators"):
+        running.step(HOST)
+    assert files_in(machine.root, "etc/**/*", "var/lib/quorumbook/**/*") == before
+
+    cleo = own_files(running.folder / "cleo")
+    hiding = replace(agreement.proposal, text=f'{agreement.proposal.text}payer = "{WEBS[0]}"')
+    with pytest.raises(RefusedError, match="other programs than are proposed"):
+        check_proposal(replace(agreement, proposal=hiding), cleo)
+    web = agreement.machines[WEBS[0]]
+    swapped = agreement.machines | {WEBS[0]: replace(web, keys=web.keys | {"web": "ab" * 32})}
+    with pytest.raises(RefusedError, match="also changes keys"):
+        check_other_machines(replace(agreement, machines=swapped), cleo.agreement, cleo.origin)
+
+
+def test_server_checks_the_invitation_against_its_own_files(running: Founders) -> None:
+    propose(running, CLAIMER)
+    with pytest.raises(RefusedError, match="for another server"):
+        next(join(running.invitation(HOST), running.machines[NODES[0]], running.person(HOST)))
+    settings = running.machines[HOST].settings
+    store_quorum(settings, Quorum(3))
+    try:
+        with pytest.raises(RefusedError, match="The proposal demands less"):
+            running.step(HOST)
+    finally:
+        store_quorum(settings, Quorum())
+
+
+def test_added_claimer_allows_passkeys_and_outlives_its_server(founders: Founders) -> None:
+    with ExitStack() as ending:
+        machine = launched(founders, ending).machines[HOST]
+        changes.agree(founders, changes.changed(founders, changes.BLOCKING))
+        first = own_files(founders.folder / "ana").agreement
+        assert b'"added"' not in messages.encode(first)
+        for anew, awaited in ((True, "to install"), (False, "to check"), (False, "to start")):
+            propose(founders, CLAIMER, anew=anew)  # Each command is killed twice.
+            founders.run_until(awaited, (*WEBS, "cleo"))
+        settle(lambda: not founders.step(*WEBS, "cleo", "ben"))
+        assert "These programs are added: claimer." in founders.screens["cleo"]
+        assert "local settings" not in founders.screens[HOST]
+        assert (machine.started[-1], machine.restarted) == (
+            "quorumbook-claimer",
+            ["quorumbook-web@2"],
+        )
+        assert machine.variables("claimer.env")["QUORUMBOOK_RPC"].endswith(f"key-of={HOST}")
+        key = files_in(machine.data.parent, "quorumbook-claimer/gas.key")
+        assert key
+
+        safe = open_safe(max(founders.folder.glob(f"{HOST}-*.safe")), founders.person(HOST))
+        outdated = replace(first, proposal=replace(first.proposal, replaced=HOST))
+        needs = needs_of(outdated.proposal, founders.folder)[HOST]
+        with pytest.raises(RefusedError, match="these keys: claimer-wallet"):
+            choose_keys(HOST, needs, outdated, safe, allows_new=False)
+
+        founders.commands["ana"] = approve(founders.invitation("ana"), founders.operator("ana"))
+        settle(lambda: not founders.step("ana"))  # She was away.
+        founders.file.write_text(founders.file.read_text() + CLAIMER)
+        changes.agree(founders, changes.changed(founders, changes.BLOCKING, "passkeys = true"))
+        assert "can steal all the money of these wallets" in founders.screens["cleo"]
+        assert changes.sync(founders) == []
+        changes.lose(founders, HOST)
+        founders.run_until("to start", (HOST, "cleo"))
+        assert files_in(machine.data.parent, "quorumbook-claimer/gas.key") == key
+        for settings in (changes.web_settings(founders, host) for host in WEBS):
+            assert settings.chain is not None
+            assert settings.chain.relayer.startswith(HOST)
+            assert (settings.passkeys, settings.access.blocked_countries) == (True, ("US",))
+
+        changes.agree(founders, changes.changed(founders, changes.BLOCKING))
+        assert changes.sync(founders) == []
+        assert not changes.web_settings(founders, HOST).offers_passkeys
+
+
+def test_added_maker_quotes_a_series_whose_resolvers_are_on_new_servers(tmp_path: Path) -> None:
+    with reference_exchange(tmp_path) as exchange:
+        before, nodes = active_keys(exchange.data), exchange.process_ids()["node"]
+        hosts = replace(exchange.file.hosts, resolvers=(SERVER, "127.0.0.21", "127.0.0.22"))
+        (tmp_path / "series.toml").write_text(SERIES)
+        file = tmp_path / "more.toml"
+        file.write_text(exchange_text(replace(exchange.file, markets="series.toml", hosts=hosts)))
+        for host in hosts.resolvers[1:]:
+            exchange.new_machine(host)
+        with closing(launch(file, exchange.as_operator("ana"), adds=True, anew=True)) as leading:
+            next(leading)
+            invited, machines = invitations_in(exchange.data), exchange.machines
+            assert invited.keys() == {*hosts.resolvers, "ben", "cleo"}
+            exchange.follow(
+                leading,
+                *(
+                    join(invited[one], machines[one], exchange.person(one))
+                    for one in hosts.resolvers
+                ),
+                approve(invited["ben"], exchange.as_operator("ben")),
+            )
+        changed = active_keys(exchange.data).items() ^ before.items()
+        assert sorted(role for _, role in changed) == sorted([Role.CREATOR, *[Role.RESOLVER] * 3])
+        exchange.deposit([exchange.agreement.keys["maker-wallet"]], 10**10)
+        exchange.await_ready()
+        exchange.wait(lambda: not exchange.command("depth", 1)["bids"])
+        assert exchange.process_ids()["node"] == nodes
+        assert not [line for line in exchange.screens[SERVER] if "local settings" in line]
+        jobs = (machines[SERVER].root / "etc/prometheus/prometheus.yml").read_text()
+        for program, number in (("maker", 1), ("resolver", 3), ("reporter", 6)):
+            assert str(exchange.address(program, number)) in jobs
