@@ -27,6 +27,7 @@ _FINGERPRINT_BYTES: Final = 20
 Hex = Annotated[str, Meta(pattern=r"\A[0-9a-f]{32,128}\Z")]
 PublicKey = Annotated[str, Meta(pattern=r"\A[0-9a-f]{64}\Z")]
 _Name = Annotated[str, Meta(pattern=r"\A[A-Za-z0-9_.:-]{0,253}\Z")]
+_Part = Annotated[str, Meta(pattern=r"\A[a-z-]{1,16}(@[0-9]{1,2})?\Z")]
 _Path = Annotated[str, Meta(pattern=r"\A(?!.*\s\s)[^\x00-\x1f\x7f-\x9f]{1,300}\Z")]
 _Url = Annotated[str, Meta(pattern=r"\A(https?://[A-Za-z0-9_.:/\[\]-]{1,300})?\Z")]
 Purpose = Literal["approved", "checked"]
@@ -52,7 +53,7 @@ class Restore(Struct, frozen=True, omit_defaults=True):
 class Addition(Struct, frozen=True):
     """The programs that a running exchange adds. Each operator computes it again."""
 
-    programs: dict[_Name, list[_Name]]
+    programs: dict[_Name, list[_Part]]
     """For each server that takes part. One without new programs only updates its settings."""
     new_servers: list[_Name]
     changes_markets: bool

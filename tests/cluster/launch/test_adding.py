@@ -1,15 +1,13 @@
 """A quorum adds programs to an exchange that runs."""
 
 from collections.abc import Iterator
-from contextlib import ExitStack, closing
-from pathlib import Path
+from contextlib import ExitStack
 
 import pytest
 from msgspec.structs import replace
 
 from quorumbook.cluster.launch import messages
 from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.invitations import invitations_in
 from quorumbook.cluster.launch.joining import join
 from quorumbook.cluster.launch.leading import launch
 from quorumbook.cluster.launch.machine_keys import choose_keys
@@ -17,17 +15,11 @@ from quorumbook.cluster.launch.operator_folder import own_files
 from quorumbook.cluster.launch.review import check_other_machines, check_proposal
 from quorumbook.cluster.launch.safes import files_in, open_safe
 from quorumbook.cluster.launch.settings import needs_of
-from quorumbook.cluster.launch.voting import active_keys
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import exchange_text
 from quorumbook.cluster.releases.quorum import Quorum, store_quorum
-from quorumbook.node.domain.terms import Role
 from tests.cluster.launch import changes
 from tests.cluster.launch.founders import NODES, WEBS, Founders
-from tests.support.reference.exchange import reference_exchange
-from tests.support.reference.public_file import SERVER
-from tests.support.series_file import SERIES
 from tests.support.settlement.development_chain import Development
 from tests.support.terminal import settle
 
@@ -162,36 +154,3 @@ def test_added_claimer_allows_passkeys_and_outlives_its_server(founders: Founder
         changes.agree(founders, changes.changed(founders, changes.BLOCKING))
         assert changes.sync(founders) == []
         assert not changes.web_settings(founders, HOST).offers_passkeys
-
-
-def test_added_maker_quotes_a_series_whose_resolvers_are_on_new_servers(tmp_path: Path) -> None:
-    with reference_exchange(tmp_path) as exchange:
-        before, nodes = active_keys(exchange.data), exchange.process_ids()["node"]
-        hosts = replace(exchange.file.hosts, resolvers=(SERVER, "127.0.0.21", "127.0.0.22"))
-        (tmp_path / "series.toml").write_text(SERIES)
-        file = tmp_path / "more.toml"
-        file.write_text(exchange_text(replace(exchange.file, markets="series.toml", hosts=hosts)))
-        for host in hosts.resolvers[1:]:
-            exchange.new_machine(host)
-        with closing(launch(file, exchange.as_operator("ana"), adds=True, anew=True)) as leading:
-            next(leading)
-            invited, machines = invitations_in(exchange.data), exchange.machines
-            assert invited.keys() == {*hosts.resolvers, "ben", "cleo"}
-            exchange.follow(
-                leading,
-                *(
-                    join(invited[one], machines[one], exchange.person(one))
-                    for one in hosts.resolvers
-                ),
-                approve(invited["ben"], exchange.as_operator("ben")),
-            )
-        changed = active_keys(exchange.data).items() ^ before.items()
-        assert sorted(role for _, role in changed) == sorted([Role.CREATOR, *[Role.RESOLVER] * 3])
-        exchange.deposit([exchange.agreement.keys["maker-wallet"]], 10**10)
-        exchange.await_ready()
-        exchange.wait(lambda: not exchange.command("depth", 1)["bids"])
-        assert exchange.process_ids()["node"] == nodes
-        assert not [line for line in exchange.screens[SERVER] if "local settings" in line]
-        jobs = (machines[SERVER].root / "etc/prometheus/prometheus.yml").read_text()
-        for program, number in (("maker", 1), ("resolver", 3), ("reporter", 6)):
-            assert str(exchange.address(program, number)) in jobs

@@ -3,6 +3,7 @@
 import json
 from collections import Counter
 from collections.abc import Iterator
+from contextlib import closing
 from dataclasses import fields
 from pathlib import Path
 from typing import Any
@@ -15,17 +16,24 @@ from quorumbook.cluster.backups.backup_key import BackupKey, write_key
 from quorumbook.cluster.commands.options import history_lag
 from quorumbook.cluster.deploy.settings_text import dotted
 from quorumbook.cluster.launch import local_settings
+from quorumbook.cluster.launch.approving import approve
+from quorumbook.cluster.launch.invitations import invitations_in
+from quorumbook.cluster.launch.joining import join
+from quorumbook.cluster.launch.leading import launch
 from quorumbook.cluster.launch.settings import limits_of, needs_of
+from quorumbook.cluster.launch.voting import active_keys
 from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile, exchange_text, parse_exchange
 from quorumbook.cluster.venue import clients
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config.outgoing.blocking import fetch_internal
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.terms import Role
 from tests.support.reference.differences import LOCAL_SETTINGS, NOT_RUN, ON_ONE_MACHINE, Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 from tests.support.reference.public_file import SERVER, guide_text, with_differences
+from tests.support.series_file import SERIES
 from tests.support.terminal import Terminal
 
 GUIDE = parse_exchange(guide_text(), "the guide")
@@ -165,3 +173,38 @@ def test_history_that_is_behind_is_refused_until_the_backups_fill_it(
     monkeypatch.setattr(history_lag, "WAIT_SECONDS", 120)
     exchange.add_trader("dora", 5_000_000)
     assert len(operator("history", "statement", "dora")["items"]) == 1
+
+
+@pytest.mark.slow
+def test_added_maker_quotes_a_series_whose_resolvers_are_on_new_servers(
+    exchange: ReferenceExchange, tmp_path: Path
+) -> None:
+    """This test changes the exchange, so it comes last."""
+    before, nodes = active_keys(exchange.data), exchange.process_ids()["node"]
+    hosts = structs.replace(exchange.file.hosts, resolvers=(SERVER, "127.0.0.21", "127.0.0.22"))
+    (tmp_path / "series.toml").write_text(SERIES)
+    file = tmp_path / "more.toml"
+    file.write_text(
+        exchange_text(structs.replace(exchange.file, markets="series.toml", hosts=hosts))
+    )
+    for host in hosts.resolvers[1:]:
+        exchange.new_machine(host)
+    with closing(launch(file, exchange.as_operator("ana"), adds=True, anew=True)) as leading:
+        next(leading)
+        invited, machines = invitations_in(exchange.data), exchange.machines
+        assert invited.keys() == {*hosts.resolvers, "ben", "cleo"}
+        exchange.follow(
+            leading,
+            *(join(invited[one], machines[one], exchange.person(one)) for one in hosts.resolvers),
+            approve(invited["ben"], exchange.as_operator("ben")),
+        )
+    changed = active_keys(exchange.data).items() ^ before.items()
+    assert sorted(role for _, role in changed) == sorted([Role.CREATOR, *[Role.RESOLVER] * 3])
+    exchange.deposit([exchange.agreement.keys["maker-wallet"]], 10**10)
+    exchange.await_ready()
+    exchange.wait(lambda: not exchange.command("depth", 1)["bids"])
+    assert exchange.process_ids()["node"] == nodes
+    assert not [line for line in exchange.screens[SERVER] if "local settings" in line]
+    jobs = (machines[SERVER].root / "etc/prometheus/prometheus.yml").read_text()
+    for program, number in (("maker", 1), ("resolver", 3), ("reporter", 6)):
+        assert str(exchange.address(program, number)) in jobs
