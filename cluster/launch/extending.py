@@ -8,7 +8,6 @@ from msgspec import structs
 from quorumbook.cluster.deploy.programs import PROGRAMS
 from quorumbook.cluster.launch import additions, kept_secrets, machine_keys, messages
 from quorumbook.cluster.launch.additions import MARKET_PROGRAMS, name_of
-from quorumbook.cluster.launch.joining import Joining, Options, Progress
 from quorumbook.cluster.launch.key_lists import kinds_of
 from quorumbook.cluster.launch.machine import HOST
 from quorumbook.cluster.launch.messages import Addition, Agreement, Answer, Secrets, Stage
@@ -16,6 +15,7 @@ from quorumbook.cluster.launch.new_programs import NewPrograms
 from quorumbook.cluster.launch.providers import VARIABLE, checked_providers
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, files_in
 from quorumbook.cluster.launch.screen import own_errors
+from quorumbook.cluster.launch.server_steps import Joining, Options, Progress
 from quorumbook.cluster.launch.settings import Local
 from quorumbook.cluster.launch.upkeep.syncing import restart_in_turn
 from quorumbook.cluster.launch.waiting import FixedTextError, Waits
