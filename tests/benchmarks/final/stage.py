@@ -12,6 +12,7 @@ from typing import Final
 
 import uvloop
 
+from quorumbook import ClientTiming
 from quorumbook.client.approvals import DAY_NS, ApprovalTerms
 from quorumbook.client.wallet import KeyRegistry, Wallet
 from tests.benchmarks.crowd.processor_time import seconds_of, seconds_with_children
@@ -27,7 +28,7 @@ _DIFFERENCES: Final = Differences(
     waits={"challenge_seconds": 1, "resume_seconds": 0},
     web_processes=2,
 )
-_AT_ONCE: Final = 25
+_AT_ONCE: Final = 8
 
 
 def address_of(number: int) -> str:
@@ -53,14 +54,17 @@ class Stage:
             print(f"{len(self.users)} of {total} users have logged in", file=sys.stderr)
 
     async def _join_all(self, numbers: range) -> list[browser.Browser]:
-        room, registry = asyncio.Semaphore(_AT_ONCE), KeyRegistry.local(self.exchange.data)
-        vault = self.exchange.bound_vault
-        terms = ApprovalTerms(self.exchange.broker_key, 10**11, time.time_ns() + 7 * DAY_NS)
+        exchange, room = self.exchange, asyncio.Semaphore(_AT_ONCE)
+        terms = ApprovalTerms(exchange.broker_key, 10**11, time.time_ns() + 7 * DAY_NS)
+        registry = KeyRegistry(
+            exchange.nodes, tls=exchange.authorities, timing=ClientTiming(connect=20)
+        )
+        form = await registry.prepare_approval(bytes(20), terms, vault=exchange.bound_vault)
 
         async def join(number: int) -> browser.Browser:
             async with room:
                 wallet = Wallet(_secret(number))
-                approval = await registry.prepare_approval(wallet.address, terms, vault=vault)
+                approval = form._replace(grant=form.grant._replace(owner=wallet.address))
                 await registry.register(approval, wallet.sign(approval))
                 return await self._log_in(number)
 
