@@ -70,6 +70,11 @@ class Haste:
     postponed: set[Tally] = field(default_factory=set)
     """The calls for which a slow provider was left out."""
 
+    def undecided(self) -> set[Member]:
+        """Return the providers whose answers to those calls were not used."""
+        calls = (one for one in self.postponed if not is_head(one.call) and not one.agreed())
+        return {member for one in calls for member in one.answers}
+
 
 @dataclass
 class Heads:
@@ -106,10 +111,12 @@ class Comparison:
         needs_two: bool,
         first_blocks: dict[str, int] | None = None,
         haste: Haste | None = None,
+        answered_before: frozenset[Member] = frozenset(),
     ) -> None:
         """Ask `members` in their order.
 
-        Without `needs_two`, one provider is believed if no other answers.
+        Without `needs_two`, one provider is believed if no other answers, and no other has
+        `answered_before`, in an attempt that was postponed.
 
         All attempts of one request share `first_blocks`: by depth, the lowest block that the first
         attempt could take as the newest. Later attempts fall back to it, because a lagging provider
@@ -118,6 +125,7 @@ class Comparison:
         self._members = list(members)
         self._ask: Final = ask
         self._haste: Final = haste
+        self._answered_before: Final = answered_before
         self._known: Final = heads
         self._takes_lowest: Final = time.monotonic() < heads.lowest_until
         self._needs_two: Final = needs_two
@@ -161,6 +169,8 @@ class Comparison:
         if member.is_slow_to_fail and member.is_resting and not self._needs_two:
             # Waiting for it in every request would stop the work, too.
             tallies = [one for one in tallies if len(one.answers) != 1 or one.errors]
+        if member.has_just_timed_out and self._needs_two:  # It counts as down for a moment.
+            tallies = [one for one in tallies if len(one.answers) + len(one.errors) <= 1]
         if self._haste and member.is_slow and not is_brief:
             postponed = {one for one in tallies if self._can_do_without(member, one)}
             self._haste.postponed |= postponed
@@ -171,17 +181,15 @@ class Comparison:
                 tally.add(member, answer)
 
     def _can_do_without(self, slow: Member, tally: Tally) -> bool:
-        """Return whether all other providers have replied, and lag explains what is still open."""
-        others, call = [one for one in self._members if one is not slow], tally.call
-        if not others[1:] or not all(map(tally.has_heard, others)):
-            return False
+        """Return whether two others have replied, and lag explains what is still open."""
+        heard, call = len(tally.answers) + len(tally.errors), tally.call
+        if heard <= 1:  # Another has failed. It is more likely to answer next time.
+            has_failed = any(not one.is_quick and not one.is_slow for one in self._members)
+            return has_failed and slow.is_silent and self._needs_two and bool(tally.answers)
         if is_head(call):
-            numbers = [_number(one) for one in _blocks(tally)]
-            most = _NOT_WORTH_WAITING[str(depth_of(call))]
-            is_near = len(numbers) > 1 and numbers[0] - numbers[1] <= most
-            return is_near and (slow.is_silent or not self._takes_lowest)
+            return _are_near(tally, slow) and (slow.is_silent or not self._takes_lowest)
         if not tally.answers:
-            return True  # One answer would not count against two errors.
+            return heard == len(self._members) - 1  # One answer would not count against errors.
         if is_estimate(call):
             return call[0] == TIP and not tally.errors  # The lower tip is paid.
         if depth_of(call) in DEPTHS and not tally.errors:
@@ -223,13 +231,14 @@ class Comparison:
             return agreed
         if method == TIP and not tally.estimates()[1:]:
             return no_tip()
+        if self._is_postponed(tally):
+            self._repeat_if_answered(tally)
         if estimates := tally.estimates():  # Too little gas fails, and too high a price is lost.
             return estimates[-1 if method == "eth_estimateGas" else 0]
-        if answers and self._haste and tally in self._haste.postponed:
-            raise (LaggingError if answers[1:] else PostponedError)(str(_no_agreement(tally)))
         if answers and (tally.errors or answers[1:]):
             self._known.lowest_until = time.monotonic() + _LOWEST_SECONDS
-        if len(answers) == 1 and len(tally.errors) <= 1 and not self._needs_two:
+        is_alone = len(answers) == 1 and self._answered_before <= tally.answers.keys()
+        if is_alone and len(tally.errors) <= 1 and not self._needs_two:
             return answers[0]
         if tally.errors and not tally.contradicted():
             return self._error_for_caller(tally)
@@ -237,6 +246,18 @@ class Comparison:
             if answer.get("result", "") is None:
                 return answer  # Not yet known to both.
         raise _no_agreement(tally)
+
+    def _is_postponed(self, tally: Tally) -> bool:
+        return self._haste is not None and tally in self._haste.postponed
+
+    def _repeat_if_answered(self, tally: Tally) -> None:
+        """Raise the error that repeats a call, if the slow provider could have decided it."""
+        if not tally.answers:
+            if self._known.is_new(block_of(tally.call)):  # Perhaps only the slow one has it.
+                self._known.lowest_until = time.monotonic() + _LOWEST_SECONDS
+        elif tally.call[0] != TIP:
+            kind = LaggingError if len(tally.answers) > 1 else PostponedError
+            raise kind(str(_no_agreement(tally)))
 
     def _error_for_caller(self, tally: Tally) -> Answer:
         """Prefer the error of a provider that lacks a new block, so that the call is repeated.
@@ -282,7 +303,7 @@ class Comparison:
                 continue
             behind, is_old = _behind(answer, blocks), _is_old(answer, depth)
             # On a chain with slow blocks, a stopped one would hold the other back for long.
-            is_other_enough = not blocks[2:] and not self._needs_two
+            is_other_enough = not (blocks[2:] or self._needs_two or self._is_postponed(tally))
             has_stopped = (
                 is_old and is_other_enough and behind > 1 and not _is_old(blocks[0], depth)
             )
@@ -342,6 +363,17 @@ def _seconds(block: Answer) -> int:
 
 def _is_old(block: Answer, depth: str) -> bool:
     return time.time() - _seconds(block) > OLD_SECONDS[depth]
+
+
+def _are_near(heads: Tally, slow: Member) -> bool:
+    """Return whether two newest blocks are so alike that waiting for a third gains too little."""
+    blocks, depth = _blocks(heads), str(depth_of(heads.call))
+    most = (BEHIND_MAX if slow.has_just_timed_out else _NOT_WORTH_WAITING)[depth]
+    return (
+        len(blocks) > 1
+        and _number(blocks[0]) - _number(blocks[1]) <= most
+        and _is_old(blocks[0], depth) == _is_old(blocks[1], depth)
+    )
 
 
 def _behind(block: Answer, heads: Sequence[Answer]) -> int:

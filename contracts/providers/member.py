@@ -25,6 +25,8 @@ _SLOW_SECONDS: Final = 2.0
 """Nobody waits longer for a provider while enough others can answer."""
 _DOUBT_SECONDS: Final = 10.0
 """A provider that has missed that time once gets its second chance after so long."""
+_TIMED_OUT_SECONDS: Final = 20.0
+"""After a provider has missed the full timeout, few requests wait for it for so long."""
 _PASSING: Final = re.compile(
     r"header not found|internal (server )?error|try again|temporar|unavailable|bad gateway",
     re.IGNORECASE,
@@ -55,6 +57,7 @@ class Member:
         """Whether its last request got no answer, and the caller had to wait for that."""
         self.is_slow = False
         """Whether the caller had to wait long for its last request, answered or not."""
+        self._timed_out_until = float("-inf")
         self.missed: tuple[Call, float] | None = None
         """A call whose failure was put down to lag, and the time of that failure."""
         self._rpc: Final = JsonRpc(url)
@@ -69,6 +72,11 @@ class Member:
     def is_silent(self) -> bool:
         """Whether the caller has waited in vain for its last request."""
         return self.is_slow and self._has_failed
+
+    @property
+    def has_just_timed_out(self) -> bool:
+        """Whether it is silent, and has had the caller's full time a moment ago."""
+        return self.is_silent and time.monotonic() < self._timed_out_until
 
     @property
     def is_quick(self) -> bool:
@@ -106,6 +114,8 @@ class Member:
         """
         began, was_silent = time.monotonic() + pause, self.is_silent
         self._rpc.delay(pause)
+        if is_brief and self.is_slow:  # Concurrent requests need not all find out.
+            self.rests_until = max(self.rests_until, began + _SLOW_SECONDS)
         try:
             if chain_id and self._chain_id != chain_id:
                 yield from self._check_chain(chain_id, waits=waits, is_brief=is_brief)
@@ -123,6 +133,8 @@ class Member:
                 self.rest(str(error))
             if is_cut_short:
                 raise TooSlowError(str(error)) from error
+            if seconds > _SLOW_SECONDS:
+                self._timed_out_until = time.monotonic() + _TIMED_OUT_SECONDS
             raise
         self.is_slow_to_fail = False
         if self._has_failed or not self.is_resting:

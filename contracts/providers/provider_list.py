@@ -83,13 +83,14 @@ class ProviderList:
         """
         end, tried, hurries = time.monotonic() + RETRY_SECONDS, 0, True
         first_blocks: dict[str, int] = {}
+        answered: frozenset[Member] = frozenset()
         while True:
             attempt = _Attempt(self._chain_id, tried, is_single=self._is_single)
             haste = Haste(partial(attempt.ask, is_brief=True)) if hurries else None
             tried += 1
             try:
                 answers = yield from self._answers(
-                    attempt, calls, first_blocks, haste, needs_two=needs_two
+                    attempt, calls, first_blocks, haste, answered, needs_two=needs_two
                 )
             except NodeError as error:
                 if all(one.is_resting for one in self._members):
@@ -97,6 +98,7 @@ class ProviderList:
                         one.is_slow_to_fail = False
                 # A contradicted provider must not win because the other fails in the next attempt.
                 needs_two = needs_two or isinstance(error, DifferenceError)
+                answered |= haste.undecided() if haste else set()
                 failure = attempt.failure(error)
                 is_lasting = isinstance(failure, BusyError | DeniedError)
                 is_lag = isinstance(error, LaggingError | PostponedError)
@@ -125,6 +127,7 @@ class ProviderList:
         calls: Sequence[Call],
         first_blocks: dict[str, int],
         haste: Haste | None,
+        answered_before: frozenset[Member],
         *,
         needs_two: bool,
     ) -> Asking[list[Answer]]:
@@ -145,6 +148,7 @@ class ProviderList:
             needs_two=needs_two,
             first_blocks=first_blocks,
             haste=haste,
+            answered_before=answered_before,
         )
         return (yield from comparison.answers(calls))
 
@@ -230,7 +234,8 @@ def _broadcast(members: Sequence[Member], attempt: _Attempt, call: Call) -> Aski
     for member in sorted(members, key=lambda one: one.is_silent):
         if len(taken) > 1 or (taken and member.is_slow_to_fail and member.is_resting):
             break
-        for answer in (yield from attempt.ask(member, [call])) or ():
+        is_brief = bool(taken) and member.is_silent
+        for answer in (yield from attempt.ask(member, [call], is_brief=is_brief)) or ():
             message = answer.get("error", {}).get("message", "").lower()
             is_taken = not message or any(one in message for one in _SENT_BEFORE)
             (taken if is_taken else refused).append(answer)

@@ -177,3 +177,75 @@ def test_bare_errors_about_the_rate_cause_a_pause_and_no_smaller_batches() -> No
         Answer(status=200, headers={}, content=json.dumps([bare] * 3).encode())
     ).wait_s
     assert len(json.loads(next(node.ask([CALL] * 100)).content)) == 100
+
+
+def _noticed(others: list[Node], seconds: float) -> SlowNodes:
+    """Return a list that has just found its first provider slow."""
+    nodes = SlowNodes(others, Node(), 0, seconds)
+    nodes.ask(LATEST)
+    nodes.waits.clear()
+    return nodes
+
+
+def test_liar_with_a_fresh_head_is_not_believed_while_the_chain_stands_still() -> None:
+    liar, honest = Node(), Node()
+    nodes = _noticed([liar, honest], 3)
+    honest.now = nodes.slow.now = liar.now - 120
+    liar.head += 2
+    assert int(nodes.ask(LATEST, needs_two=False)["number"], 16) == HEAD
+
+
+def test_liar_cannot_block_reads_by_confirming_heads_that_it_then_lacks() -> None:
+    nodes = _noticed([Node(eth_call=refused(-1, "header not found")), Node(HEAD - 100)], 3)
+    answers = [nodes.ask((CALL[0], [{}, nodes.ask(LATEST)["number"]])) for _ in range(2)]
+    assert answers[-1] == f"0x{HEAD - 100:08x}"
+
+
+def test_liar_does_not_win_after_an_honest_answer_was_postponed() -> None:
+    liar, honest = Node(eth_call=refused(-1, "header not found")), Node()
+    nodes, began = _noticed([honest, liar], SILENT), Clock.now
+
+    def fail_in_repeats(_: object) -> Any:
+        if Clock.now == began:
+            return None
+        liar.fixed["eth_call"] = "0xff"
+        return DOWN
+
+    honest.before = fail_in_repeats
+    with pytest.raises(NodeError):
+        nodes.ask(AT_HEAD, needs_two=False)
+
+
+def test_provider_that_has_just_missed_the_full_time_is_not_awaited_again() -> None:
+    nodes = _noticed([Node(), behind := Node()], SILENT)
+    behind.head -= 100
+    for _ in range(5):
+        assert int(nodes.ask(LATEST)["number"], 16) == HEAD - 100
+    assert nodes.waits == [TIMEOUT]
+
+
+@pytest.mark.parametrize("call", [AT_HEAD, LATEST])
+def test_one_quick_failure_is_repeated_before_a_silent_provider_is_asked(call: Any) -> None:
+    nodes, failures = _noticed([Node(), flaky := Node()], SILENT), iter([DOWN])
+    flaky.before = lambda _: next(failures, None)
+    assert nodes.ask(call)
+    assert not nodes.waits
+
+
+def test_silent_provider_is_left_out_although_a_fourth_is_down() -> None:
+    nodes = _noticed([Node(), behind := Node(), Node(fails=DOWN)], SILENT)
+    behind.head -= 1
+    assert int(nodes.ask(LATEST, needs_two=False)["number"], 16) == HEAD - 1
+    assert not nodes.waits
+
+
+def test_transaction_that_one_provider_has_taken_waits_only_briefly_for_a_silent_one() -> None:
+    nodes = _noticed([Node(eth_sendRawTransaction="0xaa")], SILENT)
+    assert (nodes.ask(SEND), nodes.waits) == ("0xaa", [2])
+
+
+def test_only_one_of_concurrent_requests_tries_a_silent_provider() -> None:
+    nodes = _noticed([Node(), Node()], SILENT)
+    Clock.now += 60
+    asked = [nodes.by_url[next(nodes.providers.ask([AT_HEAD]))[0]] for _ in range(8)]
+    assert asked.count(nodes.slow) == 1

@@ -1,5 +1,6 @@
 """Reads the end of the vault's inbox, which the chain may still change."""
 
+import time
 from typing import Any, Final, NamedTuple
 
 from eth_typing import ChecksumAddress
@@ -12,6 +13,8 @@ from quorumbook.cluster.chain.vault_interface import vault_interface
 
 FAST_BLOCKS: Final = 20
 """A fast deposit is credited when so many blocks follow it: five seconds on Arbitrum."""
+_SEEN_SECONDS: Final = 30.0
+"""An entry that was seen longer ago may have been removed, and included again in a later block."""
 
 
 class InboxHash(NamedTuple):
@@ -38,11 +41,12 @@ class InboxReader:
         self.place: Final = nodes.chain_id, bytes.fromhex(vault[2:])
         """The chain's ID and the vault's address."""
         self.opinions: Final = nodes.opinions
-        self._seen_in: dict[tuple[int, bytes], int] = {}
+        self._seen_in: dict[tuple[int, bytes], tuple[int, float]] = {}
 
     def block_with(self, index: int, entry_hash: bytes) -> int | None:
-        """Return the block in which `deep_entries` has last found an entry, if it has."""
-        return self._seen_in.get((index, entry_hash))
+        """Return the block in which `deep_entries` has just found an entry, if it has."""
+        block, seen_at = self._seen_in.get((index, entry_hash), (None, 0.0))
+        return block if time.monotonic() < seen_at + _SEEN_SECONDS else None
 
     async def peek_progress(self) -> tuple[int, int]:
         """Return the vault's last batch and its number of entries, in the newest block."""
@@ -75,7 +79,8 @@ class InboxReader:
             entries = await self._history.entries(deep, first, last, are_new=True)
             # The entry before `first` is the last credited one. Nobody asks about older ones.
             self._seen_in = {key: one for key, one in self._seen_in.items() if key[0] >= first - 1}
-            self._seen_in |= {(one.index, one.hash): block["number"] for one in entries}
+            seen = block["number"], time.monotonic()
+            self._seen_in |= {(one.index, one.hash): seen for one in entries}
             return entries
 
         return await self._nodes.ask("latest", work, needs_two=True)
