@@ -7,6 +7,7 @@ Each program runs the command of its systemd unit, and may end with the thread t
 The first processes are forks, which share memory. To measure one, `restart` it first.
 """
 
+import subprocess
 import sys
 import time
 from collections import defaultdict
@@ -95,6 +96,10 @@ class ReferenceExchange:
         self.screens: dict[str, list[str]] = defaultdict(list)
         """What each operator and each server's administrator was told."""
         self.machines: dict[str, ReferenceMachine] = {}
+        if python != sys.executable:  # An older build's nodes know only its own rules.
+            asked = "from quorumbook.node.domain.groups import NEWEST_RULES; print(NEWEST_RULES)"
+            rules = int(subprocess.check_output([python, "-I", "-c", asked]))
+            ending.enter_context(patch("quorumbook.cluster.launch.settings.NEWEST_RULES", rules))
         with patch("os.fsync", lambda _: None):  # Only in this process, for 2,000 scratch files.
             self._launch(keys)
         self.vault, self.usdc = self.agreement.vault, file.vault.usdc
