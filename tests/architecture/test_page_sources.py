@@ -28,5 +28,5 @@ def test_only_these_files_use(pattern: str, owner: str) -> None:
 
 def test_sources_use_nothing_that_phones_of_2022_lack() -> None:
     """The build lowers syntax and CSS, but adds no missing functions."""
-    newer = r"\.(toSorted|toReversed|toSpliced|with)\(|AbortSignal\.|[wep]Popover|\(\?<[=!]"
+    newer = r"\.(toSorted|toReversed|toSpliced|with)\(|AbortSignal\.|Popover|query\.size|\(\?<[=!]"
     assert [file.name for file in SOURCES.rglob("*.ts") if re.search(newer, file.read_text())] == []

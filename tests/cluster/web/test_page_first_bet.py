@@ -144,3 +144,19 @@ def test_price_market_draws_the_coin_and_names_local_times(
         re.compile(rf"{first}:30.*{last}:30\?")
     )
     visitor.leave()
+
+
+def test_limit_sale_keeps_its_price_through_a_reload(phone: Visitor) -> None:
+    page = phone.page
+    open_ticket(phone, "Reloaded?")
+    buy(page)
+    page.get_by_role("button", name="New order").click()
+    page.get_by_role("button", name="More options").click()
+    for choice in ("Sell", "Limit"):
+        page.locator("#ticket").get_by_text(choice, exact=True).click()
+    page.get_by_label("Amount", exact=True).fill("50")
+    page.get_by_label("Limit price").fill("80")
+
+    page.reload()
+
+    expect(page.get_by_role("button", name="Sell YES for $40.00")).to_be_enabled()

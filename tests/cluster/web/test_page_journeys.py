@@ -48,6 +48,7 @@ AS_IN_2022: Final = """
   for (const name of ['toSorted', 'toReversed', 'toSpliced', 'with']) delete Array.prototype[name];
   for (const name of ['show', 'hide', 'toggle']) delete HTMLElement.prototype[`${name}Popover`];
   delete AbortSignal.timeout;
+  delete URLSearchParams.prototype.size;
 """
 
 

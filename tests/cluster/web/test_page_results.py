@@ -44,6 +44,7 @@ def test_bet_fills_whole_through_several_prices_but_not_at_a_far_one(phone: Visi
     page.goto(f"{path}&side=yes")
     page.get_by_label("Amount", exact=True).fill("200")
     expect(page.get_by_text("Only this much fills at 48¢")).to_be_visible()
+    expect(page.locator(".send")).to_have_text("Buy YES for up to $200.00")
 
     page.get_by_label("Amount", exact=True).fill("100")
     page.get_by_role("button", name="More options").click()

@@ -59,7 +59,7 @@ export function cardView(listed: Card, follows: boolean): TemplateResult {
     ${results ? matchView(event, results, path) : event.markets.length === 1 ? oneAnswer(shown[0]!, path, Boolean(name)) : severalAnswers(withImpliedProposals(shown), path)}
     <footer>
       <span
-        >${peopleView(event) ?? msg(str`${volume(traded)} traded`)}${others ? ` · ${msg(str`${others} more`)}` : ''}</span
+        >${peopleView(event) ?? msg(str`${volume(traded)} face value`)}${others ? ` · ${msg(str`${others} more`)}` : ''}</span
       >
       ${name ? resultSigns(series?.past ?? [], RESULTS_SHOWN, shown[0]) : html`<span>${results ? event.category : timeWords(event, shown, date)}</span>`}
     </footer>

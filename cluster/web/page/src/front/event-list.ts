@@ -110,7 +110,7 @@ export class EventList extends View {
   #choose(changes: Record<string, string>): void {
     const query = new URLSearchParams(location.search);
     for (const [name, value] of Object.entries(changes)) value ? query.set(name, value) : query.delete(name);
-    go(`/${query.size ? `?${query}` : ''}`, true);
+    go(`/${String(query) ? `?${query}` : ''}`, true);
   }
 
   #select(name: string, label: string, values: Record<string, string>): TemplateResult {

@@ -38,6 +38,7 @@ import { isInUse } from '../state/attention';
 import { Unconfirmed } from './receipts';
 import { withMarkup } from '../text/language';
 import { arrival, limitView, openWithdrawals, paidWithdrawals } from './money-views';
+import { translatable } from '../text/translatable';
 
 const STEPS = [
   msg('Wallet connected'),
@@ -53,6 +54,7 @@ const NOT_RELAYED = [
   'relay_limit_reached',
   'relayer_unavailable',
 ];
+const BOOKING_PATIENCE_MS = 20_000;
 const TEST_AMOUNT = '200';
 
 const EVERY_MS = 2_000;
@@ -304,13 +306,19 @@ export class MoneyPanel extends View {
             })
       }
       ${status.vault.relays ? html`<relay-progress></relay-progress>` : ''}
-      ${this.needed ? this.#form() : html`<div id="money-panel" role="tabpanel" aria-labelledby="money-${this.tab}">${this.#form()}</div>`}
+      ${this.needed ? (this.#isCovered ? '' : this.#form()) : html`<div id="money-panel" role="tabpanel" aria-labelledby="money-${this.tab}">${this.#form()}</div>`}
       ${this.#isElsewhere ? html`<small>${msg(str`Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.`)}</small>` : ''}
       ${this.#isContract && approvals()?.available === false ? html`<p>${withMarkup(str`A contract wallet cannot withdraw on this page. It withdraws all its cash by calling ${html`<code>requestExit</code>`} on the vault, ${status.vault.address}. Never send USDC to that address: it would be lost.`)}</p>` : ''}
       ${this.#isListOld ? html`<small>${msg('The state of your withdrawals cannot be read at the moment.')}</small>` : ''}
-      ${this.tab === 'deposit' && status.vault.fast_deposits ? html`<small>${FAST_RISK}</small>` : ''}
+      ${this.tab === 'deposit' && status.vault.fast_deposits ? html`<small>${translatable(FAST_RISK)}</small>` : ''}
       ${this.#showsAddress() ? this.#receiving() : ''} ${this.needed ? '' : this.#overview()}
     </section>`;
+  }
+
+  /** Whether deposits that are on their way bring all that the bet lacks. */
+  get #isCovered(): boolean {
+    const coming = [...unbooked(), ...(this.#forms?.payments().filter(({ to }) => !to) ?? [])];
+    return this.needed > 0 && !this.works && coming.reduce((sum, { amount }) => sum + Number(amount), 0) >= this.needed;
   }
 
   #overview(): unknown[] {
@@ -341,7 +349,7 @@ export class MoneyPanel extends View {
         @input=${({ target }: InputEvent) => ([this.amount, this.#isEdited] = [(target as HTMLInputElement).value, true])}
       />
       ${this.tab === 'deposit' ? this.#deposit() : this.#withdraw()}
-      <p class="note" role="status">${this.trouble || this.done}</p>
+      <p class="note" role="status">${translatable(this.trouble || this.done)}</p>
     </form>`;
   }
 
@@ -384,10 +392,10 @@ export class MoneyPanel extends View {
             ${steps([...STEPS.slice(0, -1), depositWait()], Step.Exchange)}
           </div>`,
       )}
-      <div class="under">
+      <div class="under" ?hidden=${this.#isCovered}>
         <h2>${msg('From an exchange or another wallet')}</h2>
         <p>
-          ${withMarkup(str`Send ${html`<b>${msg(str`USDC on ${networkName(chain)}`)}</b>`} to your address, then move it in here.`)}
+          ${translatable(networkName(chain), withMarkup(str`Send ${html`<b>${msg(str`USDC on ${networkName(chain)}`)}</b>`} to your address, then move it in here.`))}
           ${relays && !this.#isContract ? '' : msg('Your wallet needs a little ETH for that.')}
         </p>
         <wallet-address address=${exchange.session!.address!}></wallet-address>
@@ -445,9 +453,10 @@ export class MoneyPanel extends View {
           this.done = msg(str`${dollars(amount - Number(this.#terms?.fee ?? 0))} will be paid out.`);
         }
       } else if (!(await this.#relay(wallet, decimal(amount)))) {
-        const sent = await deposit(wallet, decimal(amount), (step) => (this.step = step));
+        const sent = await deposit(wallet, decimal(amount), (step) => (this.step = step), BOOKING_PATIENCE_MS);
         await this.#readWallet();
-        this.done = msg(str`${dollars(sent)} is in your cash.`);
+        if (sent) this.done = msg(str`${dollars(sent)} is in your cash.`);
+        else this.amount = ''; // or one more tap would deposit it again
       }
     } catch (error) {
       this.trouble = walletTrouble(error);

@@ -30,8 +30,9 @@ import { elapsed } from '../state/clock';
 import { isInUse } from '../state/attention';
 import { refusalWords } from '../text/rejections';
 import { withMarkup } from '../text/language';
+import { translatable } from '../text/translatable';
 
-export { forgetNews, isPaying, pay, readWallet, walletView } from './relays';
+export { forgetNews, isPaying, pay, payments, readWallet, walletView } from './relays';
 
 const EVERY_MS = 3_000;
 const UNUSED_EVERY_MS = 15_000; // for a deposit that is on its way while nobody uses the page
@@ -93,15 +94,17 @@ export class PasskeyDeposit extends Form {
   protected override render(): TemplateResult {
     if (!exchange.status!.vault!.relays)
       return html`<p>
-        ${msg('This exchange pays no gas, so a passkey wallet cannot deposit here. Use a wallet app.')}
+        ${translatable(msg('This exchange pays no gas, so a passkey wallet cannot deposit here. Use a wallet app.'))}
       </p>`;
     if (!hasSavedWords(owner()))
       return html`<h2>${msg('First, save your recovery words')}</h2>
-        <p>${msg('Nobody can reset a passkey. If you lose it, only these twelve words get your money back.')}</p>
+        <p>
+          ${translatable(msg('Nobody can reset a passkey. If you lose it, only these twelve words get your money back.'))}
+        </p>
         <button class="main" ?disabled=${Boolean(this.works)} @click=${this.#words}>
           ${this.works || msg('Show my recovery words')}
         </button>
-        <p role="alert">${this.trouble}</p>`;
+        <p role="alert">${translatable(this.trouble)}</p>`;
     const { usdc = '0', relay } = walletView() ?? {};
     const least = Number(relay?.minimum ?? 0);
     const stop = !Number(usdc)
@@ -129,7 +132,7 @@ export class PasskeyDeposit extends Form {
     // The words were saved with this address's own passkey, so a server cannot put another address here.
     const address = checksummed(owner());
     return html`<p>
-        ${withMarkup(str`Send ${html`<b>${msg(str`USDC on ${network()}`)}</b>`} to your address. Nothing else counts here, and you need no ETH.`)}
+        ${translatable(network(), withMarkup(str`Send ${html`<b>${msg(str`USDC on ${network()}`)}</b>`} to your address. Nothing else counts here, and you need no ETH.`))}
       </p>
       <wallet-address address=${address}></wallet-address>`;
   }
@@ -226,11 +229,11 @@ function progress(payment: Payment): TemplateResult {
     ${
       isHeld(payment)
         ? html`<p>
-              ${msg('The exchange has not confirmed this. It is sent once at most, and expires ten minutes after you signed.')}
+              ${translatable(msg('The exchange has not confirmed this. It is sent once at most, and expires ten minutes after you signed.'))}
             </p>
             <button @click=${() => sendAgain(payment)}>${msg('Send again')}</button>`
         : html`<small
-            >${payment.refusal ? `${sentence(payment.refusal)} ${msg('It can still be sent until ten minutes after you signed.')}` : hint}</small
+            >${payment.refusal ? `${sentence(payment.refusal)} ${translatable(msg('It can still be sent until ten minutes after you signed.'))}` : hint}</small
           >`
     }
   </div>`;
@@ -272,6 +275,6 @@ export class RelayProgress extends View {
   protected override render(): TemplateResult {
     return html`${payments().map(progress)}
       <p role="status"><b>${lastNews()}</b></p>
-      ${this.isOld ? html`<small>${msg('Your wallet cannot be read at the moment.')}</small>` : nothing}`;
+      ${this.isOld ? html`<small>${translatable(msg('Your wallet cannot be read at the moment.'))}</small>` : nothing}`;
   }
 }

@@ -10,6 +10,7 @@ import { listIn, stored } from '../state/storage';
 import type { Wallet } from '../wallet/wallet';
 import { type Log, minedCount, readChain, type Receipt, receiptOf, Unconfirmed } from './receipts';
 import { decimal } from '../text/numbers';
+import { elapsed } from '../state/clock';
 
 export const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1_000));
 
@@ -131,10 +132,20 @@ async function sendDeposit(wallet: Wallet, amount: string, confirmed: () => void
   });
 }
 
-/** Deposits, and returns the amount once it is in the cash. The first deposit opens the account. */
-export async function deposit(wallet: Wallet, wanted: string, reached: (step: Step) => void): Promise<string> {
+/**
+ * Deposits, and returns the amount once it is in the cash. The first deposit opens the account. If booking takes longer
+ * than `patienceMs`, it returns nothing, and `unbooked` has the deposit.
+ */
+export async function deposit(
+  wallet: Wallet,
+  wanted: string,
+  reached: (step: Step) => void,
+  patienceMs = Infinity,
+): Promise<string | undefined> {
   reached(Step.Wallet);
-  const arrived = exchange.session?.account ? exchange.next('deposited') : undefined;
+  let hasArrived = false;
+  const isFirst = !exchange.session?.account;
+  if (!isFirst) void exchange.next('deposited').then(() => (hasArrived = true));
   const paid = paymentTopics().join();
   const receipt = await sendDeposit(wallet, wanted, () => reached(Step.Network));
   const entry = Number(receipt?.logs?.find(({ topics }) => topics[0] === ENTERED)?.topics[1] ?? 0);
@@ -143,11 +154,13 @@ export async function deposit(wallet: Wallet, wanted: string, reached: (step: St
   const payment = receipt.logs!.find(({ topics }) => topics.join() === paid);
   const amount = payment ? decimal(Number(payment.data) / 1e6) : wanted;
   stored[unbookedKey()] = JSON.stringify([...unbooked(), { amount, entry, hash: receipt.transactionHash }]);
-  await arrived;
+  const until = elapsed() + patienceMs;
   // The deposit is in a block, so a lost request must not look like its failure.
-  for (; !exchange.session?.account; await exchange.checkLogin()) {
+  while (!(isFirst ? exchange.session?.account : hasArrived)) {
+    if (elapsed() > until) return undefined;
     if (!exchange.session?.address) throw new Error(msg('Your deposit is on its way. Log in again to see it.'));
     await pause();
+    if (isFirst) await exchange.checkLogin();
   }
   noteBooked(entry);
   return amount;

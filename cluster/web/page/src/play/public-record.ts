@@ -48,7 +48,7 @@ export function editView({ field, before, after }: Schemas['EditedField'], answe
 export class QuestionHistory extends View {
   @property({ attribute: false }) about!: Event;
   readonly #actions = new PagedList<Action>((query) =>
-    getShared(`/v1/play/questions/${this.about.id}/history${query.size ? `?${query}` : ''}`, 2),
+    getShared(`/v1/play/questions/${this.about.id}/history${String(query) ? `?${query}` : ''}`, 2),
   );
   #timer?: ReturnType<typeof setInterval>;
   #version = '';

@@ -50,7 +50,10 @@ export function holdings(position: Position, place: number): Holding[] {
   const paid = pairs || !position.average_price ? null : Number(position.average_price);
   const value = (outcome: Outcome, held: number): Pick<Holding, 'worth' | 'sold'> => {
     if (!market) return {};
-    if (market.state !== 'open') return { worth: held * Number(worthOf(market, outcome) ?? paid ?? 0.5) };
+    if (isOver(market)) return { worth: held * Number(worthOf(market, outcome) ?? paid ?? 0.5) };
+    // Without trading there is no price, and so no profit.
+    if (market.state !== 'open' && !(market.state === 'halted' && bid(market, outcome)))
+      return { worth: held * Number(paid ?? worthOf(market, outcome) ?? 0.5) };
     if (place >= MOST_BOOKS) return { worth: (Number(position.value) * held) / (yes + no) };
     if (!exchange.books.has(market.id)) return {};
     const { sold, total } = saleOf(market, outcome, held - pairs);

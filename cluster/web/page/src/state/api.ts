@@ -82,7 +82,7 @@ async function request<T>(
   }
 }
 
-/** Safari has `AbortSignal.timeout` only from version 16. */
+/** Safari has a signal with a time-out only from version 16. */
 function patience(): AbortSignal {
   const controller = new AbortController();
   setTimeout(() => controller.abort(), PATIENCE_MS);

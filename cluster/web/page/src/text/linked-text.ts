@@ -5,7 +5,7 @@ import { translatable } from './translatable';
 const ADDRESS = /(https?:\/\/(?:[^\s<>"()]|\([^\s<>"()]*\))*(?:[^\s<>"().,;:!?'’”]|\([^\s<>"()]*\)))/;
 
 /** Plain text in which web addresses are links. A link always shows the address that it opens. */
-export const linkedText = (text: string): TemplateResult =>
+export const linkedText = (text: string): TemplateResult | string =>
   translatable(
     text,
     text

@@ -40,7 +40,7 @@ export const subtitleOf = (event: Event): string =>
 
 /** What the markets of an event have traded. */
 export const tradedIn = (markets: Market[]): string =>
-  msg(str`${volume(markets.reduce((sum, market) => sum + Number(market.volume), 0))} traded`);
+  msg(str`${volume(markets.reduce((sum, market) => sum + Number(market.volume), 0))} traded, at face value`);
 
 /** "starts 18:30" for a match, else "closes 11 Mar" or "closed 11 Mar"; empty without a time. */
 export function timeWords(

@@ -4,5 +4,5 @@ import { html, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 
 /** `content` may depend on nothing but `text`. */
-export const translatable = (text: string, content: unknown = text): TemplateResult =>
-  html`${keyed(text, html`<span translate="yes">${content}</span>`)}`;
+export const translatable = (text: string, content: unknown = text): TemplateResult | string =>
+  text && html`${keyed(text, html`<span translate="yes">${content}</span>`)}`;

@@ -11,7 +11,7 @@ import { betName } from '../text/market-words';
 import { budgetFor, loadApprovals, pageApproval, sufficientBudget } from '../wallet/approvals';
 import { connect } from '../wallet/connect-dialog';
 import { exchange } from '../state/exchange';
-import { playCurrency, read } from '../text/numbers';
+import { dollars, playCurrency, read } from '../text/numbers';
 import { wallets } from '../wallet/wallet';
 
 /** Logs in with the only wallet, or lets the user choose one. */
@@ -41,6 +41,7 @@ export function depositStep(ticket: Ticket, back: () => void): TemplateResult {
   const missing = Math.ceil(costOf(ticket) - Number(exchange.balances?.cash ?? 0));
   return html`<p>
       ${msg(str`Deposit first. Your bet on ${betName(ticket.market, ticket.outcome)} waits here, and you confirm it afterwards.`)}
+      ${Number.isFinite(missing) ? html`<b>${msg(str`You need ${dollars(missing)} more.`)}</b>` : ''}
     </p>
     <button type="button" class="plain link" @click=${back}>${msg('Back to your bet')}</button>
     <money-panel .needed=${Number.isFinite(missing) ? Math.max(1, missing) : 1}></money-panel>`;

@@ -27,10 +27,13 @@ import { estimate } from './estimate';
 import { hasDelay } from '../state/overload';
 import { Sheet } from './sheet';
 import { approveFor, costOf, depositStep, logInFrom } from './first-steps';
+import { translatable } from '../text/translatable';
 
 const OPEN = 'open ticket';
 const PLAY_AMOUNT = '100';
 const JOINING_MS = 60_000; // after a longer wait, the order needs a new tap
+
+type LeftOpen = { path: string; bet: string; side: Side; isGuiding: boolean; entered: Entered };
 
 /** The order form: what an order would do, then what it has done. On phones it is a sheet from below. */
 @customElement('order-ticket')
@@ -48,7 +51,7 @@ export class OrderTicket extends View {
   @state() private joiningFor?: NewOrder;
   @state() private sent?: SentOrder;
   @state() private failure?: Report; // of a step before the order
-  @state() private isLoggingIn = false;
+
   /** The user has asked for the bet, so the ticket leads from one missing step to the next. */
   @state() private isGuiding = false;
   #isAmountChosen = false; // otherwise it is the proposed one
@@ -82,16 +85,24 @@ export class OrderTicket extends View {
 
   /** A phone often reloads the page when its user returns from the wallet. */
   #keepOpen(): void {
-    const sale = this.side === 'sell' && this.#isAmountChosen && { amount: this.amount };
-    keepDraft(OPEN, { path: this.#path, side: this.side, isGuiding: this.isGuiding, ...sale });
+    const { side, kind, amount, price, isGuiding } = this;
+    const entered = { kind, ...(this.#isAmountChosen && { amount }), ...(this.#isPriceFixed && { price }) };
+    keepDraft(OPEN, { path: this.#path, bet: this.#bet, side, isGuiding, entered } satisfies LeftOpen);
   }
 
   protected override firstUpdated(): void {
-    const left = draftOf<{ path: string; side: Side; isGuiding: boolean; amount?: string }>(OPEN);
+    const left = draftOf<LeftOpen>(OPEN);
     if (left?.path !== this.#path) return;
-    this.isGuiding = left.isGuiding;
     this.open(left.side);
-    if (left.amount) this.#enter({ amount: left.amount });
+    // A limit price of another period or side must be entered again.
+    const entered =
+      left.bet === this.#bet
+        ? left.entered
+        : left.entered.kind === 'limit'
+          ? { kind: left.entered.kind, price: '' }
+          : {};
+    this.#restore(entered);
+    this.#guide(left.isGuiding);
   }
 
   #guide(isGuiding: boolean): void {
@@ -127,7 +138,6 @@ export class OrderTicket extends View {
   }
 
   private get sending(): string {
-    if (this.isLoggingIn) return msg('Confirm in your wallet');
     if (this.joiningFor) return msg('Getting play money…');
     if (this.sent?.state !== 'sending') return '';
     if (hasDelay('busy')) return msg('The exchange is busy. Trying again…');
@@ -169,6 +179,7 @@ export class OrderTicket extends View {
     }
     this.side = side;
     this.#startAgain();
+    this.#keepOpen();
   }
 
   #startAgain(): void {
@@ -179,6 +190,10 @@ export class OrderTicket extends View {
 
   get #hasUnreadEdit(): boolean {
     return this.lastEdit > readEdits.get(this.market.event)!;
+  }
+
+  get #bet(): string {
+    return `${this.market.id} ${this.outcome}`;
   }
 
   get #draftName(): string {
@@ -201,13 +216,12 @@ export class OrderTicket extends View {
     if (this.side === 'buy') keepDraft(this.#draftName, { kind, unit, amount, ...(keepsPrice && { price }) });
   }
 
-  #restoreDraft(): void {
-    const draft = draftOf<Entered>(this.#draftName);
+  #restore(draft?: Entered): void {
     if (!draft) return;
     Object.assign(this, draft);
-    this.#isAmountChosen = true;
+    this.#isAmountChosen ||= 'amount' in draft;
     this.#isPriceFixed = 'price' in draft;
-    this.isDetailed ||= draft.kind === 'limit' || draft.unit === 'shares';
+    this.isDetailed ||= draft.kind === 'limit' || draft.unit === 'shares' || this.#isPriceFixed;
   }
 
   readonly #toggleDetails = (): void => {
@@ -227,7 +241,7 @@ export class OrderTicket extends View {
       if (this.side === 'sell') this.#isAmountChosen = false;
       else if (this.#isAmountChosen) this.#keepDraft();
     }
-    if (!this.hasUpdated) this.#restoreDraft();
+    if (!this.hasUpdated) this.#restore(draftOf(this.#draftName));
     if (!this.#isAmountChosen && !this.sent) this.amount = this.#proposedAmount;
     if (!readEdits.has(this.market.event)) readEdits.set(this.market.event, this.lastEdit);
     if (!this.#isPriceFixed) this.price = firstPrice(this.#draft);
@@ -344,20 +358,22 @@ export class OrderTicket extends View {
         : text === MISSING
           ? [msg('Load the page again'), () => location.reload()]
           : [next, () => this.#startAgain()];
-    return html`<h3 aria-level=${this.#sheet.isOpen ? 2 : nothing}>${title}</h3>
-      <p>${text} ${period ? msg(str`This order was for the period until ${shortTime(period.ends_at)}.`) : ''}</p>
+    return html`<h3 aria-level=${this.#sheet.isOpen ? 2 : nothing}>${translatable(title)}</h3>
+      <p>
+        ${translatable(text)}
+        ${period ? msg(str`This order was for the period until ${shortTime(period.ends_at)}.`) : ''}
+      </p>
       ${/^[✓◐]/.test(title) ? afterBet() : ''}
       <button type="button" class="main" @click=${act}>${label}</button>`;
   }
 
+  /** The button stays usable meanwhile: a wallet whose prompt is swiped away may never answer. */
   async #logIn(): Promise<void> {
-    this.isLoggingIn = true;
     this.#guide(true);
     await logInFrom(this).catch(
       (error) =>
         (this.failure = { title: `✕ ${msg('Not logged in')}`, text: walletTrouble(error), next: msg('Try again') }),
     );
-    this.isLoggingIn = false;
   }
 
   async #approve({ market, order, preview }: Ticket): Promise<void> {

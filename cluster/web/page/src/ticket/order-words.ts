@@ -78,7 +78,7 @@ export function payoutView({ market, outcome, side }: Draft, order?: NewOrder, s
   const profit = count && gained !== undefined ? html`${withMarkup(str`Profit ${gainView(gained)}`)}` : undefined;
   if (least !== undefined && !buys)
     return view(msg('You receive about'), [msg(str`At least ${bare(least)}`), profit && [' · ', profit]], expected);
-  if (least !== undefined && market.taker_delay_ms)
+  if (least !== undefined)
     return view(msg(str`If ${name}, you get about`), msg(str`At least ${bare(least)}`), expected);
   return view(buys ? msg(str`If ${name}, you get`) : msg('You receive'), profit ?? '\u00a0', expected);
 }

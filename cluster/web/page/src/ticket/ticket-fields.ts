@@ -13,7 +13,7 @@ import { detailsView, payoutView, totals } from './order-words';
 import { hasRealMoney } from '../wallet/wallet';
 
 import { translatable } from '../text/translatable';
-import { withMarkup } from '../text/language';
+import { language, withMarkup } from '../text/language';
 
 export type Entered = Partial<Pick<Draft, 'kind' | 'unit' | 'amount' | 'price'>>;
 type Enter = (changes: Entered) => void;
@@ -43,7 +43,7 @@ export function amountField(
   enter: Enter,
 ): TemplateResult {
   const [buys, cash] = [side === 'buy', exchange.balances?.cash];
-  const units = { money: playCurrency || '$', shares: msg('Shares') };
+  const units = { money: playCurrency || (language === 'en' ? '$' : 'US$'), shares: msg('Shares') };
   const most: Entered = buys
     ? { unit: 'money', amount: typed(Math.floor(Number(cash ?? 0) * 100) / 100) }
     : { unit: 'shares', amount: typed(held) };

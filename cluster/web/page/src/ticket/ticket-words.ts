@@ -12,6 +12,7 @@ import { mayJoin } from '../play/play';
 import { refusalWords, REJECTIONS } from '../text/rejections';
 import { ABOVE_LIMIT, needsApproval, UNAPPROVED } from './ticket-preview';
 import { testWalletOnOffer } from '../wallet/wallet';
+import { budgetFor } from '../wallet/approvals';
 
 export interface Ticket extends Draft {
   /** The order, or what it lacks. */
@@ -31,7 +32,7 @@ export const needsDeposit = ({ side, preview }: Ticket): boolean =>
 
 /** What the button does. */
 export function offerOf(ticket: Ticket, total: number): string {
-  const { market, outcome, side, kind, preview } = ticket;
+  const { market, outcome, side, kind, order, preview } = ticket;
   const name = betName(market, outcome);
   if (exchange.hasLostLogin) return msg('Log in to trade');
   if (preview?.code === NEEDS_TERMS) return msg('Read the terms to trade');
@@ -40,6 +41,13 @@ export function offerOf(ticket: Ticket, total: number): string {
   if (testWalletOnOffer() || mayJoin()) return msg(str`Buy ${name} with play money`);
   if (!exchange.session?.address) return msg('Connect a wallet to trade');
   if (!exchange.session.account || needsDeposit(ticket)) return msg('Deposit cash to trade');
+  if (kind === 'market' && typeof order !== 'string' && preview) {
+    // More may be on offer by the time the order runs.
+    const isOpenEnded = isShort(order, preview);
+    if (side === 'buy' && (isOpenEnded || !order.spend))
+      return msg(str`Buy ${name} for up to ${dollars(budgetFor(market, order))}`);
+    if (isOpenEnded) return msg(str`Sell up to ${shares(order.shares!)} ${name}`);
+  }
   if (side === 'sell' && kind === 'market') return msg(str`Sell ${name} for about ${dollars(total)}`);
   return side === 'buy' ? msg(str`Buy ${name} for ${dollars(total)}`) : msg(str`Sell ${name} for ${dollars(total)}`);
 }

@@ -5,6 +5,7 @@ import { approvals, approve, pageApproval, pageTerms, PROPOSED } from './approva
 import { currencyName, dollars, read, typed } from '../text/numbers';
 import { View } from '../parts/view';
 import { currentWallet, isTestWallet, passkeyWallet, walletTrouble } from './wallet';
+import { translatable } from '../text/translatable';
 
 const DAYS_MAX = 3_650;
 
@@ -56,15 +57,15 @@ export class ApprovalDialog extends View {
           <button type="button" class="close" aria-label=${msg('Close')} @click=${this.#close}>✕</button>
         </div>
         <p>
-          ${msg('With one signature, you let this site place your orders up to a daily limit, and send your cash to your own wallet. Purchases and sales both count. Signing costs nothing.')}
+          ${translatable(msg('With one signature, you let this site place your orders up to a daily limit, and send your cash to your own wallet. Purchases and sales both count. Signing costs nothing.'))}
         </p>
-        ${this.#sufficient ? html`<p>${msg(str`A limit of ${dollars(this.#sufficient)} is enough to trade these shares and to sell them today. A sale counts up to ${dollars(1)} for each share, whatever it brings, so that a thief could not sell your shares cheaply.`)}</p>` : ''}
+        ${this.#sufficient ? html`<p>${translatable(msg(str`A limit of ${dollars(this.#sufficient)} is enough to trade these shares and to sell them today. A sale counts up to ${dollars(1)} for each share, whatever it brings, so that a thief could not sell your shares cheaply.`))}</p>` : ''}
         <div>
           ${field('budget', msg(str`Limit in ${currencyName()} a day`))} ${field('days', msg('Days until it ends'))}
           <button class="main" ?disabled=${Boolean(this.waits || stop)}>
             ${this.waits || stop || msg('Approve in your wallet')}
           </button>
-          <p class="note" role="alert">${this.trouble}</p>
+          <p class="note" role="alert">${translatable(this.trouble)}</p>
         </div>
       </form>
     </dialog>`;

@@ -23,6 +23,7 @@ import { withJitter } from '../state/overload';
 
 import type { OrderTicket } from '../ticket/order-ticket';
 import { stored } from '../state/storage';
+import { translatable } from '../text/translatable';
 
 const PLAY_MONEY = '1000';
 const ASK_AGAIN_MS = 5_000;
@@ -46,7 +47,9 @@ function walletApps(): TemplateResult {
     'Coinbase Wallet': `https://go.cb-w.com/dapp?cb_url=${here}`,
     'Trust Wallet': `https://link.trustwallet.com/open_url?coin_id=60&url=${here}`,
   };
-  return html`<p>${msg('On a phone, open this page in a wallet app. On a computer, install a wallet’s extension.')}</p>
+  return html`<p>
+      ${translatable(msg('On a phone, open this page in a wallet app. On a computer, install a wallet’s extension.'))}
+    </p>
     ${Object.entries(links).map(([name, link]) => html`<a class="button" href=${link} rel="noreferrer">${msg(str`Open in ${name}`)}</a>`)}`;
 }
 
@@ -56,10 +59,11 @@ function withoutPasskeys(): TemplateResult {
   local.hostname = 'localhost';
   return ['127.0.0.1', '[::1]'].includes(location.hostname)
     ? html`<p>
-        ${msg('Passkeys do not work at this address.')} <a href=${local.href}>${msg('Open the page on localhost')}</a>
+        ${translatable(msg('Passkeys do not work at this address.'))}
+        <a href=${local.href}>${msg('Open the page on localhost')}</a>
       </p>`
     : html`<p>
-        ${msg('This browser cannot use passkeys here. Try Safari or Chrome, at an address with https and a name.')}
+        ${translatable(msg('This browser cannot use passkeys here. Try Safari or Chrome, at an address with https and a name.'))}
       </p>`;
 }
 
@@ -82,7 +86,7 @@ export class ConnectDialog extends View {
 
   open(): void {
     this.requestUpdate();
-    this.trouble = '';
+    this.trouble = this.waits = ''; // a wallet may never answer
     // Loaded now, so that the device's question follows the tap at once.
     if (hasPasskeys()) onDemand(import('./passkey')).catch(() => undefined);
     this.querySelector('dialog')?.showModal();
@@ -95,7 +99,7 @@ export class ConnectDialog extends View {
         <h2 id="connect">${msg('Connect a wallet')}</h2>
         <button class="close" aria-label=${msg('Close')} @click=${this.#close}>✕</button>
       </div>
-      <p>${msg('Your wallet proves who you are. Connecting it costs nothing and moves no money.')}</p>
+      <p>${translatable(msg('Your wallet proves who you are. Connecting it costs nothing and moves no money.'))}</p>
       ${hasPasskeys() ? this.#passkeys() : exchange.status?.passkeys ? withoutPasskeys() : ''}
       ${all.map((wallet) =>
         this.#button(
@@ -105,8 +109,8 @@ export class ConnectDialog extends View {
           !hasPasskeys(),
         ),
       )}
-      ${exchange.status?.test_wallet ? html`<small>${msg('The test wallet has play money of this development chain. This browser keeps it.')}</small>` : ''}
-      <p class="note" role="alert">${this.trouble}</p>
+      ${exchange.status?.test_wallet ? html`<small>${translatable(msg('The test wallet has play money of this development chain. This browser keeps it.'))}</small>` : ''}
+      <p class="note" role="alert">${translatable(this.trouble)}</p>
       ${this.isUnsupported || !all.length ? walletApps() : ''}
     </dialog>`;
   }

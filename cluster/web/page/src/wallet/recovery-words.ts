@@ -8,6 +8,7 @@ import { unlock } from './passkey';
 import { vault } from '../money/relays';
 import { stored } from '../state/storage';
 import { redrawNow, View } from '../parts/view';
+import { translatable } from '../text/translatable';
 
 const ASKED = 3;
 
@@ -44,8 +45,9 @@ export class WordsDialog extends View {
     const network = networkName(exchange.status!.vault!.chain_id);
     // A browser's translation would change the words.
     return html`<p>
-        ${msg('Write them on paper, in this order. They open your money if you lose the passkey, or if this site is gone.')}
-        <b>${msg('Whoever has them can take it.')}</b> ${msg('We never ask for all of them.')}
+        ${translatable(msg('Write them on paper, in this order. They open your money if you lose the passkey, or if this site is gone.'))}
+        <b>${translatable(msg('Whoever has them can take it.'))}</b>
+        ${translatable(msg('We never ask for all of them.'))}
       </p>
       <ol class="words" translate="no">
         ${this.words.map((word) => html`<li>${word}</li>`)}
@@ -60,7 +62,7 @@ export class WordsDialog extends View {
 
   #questions(): TemplateResult {
     return html`<form @submit=${this.#check} @input=${() => (this.trouble = '')}>
-      <p>${msg('Enter these words from your copy.')}</p>
+      <p>${translatable(msg('Enter these words from your copy.'))}</p>
       ${this.asked.map(
         (place) =>
           html`<label for="word-${place}"><b>${msg(str`Word ${place + 1}`)}</b></label>
@@ -75,7 +77,7 @@ export class WordsDialog extends View {
       )}
       <button class="main">${msg('Confirm')}</button>
       <button type="button" @click=${() => (this.asked = [])}>${msg('Show the words again')}</button>
-      <p class="note" role="alert">${this.trouble}</p>
+      <p class="note" role="alert">${translatable(this.trouble)}</p>
     </form>`;
   }
 

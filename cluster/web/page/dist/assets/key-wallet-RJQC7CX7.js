@@ -1,1 +1,0 @@
-import{d as a,e as b}from"./chunk-QGQWOQQQ.js";import"./chunk-OYH7UHWW.js";import"./chunk-FFCI6GBC.js";import"./chunk-FYDJ46K6.js";import"./chunk-WL3FVDYW.js";import"./chunk-54RABJQB.js";export{a as answer,b as answerWithSecret};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-TQGXGOCB.js";import"./chunk-QGQWOQQQ.js";import"./chunk-FM3BBQ3H.js";import"./chunk-OYH7UHWW.js";import"./chunk-FFCI6GBC.js";import"./chunk-FYDJ46K6.js";import"./chunk-WL3FVDYW.js";import"./chunk-54RABJQB.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

@@ -1,1 +1,0 @@
-import{b as a,c as b,d as c}from"./chunk-WJPMFKGZ.js";import"./chunk-ZXIXQ5RK.js";import"./chunk-BCCNDUYX.js";import"./chunk-FYDJ46K6.js";import"./chunk-WL3FVDYW.js";import"./chunk-54RABJQB.js";export{c as GiftList,b as QuestionHistory,a as editView};

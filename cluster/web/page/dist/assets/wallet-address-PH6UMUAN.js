@@ -1,1 +1,0 @@
-import{a}from"./chunk-J6C5PP2L.js";import"./chunk-CJQW66B3.js";import"./chunk-FFCI6GBC.js";import"./chunk-BCCNDUYX.js";import"./chunk-WL3FVDYW.js";import"./chunk-54RABJQB.js";export{a as WalletAddress};
