@@ -37,7 +37,7 @@ from quorumbook.node.watchdog import watching_loop
 PAGES: Final = Path(__file__).parent / "page" / "dist"
 STREAM_PATH: Final = b"/v1/stream"
 _BACKLOG: Final = 2_048
-_ACCEPTS: Final = 16
+_ACCEPTS: Final = 32
 """libuv accepts one connection for each descriptor in a round of the loop. With only one, a cancel
 on a new connection would wait a whole round for each connection before it."""
 _KEEP_ALIVE_SECONDS: Final = 75

@@ -13,11 +13,14 @@ from typing import Final
 from quorumbook.cluster.web.http.problems import Problem
 
 OWNERS_A_ROUND: Final = 8
-SHORT_ROUND_SECONDS: Final = 0.015
-"""After a longer round, only one owner's orders start."""
-WAIT_SECONDS: Final = 0.75
+_OWNERS_A_LONG_ROUND: Final = 3
+SHORT_ROUND_SECONDS: Final = 0.02
+"""After a longer round, fewer start."""
+WAIT_SECONDS: Final = 1.5
 WAITING_LEAST: Final = 32
 """While no more owners wait, none is refused: a pause of the whole machine is no overload."""
+OWNERS_MAX: Final = 256
+"""While so many wait, the orders of pages are refused before their login is checked."""
 WAITING_MAX: Final = 4_096
 """Requests. Beyond this, a new one is refused at once."""
 _Turn = asyncio.Future[bool]
@@ -40,6 +43,11 @@ class OrderQueue:
     def is_backed_up(self) -> bool:
         """Whether so many orders wait that reads must give way."""
         return len(self._of_owner) > WAITING_LEAST
+
+    @property
+    def is_full(self) -> bool:
+        """Whether a further owner would probably wait in vain."""
+        return len(self._of_owner) >= OWNERS_MAX
 
     def _try_start(self, owner: Hashable) -> bool:
         """Return whether an order may start without waiting."""
@@ -69,7 +77,7 @@ class OrderQueue:
         self._started.clear()
         while self.is_backed_up and now - next(iter(self._of_owner.values()))[0] > WAIT_SECONDS:
             self._end_first(may_start=False)
-        room = OWNERS_A_ROUND if now - began < SHORT_ROUND_SECONDS else 1
+        room = OWNERS_A_ROUND if now - began < SHORT_ROUND_SECONDS else _OWNERS_A_LONG_ROUND
         for _ in range(min(room, len(self._of_owner))):
             self._started.add(self._end_first(may_start=True))
         if self._started:

@@ -19,7 +19,7 @@ class Overload:
         self._clock = clock
         self._refused_at = float("-inf")
         self.public_reads: Final = ReadQueue(clock)
-        self.private_reads: Final = ReadQueue(clock)
+        self.private_reads: Final = ReadQueue(clock, rounds_max=1)
         """Reads with a login or a key. They have their own queue, which visitors cannot fill."""
         self.orders: Final = OrderQueue(clock, self.order_refusal)
         self.refused_orders = 0
@@ -33,10 +33,12 @@ class Overload:
 
     async def read_turn(self, client: Hashable, *, is_private: bool) -> None:
         """Return when a read may start. Raises Problem."""
-        queue = self.private_reads if is_private else self.public_reads
+        await (self.private_reads if is_private else self.public_reads).turn(client)
+
+    def check_room_for_reads(self) -> None:
+        """Raise Problem while orders wait."""
         if self.orders.is_backed_up:
-            raise queue.refusal()
-        await queue.turn(client)
+            raise self.private_reads.refusal()
 
     def order_refusal(self) -> Problem:
         """Count a refused order, and return its answer."""

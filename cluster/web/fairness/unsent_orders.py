@@ -10,7 +10,7 @@ from typing import Final
 
 from quorumbook.cluster.web.http.problems import Problem
 
-WAIT_SECONDS: Final = 1.0
+WAIT_SECONDS: Final = 0.5
 """The longest wait of a cancel. Earlier orders that are still not sent then are refused."""
 
 

@@ -103,7 +103,7 @@ class OverloadedError(NotConnectedError):
 def overloaded() -> Problem:
     """Return the problem of a request for which the process or the exchange has no room."""
     message = "the exchange is too busy, and has not executed this request"
-    return refused("overloaded", message, wait_ms=1_000)
+    return refused("overloaded", message, wait_ms=2_000)
 
 
 def invalid(field: str, message: str) -> Problem:

@@ -14,6 +14,8 @@ from quorumbook.cluster.web.http.problems import Problem, refused
 
 WAIT_SECONDS: Final = 0.5
 """Of this process's processor time: a pause of the whole machine is no overload."""
+LONGEST_WAIT_SECONDS: Final = 2.0
+"""Of real time, for a process that gets only a part of a core."""
 VISITOR_WAIT_SECONDS: Final = WAIT_SECONDS / 2
 """New visitors are refused first, so that the others get a whole page."""
 WAITING_LEAST: Final = 32
@@ -37,13 +39,18 @@ class ReadQueue:
     """Serves the clients in turn, so one that sends many reads waits longest."""
 
     def __init__(
-        self, clock: Callable[[], float], processor_time: Callable[[], float] = time.process_time
+        self,
+        clock: Callable[[], float],
+        processor_time: Callable[[], float] = time.process_time,
+        rounds_max: int = _ROUNDS_MAX,
     ) -> None:
-        """Start empty."""
+        """Start at least one read in `rounds_max` rounds of the loop."""
+        self._rounds_max = rounds_max
         self._clock = clock
         self._processor_time = processor_time
         self._of_client: OrderedDict[Hashable, deque[_Turn]] = OrderedDict()
-        self._by_age: deque[tuple[float, Hashable, _Turn]] = deque()
+        self._by_age: deque[tuple[float, float, Hashable, _Turn]] = deque()
+        """With the processor time and the real time of their arrival."""
         self._is_running = False
         self._refused_at = float("-inf")
         self.waiting = 0
@@ -64,7 +71,7 @@ class ReadQueue:
     async def turn_of_visitor(self, client: Hashable) -> None:
         """Do the same as `turn` for the first request of a visit, which many others follow."""
         if self.waiting > WAITING_LEAST:
-            since, _, _ = self._by_age[0]
+            since, *_ = self._by_age[0]
             if self._processor_time() - since >= VISITOR_WAIT_SECONDS:
                 raise self.refusal()
         await self.turn(client)
@@ -80,7 +87,7 @@ class ReadQueue:
             raise self.refusal()
         turn: _Turn = loop.create_future()
         self._of_client.setdefault(client, deque()).append(turn)
-        self._by_age.append((self._processor_time(), client, turn))
+        self._by_age.append((self._processor_time(), self._clock(), client, turn))
         self.waiting += 1
         if not await turn:
             raise self.refusal()
@@ -89,7 +96,7 @@ class ReadQueue:
         """Run once in each round of the loop, until nothing waits."""
         now = self._processor_time()
         has_room = self._refuse_old(now) and now - round_began < _QUIET_SECONDS
-        if has_room or rounds >= _ROUNDS_MAX:
+        if has_room or rounds >= self._rounds_max:
             if not self._of_client:
                 self._is_running = False
                 return
@@ -103,13 +110,14 @@ class ReadQueue:
         """Return False if more reads may have waited too long."""
         left = _REFUSED_AT_ONCE
         while self._by_age and left:
-            since, client, turn = self._by_age[0]
+            since, arrived_at, client, turn = self._by_age[0]
             turns = self._of_client.get(client)
             if turns and turns[0] is turn:  # Else it has started.
-                if now - since < WAIT_SECONDS or self.waiting <= WAITING_LEAST:
+                is_overdue = self._clock() - arrived_at > LONGEST_WAIT_SECONDS
+                if (now - since < WAIT_SECONDS and not is_overdue) or self.waiting <= WAITING_LEAST:
                     break
                 self._end_first(client, may_start=False)
-                left -= 1
+                left -= not is_overdue  # Those must go, or they would pile up in long rounds.
             self._by_age.popleft()
         return left > 0
 

@@ -13,6 +13,8 @@ BYTES_KEPT: Final = 32 << 20
 JOIN_SECONDS: Final = 1.0
 """How long a request waits for a computation that began before it. That one may be waiting for the
 other requests of its own client."""
+_POPULAR_SECONDS: Final = 0.5
+"""An answer that is wanted so soon after it has expired has many readers."""
 _ENTRY_BYTES: Final = 512
 """What a kept answer needs beside its content."""
 _COMPRESSED_FROM: Final = 512
@@ -90,6 +92,11 @@ class SharedAnswers:
         self._running: dict[bytes, asyncio.Task[Computed]] = {}
         self.computed = 0
         """How many computations have begun."""
+
+    def is_shared(self, key: bytes, max_age: float) -> bool:
+        """Return whether others ask for the same, so that one computation serves many."""
+        kept, oldest = self._kept.get(key), self.clock() - max_age - _POPULAR_SECONDS
+        return key in self._running or (kept is not None and kept.began > oldest)
 
     async def get(
         self, key: bytes, max_age: float, compute: Callable[[], Awaitable[bytes]]

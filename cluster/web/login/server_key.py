@@ -1,10 +1,12 @@
 """The key of the web processes: API secrets and tokens are derived from it and never stored."""
 
-import hmac
 import secrets
 from contextlib import suppress
 from pathlib import Path
 from typing import Final
+
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.hmac import HMAC
 
 from quorumbook.cluster.local.secret_files import create, make_folder
 from quorumbook.config import key_files
@@ -17,12 +19,14 @@ class ServerKey:
 
     def __init__(self, secret: bytes) -> None:
         """Use 32 random bytes, the same in all processes that serve one exchange."""
-        self._secret: Final = secret
+        # Setting the key takes most of the time, and each request of a page derives three texts.
+        self._keyed: Final = HMAC(secret, SHA256())
 
     def derive(self, purpose: str, *parts: str) -> str:
         """Return 64 hexadecimal digits for a purpose and what it is about."""
-        text = "\0".join([purpose, *parts]).encode()
-        return hmac.digest(self._secret, text, "sha256").hex()
+        signer = self._keyed.copy()
+        signer.update("\0".join([purpose, *parts]).encode())
+        return signer.finalize().hex()
 
 
 def read_server_key(file: Path) -> ServerKey:

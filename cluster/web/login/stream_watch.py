@@ -11,6 +11,8 @@ from quorumbook.cluster.web.http.callers import Caller
 from quorumbook.cluster.web.http.problems import Problem
 
 CHECK_SECONDS: Final = 2.0
+_AT_ONCE: Final = 500
+"""Callers. Checking thousands in one step would delay orders."""
 OnEnd = Callable[[Problem], None]
 
 
@@ -35,11 +37,15 @@ class StreamWatch:
         """Check for as long as the process runs."""
         while True:
             await asyncio.sleep(CHECK_SECONDS)
-            watched = dict(self._watched)
-            with suppress(ClientError):  # Neither database nor copy answers: again next time.
-                problems = await self._check([caller for caller, _ in watched.values()])
-                for (token, (_, on_end)), problem in zip(watched.items(), problems, strict=True):
-                    if problem is not None and token in self._watched:
-                        del self._watched[token]
-                        # A mistake of one stream must not end the checks for all.
-                        asyncio.get_running_loop().call_soon(on_end, problem)
+            watched = list(self._watched.items())
+            for begin in range(0, len(watched), _AT_ONCE):
+                with suppress(ClientError):  # Neither database nor copy answers: again next time.
+                    await self._check_some(dict(watched[begin : begin + _AT_ONCE]))
+
+    async def _check_some(self, watched: dict[object, tuple[Caller, OnEnd]]) -> None:
+        problems = await self._check([caller for caller, _ in watched.values()])
+        for (token, (_, on_end)), problem in zip(watched.items(), problems, strict=True):
+            if problem is not None and token in self._watched:
+                del self._watched[token]
+                # A mistake of one stream must not end the checks for all.
+                asyncio.get_running_loop().call_soon(on_end, problem)

@@ -68,7 +68,9 @@ class Endpoint:
         self.services: Final = services
         self._is_write = operation.weight is not Weight.READ
         self._needs_login = operation.access is not Access.PUBLIC
-        self._may_queue = not (self._is_write or _BEFORE_ORDERS.fullmatch(operation.path))
+        # Operators must be able to look at an overload.
+        is_urgent = operation.access is Access.OPERATOR or _BEFORE_ORDERS.fullmatch(operation.path)
+        self._may_queue = not (self._is_write or is_urgent)
         is_of_orders = bool(_OF_ORDERS.search(operation.path))
         self._is_order = is_of_orders and operation.weight is Weight.WRITE
         self._is_cancel = is_of_orders and operation.weight is Weight.CANCEL
@@ -117,6 +119,8 @@ class Endpoint:
         assert meter is not None
         meter.weight, unsent = self._weight, None
         try:
+            queues = self._may_queue and not (self._is_session and cookie_of(headers))
+            self._shed_early(headers, is_queued_read=queues)
             peer = services.peer_of(headers, hop)
             if operation.knows_caller:
                 caller = await self.identify(headers, target, body, peer)
@@ -127,8 +131,8 @@ class Endpoint:
             if meter.processor.must_wait:
                 await meter.turn((self, caller.key or caller.session))
             self.admit(caller, headers, meter.share)
-            if self._may_queue and not (self._is_session and cookie_of(headers)):
-                await self._read_turn(caller, meter.share)
+            if queues:
+                await services.overload.read_turn(meter.share.name, is_private=bool(caller.access))
             key = read_idempotency_key(headers.get(b"idempotency-key"))
             call = Call(
                 services, caller, parameters, key, peer, headers, extra, "", hop, unsent=unsent
@@ -150,15 +154,22 @@ class Endpoint:
         services.counters.count(operation.method, operation.path, status)
         return status, content
 
+    def _shed_early(self, headers: Mapping[bytes, bytes], *, is_queued_read: bool) -> None:
+        """Raise Problem before the login is checked, which costs more than the whole refusal.
+
+        A bot's order goes on, because it may be a retry. The page looks its lost orders up instead.
+        """
+        overload = self.services.overload
+        if is_queued_read:
+            overload.check_room_for_reads()
+        elif self._is_order and overload.orders.is_full and b"x-csrf-token" in headers:
+            raise overload.order_refusal()
+
     def note_arrival(self, caller: Caller, socket: object = None) -> Unsent | None:
         """Make later cancels wait for this request if it has orders. Remove that at its end."""
         if self._is_order and caller.account:
             return self.services.unsent_orders.add(caller.account, socket)
         return None
-
-    async def _read_turn(self, caller: Caller, share: Share) -> None:
-        if caller.access < Access.OPERATOR:  # Operators must be able to look at an overload.
-            await self.services.overload.read_turn(share.name, is_private=bool(caller.access))
 
     def identify(
         self, headers: Mapping[bytes, bytes], target: bytes, body: bytes, peer: str
@@ -191,9 +202,10 @@ class Endpoint:
         # What was read, and not its bytes: a retry may come over REST after a WebSocket broke.
         request = (operation.method, operation.path, _encode(arguments), *call.path.values())
         name, work = (account, call.idempotency_key), partial(self._call, call, arguments)
-        return await retries.once(
-            name, request, work, call.signature, is_shared=operation.shares_answer
-        )
+        # In overload, a page's cancel does not wait for the database, as if that were down.
+        is_urgent = self._is_cancel and not call.signature and self.services.overload.orders.waiting
+        is_shared = operation.shares_answer and not is_urgent
+        return await retries.once(name, request, work, call.signature, is_shared=is_shared)
 
     def problem_for(self, error: Exception) -> Problem:
         """Return what an error of this operation means for the client."""

@@ -43,6 +43,7 @@ _FOR_TRADING: Final = frozenset(
     }
 )
 """What traders read on their way to an order. With a login or a key, these are private reads."""
+_SHORT_QUERY_BYTES: Final = 64
 _AGE: Final = "How old the answer may be, in seconds. Caches may keep it for as long"
 
 
@@ -88,19 +89,16 @@ class SharedEndpoint(Endpoint):
             await meter.turn(self)
             if not is_paid:
                 self.admit(Caller(), headers, meter.share)
-            if target != b"/v1/status":  # Programs take it for a health check.
+            # Programs take the status for a health check.
+            if target != b"/v1/status" and not self._is_cached(parameters, query, headers):
+                services.overload.check_room_for_reads()
                 is_private = await self._is_of_trader(target, headers, body, peer)
                 await services.overload.read_turn(meter.share.name, is_private=is_private)
-            arguments = self._input.read(query, headers, body)
-            max_age = 0
-            if b"max_age" in query:
-                max_age = self._age.read(query, headers, body)["query"].max_age
+            arguments, key, max_age = self._read(parameters, query, headers)
 
             async def compute() -> bytes:
                 return await self.run(Call(services, Caller(), parameters, "", "", {}), arguments)
 
-            version = services.index.version if path in _WITH_STATES else 0
-            key = repr((path, parameters, arguments, version)).encode()
             content, began = await services.shared_answers.get(key, max_age, compute)
         except Exception as error:  # noqa: BLE001 - every request gets an answer
             return self._failure(self.problem_for(error), extra)
@@ -113,6 +111,25 @@ class SharedEndpoint(Endpoint):
         status, answer = content.for_request(headers, extra, by_origin=by_origin)
         services.counters.count(self.operation.method, path, status)
         return status, answer
+
+    def _read(
+        self, parameters: Mapping[str, Any], query: bytes, headers: Mapping[bytes, bytes]
+    ) -> tuple[Mapping[str, Any], bytes, int]:
+        """Return a request's arguments, the key of its answer, and its `max_age`."""
+        path, arguments, max_age = self.operation.path, self._input.read(query, headers, b""), 0
+        if b"max_age" in query:
+            max_age = self._age.read(query, headers, b"")["query"].max_age
+        version = self.services.index.version if path in _WITH_STATES else 0
+        return arguments, repr((path, parameters, arguments, version)).encode(), max_age
+
+    def _is_cached(
+        self, parameters: Mapping[str, Any], query: bytes, headers: Mapping[bytes, bytes]
+    ) -> bool:
+        """Return whether the answer costs no more than a refusal, so that it need not wait."""
+        if b"max_age" not in query or len(query) > _SHORT_QUERY_BYTES:
+            return False
+        _, key, max_age = self._read(parameters, query, headers)
+        return max_age > 0 and self.services.shared_answers.is_shared(key, max_age)
 
     async def _charge_owner(
         self, target: bytes, headers: Mapping[bytes, bytes], peer: str, meter: Meter

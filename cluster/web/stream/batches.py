@@ -16,6 +16,7 @@ from quorumbook.cluster.web.stream.outbox import step_end
 from quorumbook.cluster.web.stream.watched import Watched, WatchedFeed, WatchedTicker
 
 BATCH_SECONDS: Final = 0.25
+_LONGEST_SECONDS: Final = 1.0
 _HEARTBEAT_SECONDS: Final = 0.9
 """So every fourth batch has a heartbeat, also if a timer is early."""
 _WRITES_AT_ONCE: Final = 20
@@ -69,7 +70,9 @@ class Batches:
                 is_live = self._services.markets.is_live
                 beat_at, heartbeat = began, encode(Heartbeat(time.time_ns() // 10**6, is_live))
             await self.send(heartbeat)
-            await asyncio.sleep(began + BATCH_SECONDS - time.monotonic())
+            # A busy process sends less often, so that most of its time is left for orders.
+            took = time.monotonic() - began
+            await asyncio.sleep(min(max(BATCH_SECONDS, 4 * took), _LONGEST_SECONDS) - took)
 
     async def send(self, heartbeat: bytes) -> None:
         """Send each viewer one batch, unless it would be empty."""

@@ -92,7 +92,8 @@ class KeptHoldings:
         self, markets: set[int] | None, paid: Collection[int], *, changes_only: bool
     ) -> Holdings:
         positions = [self._ask(POSITIONS, one) for one in ({0} if markets is None else markets)]
-        account, *answers = await asyncio.gather(self._ask(ACCOUNT), *positions)
+        cash = self._ask(ACCOUNT)
+        account, *answers = await asyncio.gather(cash, *positions) if positions else [await cash]
         found = {one.market: one for some in answers for one in parse_positions(some.records)}
         found = {market: one for market, one in found.items() if has_shares(one)}
         asked = {*(self._held if markets is None else markets), *paid}

@@ -20,10 +20,10 @@ from quorumbook.cluster.web.fairness.metering import QUERY_SECONDS, Meter
 from quorumbook.cluster.web.venue.broker_client import BrokerClient
 from quorumbook.node.protocol.messages import MAX_QUERIES
 
-PATIENCE_SECONDS: Final = 0.5
+PATIENCE_SECONDS: Final = 1.0
 REST_SECONDS: Final = 5.0
 """A follower that has failed is not asked for so long."""
-_CONNECTIONS: Final = 2
+_CONNECTIONS: Final = 4
 """To each follower. A node takes only MAX_QUERIES queries of a connection at a time."""
 _OF_CLIENT: Final = 8
 """Queries at a time, so that an owner with many sockets does not delay the others."""
@@ -79,7 +79,8 @@ class Followers:
         ]
         if not usable:
             return None
-        rounds, place = divmod(next(self._turns), len(usable))
+        # Queries that follow each other go to one node, which then wakes up once for all of them.
+        rounds, place = divmod(next(self._turns) // MAX_QUERIES, len(usable))
         address = usable[place]
         name = address, rounds % _CONNECTIONS
         if name not in self._readers:

@@ -1,6 +1,6 @@
 """`make bench PART=final`: the night of a final, on the exchange that a launch creates.
 
-`AGAINST=COMMIT` interleaves runs with that build's web process and recorder, on the same nodes.
+`AGAINST=COMMIT` interleaves the loads crowd and fills with that build's web process and recorder.
 `RUNS=1` and `LASTING=60`, the seconds of the steady load, shorten it. `LOADS=crowd,fills` chooses
 among crowd, fills, large and costs. It exits with 1 if a required goal is missed. The last line is
 JSON.
@@ -19,7 +19,7 @@ import uvloop
 
 from tests.benchmarks.builds import THIS, Build
 from tests.benchmarks.final import report
-from tests.benchmarks.final.night import BETS, night_on
+from tests.benchmarks.final.night import BETS, HOPELESS_SECONDS, night_on
 from tests.benchmarks.final.report import Results
 from tests.benchmarks.final.stage import Stage, staged
 
@@ -33,8 +33,10 @@ async def crowd(stage: Stage, build: Build) -> Results:
     """Measure a match from the kick-off through two goals to the payout."""
     async with night_on(stage, polls=_polls(build)) as night:
         await night.open_pages(PAGES)
-        return {
-            report.STEADY: await night.steady(float(os.environ.get("LASTING") or 300)),
+        found = {report.STEADY: await night.steady(float(os.environ.get("LASTING") or 300))}
+        if found[report.STEADY]["cancel p50, ms"] > 1e3 * HOPELESS_SECONDS:
+            return found  # Its queues would take minutes to empty.
+        return found | {
             report.BURST: await night.burst(500),
             report.OVERLOAD: await night.burst(PAGES),
             report.PAYOUT: await night.payout(),
@@ -48,7 +50,7 @@ async def fills(stage: Stage, _: Build) -> Results:
 
 
 async def large(stage: Stage, build: Build) -> Results:
-    """Measure a larger crowd."""
+    """Measure more pages. The same users open them, so each fill is shown two or three times."""
     async with night_on(stage, polls=_polls(build)) as night:
         await night.open_pages(MANY_PAGES)
         return {report.LARGE: await night.steady(_SHORT_SECONDS)}
@@ -108,8 +110,9 @@ def main(other: Build | None = None) -> int:
     runs: dict[Build, list[Results]] = {one: [] for one in builds}
     with staged() as stage:
         for load in map(LOADS.__getitem__, names):
-            stage.add_users({fills: 0, large: MANY_PAGES}.get(load, PAGES))
-            for build in [THIS] if load is costs else builds * int(os.environ.get("RUNS") or 3):
+            stage.add_users(0 if load is fills else PAGES)
+            count = 1 if load is costs else int(os.environ.get("RUNS") or 3)
+            for build in (builds if load in {fills, crowd} else [THIS]) * count:
                 runs[build].append(measure(stage, load, build))
     medians = {build.name: report.medians(some) for build, some in runs.items()}
     report.print_figures(medians)

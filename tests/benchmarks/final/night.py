@@ -25,7 +25,7 @@ CANCELS: Final = 5
 FILLS: Final = 1_000
 """Each a second."""
 BURST_SECONDS: Final = 3
-_HOPELESS_SECONDS: Final = 2.5
+HOPELESS_SECONDS: Final = 2.5
 """A steady load ends early if most cancels take longer, which is ten times their goal."""
 
 
@@ -66,10 +66,10 @@ class Night:
     async def open_pages(self, total: int) -> None:
         """Open pages until there are so many. Their arrival is not measured."""
         crowd, pages, ports = self._crowd, self._crowd.pages, self._ports
-        crowd.is_arriving = True
+        crowd.is_arriving, users = True, self._stage.users
         while (first := len(pages)) < total:
             numbers = range(first, min(first + 100, total))
-            pages += [Page(crowd, n, self._stage.users[n], ports[n % len(ports)]) for n in numbers]
+            pages += [Page(crowd, n, users[n % len(users)], ports[n % len(ports)]) for n in numbers]
             await asyncio.gather(*(one.open() for one in pages[first:]))
             await _until(lambda: all(one.sequence is not None for one in crowd.pages[-100:]), 5)
         crowd.is_arriving = False
@@ -83,7 +83,7 @@ class Night:
                 await asyncio.sleep(seconds / 20)
                 memory.append(memory_mib(web, "VmRSS"))
                 took = self._crowd.seconds["cancel"]
-                if len(took) > 25 and percentile_ms(took, 0.5) > 1e3 * _HOPELESS_SECONDS:
+                if len(took) > 25 and percentile_ms(took, 0.5) > 1e3 * HOPELESS_SECONDS:
                     break
         growth = memory[-1] / memory[len(memory) * 2 // 3 - 1] - 1
         return figures | {"web MiB": memory[-1], "growth in the last third, %": 100 * growth}
@@ -190,6 +190,8 @@ class Night:
             for order, at in one.answered.items()
             if order in one.shown
         ]
+        answered = {order for one in pages for order in one.answered}
+        shown = {order for one in pages for order in one.shown}
         return {
             "cancel p50, ms": percentile_ms(seconds["cancel"], 0.5),
             "cancel p99, ms": percentile_ms(seconds["cancel"], 0.99),
@@ -203,8 +205,7 @@ class Night:
             "refused tries": counts["bet overloaded"],
             "time-outs": counts["time-outs"],
             # A fill that only the answer or only the stream has is a wrong result.
-            "unknown results": counts["unknown"]
-            + sum(len(one.answered.keys() ^ one.shown.keys()) for one in pages),
+            "unknown results": counts["unknown"] + len(answered ^ shown),
         }
 
 

@@ -38,15 +38,15 @@ async def test_reads_are_refused_while_orders_wait_and_then_the_orders_that_are_
     overload = Overload(lambda: now[0])
     orders = await started(*map(overload.orders.turn, range(500)))
     with pytest.raises(Problem, match="too busy for this read"):
-        await overload.read_turn("reader", is_private=True)
+        overload.check_room_for_reads()
     assert overload.refused_orders == 0
 
-    now[0] += 1
+    now[0] += 2
     refusals: list[Any] = [*filter(None, await asyncio.gather(*orders, return_exceptions=True))]
     assert len(refusals) == 500 - order_queue.OWNERS_A_ROUND - order_queue.WAITING_LEAST
-    assert {(one.http_status, one.retry_after_ms) for one in refusals} == {(503, 1_000)}
+    assert {(one.http_status, one.retry_after_ms) for one in refusals} == {(503, 2_000)}
     assert overload.is_reported
-    await overload.read_turn("reader", is_private=True)
+    overload.check_room_for_reads()
 
 
 @in_event_loop
