@@ -397,6 +397,14 @@ groups:
           summary: "{{ if $labels.instance }}The recorder or publisher {{ $labels.instance }} does not answer{{ else }}No recorder writes the history{{ end }}"
           runbook_url: docs/on-call/history.md#when-it-is-behind
 
+      - alert: QuorumbookHistoryGap
+        expr: max by (job) (max_over_time(quorumbook_history_gap[1m])) == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The nodes have deleted events that the history lacks: run `quorumbook history rebuild` on the recorder's server"
+          runbook_url: docs/on-call/history.md#fill-a-gap
+
       - alert: QuorumbookHistoryNotExported
         expr: quorumbook_history_exporter_lag_seconds > 60
         for: 1m

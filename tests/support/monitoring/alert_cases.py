@@ -271,6 +271,7 @@ CASES: Final[dict[str, Case]] = {
     "QuorumbookMakerDown": {f"up{{{_MAKER}}}": gauge(1, 0)},
     "QuorumbookMakerRejected": {f"quorumbook_maker_hindered_markets{{{_MAKER}}}": gauge(0, 3)},
     "QuorumbookHistoryStopped": {f"quorumbook_history_recording{{{_RECORDER}}}": gauge(1, 0)},
+    "QuorumbookHistoryGap": {f"quorumbook_history_gap{{{_RECORDER}}}": gauge(0, 1)},
     "QuorumbookHistoryNotExported": {
         f"quorumbook_history_exporter_lag_seconds{{{_RECORDER}}}": gauge(1, 90)
     },
