@@ -9,7 +9,7 @@ from typing import Final
 
 from quorumbook.node.domain.limits import RESUME_SECONDS
 from quorumbook.node.engine.records.waiting_order import CANCELLED
-from quorumbook.node.gateway.gateway import Gateway
+from quorumbook.node.gateway.gateway import Gateway, encode_delay_restart
 from quorumbook.node.machine import Machine
 from quorumbook.node.protocol.encoding import encode_resume
 
@@ -51,7 +51,7 @@ class StallNotice:
         if state.delays.markets.count and state.rules_version >= 6:
             now_ns = self._stamp()
             if self._has_stalled(now_ns):
-                self._gateway.command_queue.add_internal(encode_resume())
+                self._gateway.command_queue.add_internal(encode_delay_restart(state.rules_version))
             self._taken_ns = now_ns
         return self._gateway.take(max_bytes)
 

@@ -139,7 +139,7 @@ def rules(version: int | None, *, data: Path) -> Result:
 
     All nodes must run and support the new rules. There is no way back.
 
-    Example: quorumbook config rules 6
+    Example: quorumbook config rules 7
     """
     with failures_explained():
         statuses = poll_status(open_deployment(data))

@@ -568,7 +568,7 @@ RESUME: Final = 66
 """Marks a change of leader, before any client's command.
 
 Since rules 6, it begins the delay of every waiting order again, and a leader also writes it after
-it has stalled.
+it has stalled. Since rules 7, it does nothing else if its frame has the flags 1.
 """
 RESUME_SIZE: Final = 16
 

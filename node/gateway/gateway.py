@@ -10,6 +10,7 @@ from collections.abc import Callable
 import structlog
 
 from quorumbook.node.domain.commands import FRAME_TYPE
+from quorumbook.node.domain.groups import ONLY_DELAYS
 from quorumbook.node.gateway.backpressure import Backpressure
 from quorumbook.node.gateway.budgets import Budgets
 from quorumbook.node.gateway.command_pacing import CommandPacing
@@ -183,8 +184,10 @@ class Gateway:
 
     def leadership_gained(self, *, after_long_pause: bool = True) -> None:
         """Record the new leadership in the log before any command, if the venue needs it."""
-        if (after_long_pause and self._view.resume_seconds > 0) or self._view.has_delays_to_restart:
+        if after_long_pause and self._view.resume_seconds > 0:
             self.command_queue.add_internal(encode_resume())
+        elif self._view.has_delays_to_restart:
+            self.command_queue.add_internal(encode_delay_restart(self._view.rules_version))
 
     def leadership_lost(self) -> None:
         """Redirect traders to the new leader and drop their pending requests.
@@ -210,3 +213,8 @@ class Gateway:
             connection.refuse(refusals.STATE_REPLACED, self._view.log_index)
         self._services.opening.state_replaced()
         self._services.feeds.restart()
+
+
+def encode_delay_restart(rules: int) -> bytes:
+    """Return the record that restarts taker delays. Before rules 7, it also pauses the venue."""
+    return encode_resume(ONLY_DELAYS if rules >= 7 else 0)

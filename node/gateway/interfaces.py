@@ -101,6 +101,10 @@ class VenueView(Protocol):
         """How long only makers may trade after a change of leader; 0 for not at all."""
 
     @property
+    def rules_version(self) -> int:
+        """The version of the trading rules that apply."""
+
+    @property
     def has_delays_to_restart(self) -> bool:
         """Whether orders wait for a taker delay that a change of leader must begin again."""
 

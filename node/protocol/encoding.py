@@ -356,13 +356,13 @@ def encode_session_open(public_key: bytes, window: int, nonce: bytes, signature:
     return out.getvalue()
 
 
-def encode_resume() -> bytes:
-    """Return the log record with which a leader starts its leadership."""
+def encode_resume(flags: int = 0) -> bytes:
+    """Return the log record that a leader writes after a failover or a stall."""
     out = BytesWriter()
     write_i64_le(out, 0)
     write_i32_le(out, commands.RESUME_SIZE)
     write_i16_le(out, commands.RESUME)
-    write_i16_le(out, 0)
+    write_i16_le(out, flags)
     write_i64_le(out, 0)
     return out.getvalue()
 

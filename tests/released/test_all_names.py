@@ -25,7 +25,7 @@ def test_every_name_of_version_0_4_imports(package: str) -> None:
                     gone.append(path)
                 continue
             gone += [f"{path}.{name}" for name in names if not hasattr(module, name)]
-    assert not set(gone) - {"node.engine.authority.signed_writes.is_forged_attestation"}
+    assert not gone
 
 
 def test_rate_limits_of_version_0_4_refuse_only_the_caller_who_sends_too_much() -> None:

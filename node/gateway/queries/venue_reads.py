@@ -108,6 +108,11 @@ class VenueReads:
         return self._venue.state.limits[limits.RESUME_SECONDS]
 
     @property
+    def rules_version(self) -> int:
+        """The version of the trading rules that apply."""
+        return self._venue.rules_version
+
+    @property
     def has_delays_to_restart(self) -> bool:
         """Whether orders wait for a taker delay that a change of leader must begin again."""
         return self._venue.state.delays.count > 0 and self._venue.rules_version >= 6

@@ -8,11 +8,16 @@ import pytest
 
 from quorumbook.node.confirmation.late_effects import assess
 from quorumbook.node.domain import records
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.groups import ONLY_DELAYS
+from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import CloseReason, Intent, OrderFlag, TimeInForce
 from quorumbook.node.engine.orders.delay_allocation import OFFERS_PER_OWNER, OWNERS_PER_ORDER
 from quorumbook.node.engine.snapshot.checkpoint import split_key
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.venue import restore
+from quorumbook.node.gateway.gateway import Gateway
+from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol.encoding import encode_resume
 from quorumbook.node.stall_notice import StallNotice
 from tests.support.commands import basic as c
@@ -96,6 +101,36 @@ def test_maker_has_the_whole_delay_after_an_outage() -> None:
 
 def test_order_expires_after_a_long_outage() -> None:
     assert reasons(waiting().after(32, encode_resume())) == [CloseReason.EXPIRED]
+
+
+@pytest.mark.parametrize("cause", ["failover", "stall"])
+@pytest.mark.parametrize("rules", [6, 7])
+def test_short_outage_restarts_delays_and_since_rules_7_pauses_nothing(
+    rules: int, cause: str
+) -> None:
+    market, added = waiting(rules), list[bytes]()
+    market.after(0, market.driver.record(c.Configure(Limit.RESUME_SECONDS, 60)))
+    machine: Any = market.driver
+    gateway: Any = SimpleNamespace(
+        command_queue=SimpleNamespace(add_internal=added.append),
+        take=lambda _most: None,
+        _view=VenueReads(machine.venue, int),
+    )
+    if cause == "failover":
+        Gateway.leadership_gained(gateway, after_long_pause=False)
+    else:
+        StallNotice(machine, gateway, lambda: machine.venue.stamp_ns + 2 * SECOND_NS, int).take(99)
+
+    assert market.after(2, *added).fills == []
+    assert assess(machine.venue, machine.log[-1][1], {}).value == 1_000 * 10_000
+    assert bool(machine.venue.state.venue_pause.level) == (rules == 6)
+    assert market.after(2.9).fills == []
+    assert bool(market.after(0.2).fills) == (rules == 7)
+
+
+@pytest.mark.parametrize(("rules", "flags"), [(6, ONLY_DELAYS), (7, 2), (7, 3)])
+def test_resume_with_unknown_flags_is_refused(rules: int, flags: int) -> None:
+    assert waiting(rules).after(0, encode_resume(flags)).replies[0].code == Code.UNKNOWN_COMMAND
 
 
 def test_leader_cannot_keep_an_order_waiting_for_ever() -> None:
