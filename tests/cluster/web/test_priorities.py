@@ -4,10 +4,13 @@ import asyncio
 import time
 from collections.abc import Awaitable
 from functools import partial
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
+from quorumbook import Intent, NewOrder
+from quorumbook.client.transport.resend import ResendQueue
 from quorumbook.cluster.web.fairness import command_queue, order_queue, query_queue, unsent_orders
 from quorumbook.cluster.web.fairness.command_queue import IN_FLIGHT_MAX, OF_OWNER_MAX, CommandQueue
 from quorumbook.cluster.web.fairness.metering import Meter
@@ -17,8 +20,11 @@ from quorumbook.cluster.web.fairness.shares import Shares
 from quorumbook.cluster.web.fairness.unsent_orders import UnsentOrders
 from quorumbook.cluster.web.http.callers import Weight
 from quorumbook.cluster.web.http.problems import OverloadedError, Problem, overloaded, problem_of
+from quorumbook.cluster.web.retries import EarlierOrders
+from quorumbook.cluster.web.retries.recent_orders import RecentOrders
 from quorumbook.cluster.web.settings import RateSettings
 from quorumbook.cluster.web.stream import outbox
+from quorumbook.cluster.web.venue.exchange import STALLED_SECONDS, Exchange
 from quorumbook.cluster.web.venue.history_threads import HistoryThreads
 from quorumbook.node.protocol.messages import MAX_QUERIES
 from tests.cluster.web.test_fair_shares import contended
@@ -172,3 +178,36 @@ async def test_time_in_the_database_delays_only_its_clients_queries() -> None:
     assert not eve.processor.must_wait
     assert not shares.of_address("alice").history.must_wait
     threads.pool.shutdown()
+
+
+@in_event_loop
+async def test_retry_of_an_order_that_was_sent_is_unknown_and_not_refused() -> None:
+    unused: Any = None
+    feed: Any = SimpleNamespace(recent_orders=RecentOrders(0, unused))
+    earlier = EarlierOrders(unused, feed, may_repeat=True)
+    sent, new = (
+        NewOrder(market=1, intent=Intent.BUY_YES, price=100, lots=100, client_order_id=one)
+        for one in (1, 2)
+    )
+    earlier.note_sent(sent)
+    assert earlier.unless_sent(sent, overloaded()).status == "unknown"
+    assert earlier.unless_sent(new, overloaded()).status == "refused"
+
+
+@in_event_loop
+async def test_exchange_is_stalled_while_its_oldest_command_has_no_reply(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr("quorumbook.cluster.web.venue.exchange._AGAIN_SECONDS", 0)
+    session = SimpleNamespace(failure=None, number=1, leader="node", queue=ResendQueue(8))
+    client: Any = SimpleNamespace(session=session)
+    exchange = Exchange(lambda: client)
+    (running,) = await started(exchange.run())
+    for sent, answered, is_stalled in ((0, 0, False), (1, 0, True), (0, 1, False)):
+        session.queue.next_sequence += sent
+        session.queue.base += answered
+        assert not exchange.is_stalled
+        for _ in range(2 * STALLED_SECONDS):
+            await asyncio.sleep(0)
+        assert exchange.is_stalled == is_stalled
+    running.cancel()
