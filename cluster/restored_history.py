@@ -1,12 +1,13 @@
 """Records the history from the backups: up to a restored cluster's start, or across a gap."""
 
-import sys
+from collections import deque
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.log_marks import read_mark
+from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.backups.replaying import (
     LogGapError,
@@ -55,11 +56,20 @@ def align_history(
 
 
 def fill_gap(
-    store: Store, database: Database, scratch: Path, tell: Tell, warn: Tell
+    store: Store,
+    database: Database,
+    scratch: Path,
+    tell: Tell,
+    warn: Tell,
+    confirmed: ConfirmedLog | None = None,
 ) -> Iterator[int]:
-    """Record all that the backups have and the history lacks, and yield the log indexes."""
+    """Record all that the backups have and the history lacks, and yield the log indexes.
+
+    A thief on one node can sign backups. With `confirmed`, only what two replicas state counts.
+    """
     index = read_mark(database).complete_index
-    start = newest_start(store, scratch, tell, warn, index=index, time_ns=None)
+    is_stated = confirmed.begin if confirmed else lambda _: True
+    start = newest_start(store, scratch, tell, warn, index=index, time_ns=None, is_stated=is_stated)
     if start is None:
         raise StoreError(
             f"the history ends at log index {index}, before the oldest backup in {store.address}. "
@@ -69,7 +79,7 @@ def fill_gap(
 
     def events() -> Iterator[tuple[int, bytes]]:
         try:
-            yield from _events_until(store, start, sys.maxsize, tell)
+            yield from _confirmed_events(store, start, confirmed, tell, warn)
         except LogGapError as error:  # What came before it must still be written.
             gaps.append(error)
 
@@ -81,6 +91,27 @@ def fill_gap(
             f"the log in {store.address} is missing, damaged or forged after index {state.index}: "
             "see `quorumbook backup verify`. The recorder goes on only if the nodes have the rest"
         ) from gaps[0]
+
+
+def _confirmed_events(
+    store: Store, start: Start, confirmed: ConfirmedLog | None, tell: Tell, warn: Tell
+) -> Iterator[tuple[int, bytes]]:
+    """Hold each entry's events back until two replicas have stated that entry or a later one."""
+    held: deque[tuple[int, bytes]] = deque()
+    for entry in entries_after(store, start, tell):
+        if (events := start.state.apply(entry)) is not None:
+            held.append((entry.index, events))
+        if confirmed:
+            confirmed.applied(start.state)
+            if confirmed.is_contradicted:
+                raise StoreError(f"the backups are FORGED: {confirmed.contradiction}")
+        while held and (confirmed is None or confirmed.has_witnesses(held[0][0])):
+            yield held.popleft()
+    if held:
+        warn(
+            f"the last {len(held):,} log entries are left out, because no two replicas have stated "
+            "them yet. If nodes were replaced, give --replicas an operator's replicas.txt"
+        )
 
 
 def _events_until(

@@ -129,6 +129,7 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
             person.warn(_UNDONE)
     check_keys(listed, needs)
     note_old_keys(listed, old, operator)
+    operator_folder.keep_first_settings(data, old)
     compare_fingerprint(listed, operator, review.main_terms(proposal))
     if proposal.is_new:
         awaited = f"{proposal.first_operator} to deploy the vault"

@@ -51,7 +51,10 @@ class Extending(Joining):
         keys = {name: new_secret() for name in kinds if name not in known}
         for file in (machine.data / one.file for one in self._needs.keys if one.name in keys):
             if file.exists():
-                raise FixedTextError(f"{file} exists already, and may hold money: move it away")
+                raise FixedTextError(
+                    f"{file} exists already. Stop its program, take any money out of that wallet, "
+                    "and move the file to a safe place"
+                )
         answer = Answer(known | {name: public_part(kinds[name], keys[name]) for name in keys})
         operators = {*own.file.operators.values()} & {*self._proposal.file.operators.values()}
         digest = self._guest.invitation.proposal_hash
@@ -78,10 +81,11 @@ class Extending(Joining):
             person.check_release(file.release)
         if self._proposal.secrets_from_safe:
             self._passwords(Secrets())
-        if any(map(self._needs.runs, MARKET_PROGRAMS)):
+        added = self._addition.programs[self._host]
+        changed = self._needs.parts if self._addition.changes_markets else added
+        if MARKET_PROGRAMS.intersection(map(name_of, changed)):
             with self._screen.failing_as("the markets' sources lack a variable or a package here"):
                 self._check_sources()
-        added = self._addition.programs[self._host]
         has_chain = any(kind.name in added and VARIABLE in kind.variables for kind in PROGRAMS)
         with own_errors():
             providers = checked_providers(file, person) if has_chain else ()
@@ -107,10 +111,11 @@ class Extending(Joining):
             # A key may have been revoked while this command was waiting.
             self._own_files().require_quorum(compared)
             self._screen.shows_reasons = True
+            progress.agreement = letter.agreement  # The fingerprint does not cover the vault.
             passwords = self._passwords(messages.unseal(letter.secrets, Secrets, self._key))
             kept = structs.replace(kept_secrets.read_kept(machine), passwords=passwords)
             kept_secrets.write_kept(machine, kept)
-            programs = NewPrograms(machine, self._person, compared, self._addition)
+            programs = NewPrograms(machine, self._person, letter.agreement, self._addition)
             programs.install(progress.keys, Secrets(passwords), self._local)
             machine_keys.write_machine_safe(machine, self._person)
         progress.keys = {}
@@ -122,6 +127,7 @@ class Extending(Joining):
         yield from self._guest.signed_letter("checked", agreement, self._progress.operators)
         new = [f"quorumbook-{part}" for part in addition.programs[self._host]]
         if new:
+            machine.restart(new, if_running=True)  # One that was set up by hand has its old key.
             machine.start(new)
         told = additions.told_of(addition.parts, changes_markets=addition.changes_markets)
         old = [one for one in machine.units if one not in new]

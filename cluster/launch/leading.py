@@ -205,6 +205,7 @@ class _Leading:
         if not progress.is_compared:
             yield f"{self._name} to compare the fingerprint"
             note_old_keys(progress.agreement, self._old, self._operator)
+            operator_folder.keep_first_settings(self._data, self._old)
             compare_fingerprint(
                 progress.agreement, self._operator, review.main_terms(self._proposal)
             )
@@ -216,7 +217,8 @@ class _Leading:
             signatures = yield from self._await_operators("approved", "to run `quorumbook approve`")
             self._share_secrets()
             progress.signatures["approved"] = signatures
-        yield from self._await_machines(Stage.INSTALLED, "to install, with `quorumbook join`")
+        if not self._proposal.addition:  # There, a lost server must not hold up the others.
+            yield from self._await_machines(Stage.INSTALLED, "to install, with `quorumbook join`")
         progress.are_installed = True
         if not progress.is_checked:
             if self._proposal.is_new:

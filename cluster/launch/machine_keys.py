@@ -78,6 +78,16 @@ def choose_keys(
     return {name: bytes.fromhex(text.decode()) or new_secret() for name, text in kept.items()}
 
 
+def warn_of_lost_wallets(safe: Safe, needs: Needs, person: Person) -> None:
+    """Name the wallets in a safe that a restored machine will not have."""
+    for name in ("claimer-wallet", "maker-wallet", "payer-wallet"):
+        if _file_of(name) in safe.files and name not in kinds_of(needs, with_copies=True):
+            person.warn(
+                f"this machine will not get {name}, which may hold money. Ask the operators if "
+                f"their file is outdated, and KEEP {safe.origin}: the next one lacks that key"
+            )
+
+
 def _file_of(name: str) -> str:
     """Return a key's name in the safe. A restored node may have another number."""
     return f"keys/{_GAS.sub('settler-wallet', name)}.key"

@@ -22,6 +22,8 @@ from quorumbook.cluster.local.secret_files import create, make_folder
 from quorumbook.cluster.machines import own_keys
 from quorumbook.cluster.machines.generated import job_entry
 from quorumbook.cluster.machines.units import REPORTER
+from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE
+from quorumbook.cluster.markets.secret_addresses import SECRET_PREFIX
 from quorumbook.cluster.public_file.exchange_file import read_exchange, rewritten_text
 from quorumbook.config import Endpoint
 from quorumbook.config.durable_files import write_whole
@@ -33,6 +35,7 @@ _JOB: Final = re.compile(
     r'      - targets: (\[(?:"[^"\\\n]*"(?:, (?="))?)*\])\n'
 )
 _JOBS: Final = "scrape_configs:\n"
+_OF_MARKETS: Final = ("MARKETS", CHAINS_VARIABLE, SECRET_PREFIX)
 _OF_THE_CLAIMER: Final = ("claimed_from", "relayer")
 
 
@@ -106,7 +109,7 @@ class NewPrograms:
             lines = file.read_text().splitlines() if file.exists() else []
             for line in (folder / name).read_text().splitlines():
                 key, _, value = line.partition("=")
-                if key not in own or (own[key] != value and (part in added or key == "MARKETS")):
+                if own.get(key) != value and (part in added or key.startswith(_OF_MARKETS)):
                     lines.append(line)  # The last value of a variable counts.
             write_whole(file, "".join(f"{line}\n" for line in lines).encode())
 

@@ -42,7 +42,7 @@ _SECRETS: Final = (
 
 def own_files(data: Path) -> Safe:
     """Return what a new file for the safe would have."""
-    names = (*_KEPT, OLD_KEYS, quorum.FILE, signed_settings.FILE)
+    names = (*_KEPT, OLD_KEYS, safes.FIRST_SETTINGS, quorum.FILE, signed_settings.FILE)
     return Safe(safes.unsealed_files_in(data, *names), data)
 
 
@@ -116,6 +116,12 @@ def require_no_exchange(data: Path) -> None:
     """Raise RefusedError if a launch or a restore would replace the files of an exchange."""
     if holds_cluster(data):
         raise RefusedError(f"{data} has an exchange already: name a new folder with --data")
+
+
+def keep_first_settings(data: Path, old: Safe | None) -> None:
+    """Save what the next agreement will lack, so that `apply` can recognize the launch's file."""
+    if old is not None and (settings := old.first_settings):
+        replace(data / safes.FIRST_SETTINGS, encode(settings))
 
 
 def write_folder(data: Path, agreement: Agreement, secrets: Secrets) -> None:

@@ -22,6 +22,7 @@ from quorumbook.config.sealed_files import read_unsealed
 
 PUBLIC_FILE: Final = "exchange.toml"
 AGREEMENT: Final = "agreement.json"
+FIRST_SETTINGS: Final = "first-settings.json"
 
 
 class Safe:
@@ -65,6 +66,14 @@ class Safe:
     def settings(self) -> Settings:
         """What operators have last signed, whatever was edited in the public file since."""
         return (self.applied or self.agreement.proposal).settings
+
+    @property
+    def first_settings(self) -> Settings | None:
+        """Those from before the first `apply`; None if an older release has dropped them."""
+        if not (proposal := self.agreement.proposal).applied:
+            return proposal.settings
+        content = self.files.get(FIRST_SETTINGS)
+        return decode(content, Settings, self.origin) if content else None
 
     @property
     def cluster_id(self) -> str:

@@ -82,6 +82,8 @@ class Joining:
             safe = open_safe(person.safe, person) if person.safe else None
         self._progress = self._saved() or self._begin(letter.agreement, safe)
         self._require_same(safe)
+        if safe and self._proposal.restore:
+            machine_keys.warn_of_lost_wallets(safe, self._needs, person)
         self._safe, self._kept, self._shared = safe, kept_secrets.kept_in(safe), Secrets()
         self._key = SigningKey(self._progress.identity)
         self._require_unused(letter)

@@ -45,7 +45,7 @@ def undone_changes(
     agreed = own.agreement.proposal
     changes = {version_of(one): one for one in (*earlier, agreed.applied, own.applied) if one}
     states = {version: _values(one.settings) for version, one in changes.items()}
-    states[0] = _values(None if agreed.applied else agreed.settings)
+    states[0] = _values(own.first_settings)
     current, wanted = _values(own.settings), _values(proposed)
     differing = {key for key in current | wanted if current.get(key) != wanted.get(key)}
     found = []

@@ -173,6 +173,11 @@ class Voting:
                 raise RefusedError(f"the new key {added[key]} is revoked, or has another role")
         grants = self._grants(client, known)
         commands = {key.hex(): grants[key.hex()] for key in added if key not in known}
+        if any(self._roles[bytes.fromhex(key)] is Role.RESOLVER for key in commands):
+            # With a key from a resolver that was set up by hand, one server could have a quorum.
+            for key, one in known.items():
+                if one.role == Role.RESOLVER and not one.revoked and key not in self._roles:
+                    return f"the votes for `quorumbook keys revoke {key.hex()}`, an older resolver"
         await self._send(commands)
         return _OTHER_VOTES if commands else ""
 

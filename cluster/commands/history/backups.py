@@ -6,12 +6,18 @@ from typing import Final
 
 from quorumbook.client.history import location
 from quorumbook.cluster.backups import backup_key
+from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
 from quorumbook.cluster.backups.store import Store, open_files
 from quorumbook.cluster.backups.trust import open_for_reading
 from quorumbook.cluster.commands.options.backup_options import KeyChoice, warn
 from quorumbook.cluster.deploy.wanted import read_wanted
+from quorumbook.cluster.launch.installing import replicas_of
 from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.launch.messages import Agreement, decode
+from quorumbook.cluster.launch.safes import AGREEMENT
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.node.confirmation.replica_keys import decode_replica_keys
+from quorumbook.node.confirmation.restores import restore_in
 
 _STORE: Final = "QUORUMBOOK_BACKUPS"
 
@@ -42,10 +48,28 @@ def open_backups(address: str, choice: KeyChoice) -> Store:
     return open_for_reading(files, key, warn, unverified=choice.unverified, restores=True)[0]
 
 
+def confirmed_log(store: Store, replicas: Path | None, data: Path) -> ConfirmedLog | None:
+    """Return the check by the replica keys in a file, or else by those that this server knows."""
+    machine = _server_of(data)
+    if replicas is not None:
+        content = replicas.read_bytes()
+    elif machine and (file := machine.settings / AGREEMENT).exists():
+        content = replicas_of(decode(file.read_bytes(), Agreement, file))
+    else:
+        return None
+    try:
+        return ConfirmedLog(store, decode_replica_keys(content), warn, restore_in(content))
+    except ValueError as error:
+        raise DeploymentError(f"{replicas} has no replica keys: {error}") from error
+
+
+def _server_of(data: Path) -> Machine | None:
+    data = data.absolute()
+    return next((one for one in map(Machine, data.parents) if one.data == data), None)
+
+
 def _of_unit(data: Path, name: str) -> dict[str, str]:
     """Return a unit's variables, if this is a server's data folder and they may be read."""
-    data = data.absolute()
-    for machine in map(Machine, data.parents):
-        if machine.data == data and os.access(machine.settings / name, os.R_OK):
-            return machine.variables(name)
-    return {}
+    machine = _server_of(data)
+    is_readable = machine is not None and os.access(machine.settings / name, os.R_OK)
+    return machine.variables(name) if machine and is_readable else {}

@@ -150,12 +150,18 @@ def archive(*, node: Path, archive: Path, once: bool, as_json: bool) -> None:
 
 @click.command("rebuild")
 @click.argument("folders", nargs=-1, metavar="[STORE | FOLDERS...]")
+@click.option(
+    "--replicas",
+    type=_FILE,
+    help="replicas.txt, two of whose keys must confirm the backups. A launched server knows them.",
+)
 @scratch_option
 @key_options
 @json_option
 def rebuild(
     *,
     folders: tuple[Path | str, ...],
+    replicas: Path | None = None,
     scratch: Path | None = None,
     key: Path | None = None,
     unverified: bool = False,
@@ -173,14 +179,18 @@ def rebuild(
     Example: quorumbook history rebuild
     """
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.commands.history.backups import open_backups, recorders_database
+    from quorumbook.cluster.commands.history.backups import (
+        confirmed_log,
+        open_backups,
+        recorders_database,
+    )
     from quorumbook.cluster.history.rebuild import rebuild as run
     from quorumbook.cluster.restored_history import fill_gap
     from quorumbook.node.audit.saved_log import LOG_ERRORS
 
     index, logs = 0, _saved_logs(folders)
-    if logs and (key or unverified or scratch):
-        raise click.UsageError("--backup-key, --unverified and --scratch are only for backups")
+    if logs and (key or unverified or scratch or replicas):
+        raise click.UsageError("these options are only for backups, and not for saved logs")
     with (
         backup_failures_explained(),
         failures_explained(*LOG_ERRORS),
@@ -194,7 +204,8 @@ def rebuild(
             steps = run(database, logs)
         else:
             downloads = ending.enter_context(scratch_folder(scratch))
-            steps = fill_gap(store, database, downloads, progress, warn)
+            confirmed = confirmed_log(store, replicas, data)
+            steps = fill_gap(store, database, downloads, progress, warn, confirmed)
         for index in steps:
             progress(f"recorded up to log index {index:,}")
     if as_json:

@@ -10,7 +10,7 @@ from quorumbook.cluster.launch import messages
 from quorumbook.cluster.launch.approving import approve
 from quorumbook.cluster.launch.joining import join
 from quorumbook.cluster.launch.leading import launch
-from quorumbook.cluster.launch.machine_keys import choose_keys
+from quorumbook.cluster.launch.machine_keys import choose_keys, warn_of_lost_wallets
 from quorumbook.cluster.launch.operator_folder import own_files
 from quorumbook.cluster.launch.review import check_other_machines, check_proposal
 from quorumbook.cluster.launch.safes import files_in, open_safe
@@ -117,17 +117,26 @@ def test_added_claimer_allows_passkeys_and_outlives_its_server(founders: Founder
         changes.agree(founders, changes.changed(founders, changes.BLOCKING))
         first = own_files(founders.folder / "ana").agreement
         assert b'"added"' not in messages.encode(first)
-        for anew, awaited in ((True, "to install"), (False, "to check"), (False, "to start")):
-            propose(founders, CLAIMER, anew=anew)  # Each command is killed twice.
+        propose(founders, CLAIMER)
+        founders.run_until("to compare", WEBS)
+        # The fingerprint leaves the vault out, so the server must take it from the signed letter.
+        founders.forge(
+            HOST, lambda one: replace(one, agreement=replace(one.agreement, vault="")), "ben"
+        )
+        founders.step(HOST)
+        for awaited in ("to check", "to start"):
+            propose(founders, CLAIMER, anew=False)  # Each command is killed twice.
             founders.run_until(awaited, (*WEBS, "cleo"))
         settle(lambda: not founders.step(*WEBS, "cleo", "ben"))
         assert "These programs are added: claimer." in founders.screens["cleo"]
         assert "local settings" not in founders.screens[HOST]
         assert (machine.started[-1], machine.restarted) == (
             "quorumbook-claimer",
-            ["quorumbook-web@2"],
+            ["quorumbook-claimer", "quorumbook-web@2"],
         )
         assert machine.variables("claimer.env")["QUORUMBOOK_RPC"].endswith(f"key-of={HOST}")
+        assert machine.variables("claimer.env")["VAULT"] == first.vault
+        assert own_files(founders.folder / "cleo").first_settings == first.proposal.settings
         key = files_in(machine.data.parent, "quorumbook-claimer/gas.key")
         assert key
 
@@ -136,6 +145,8 @@ def test_added_claimer_allows_passkeys_and_outlives_its_server(founders: Founder
         needs = needs_of(outdated.proposal, founders.folder)[HOST]
         with pytest.raises(RefusedError, match="these keys: claimer-wallet"):
             choose_keys(HOST, needs, outdated, safe, allows_new=False)
+        warn_of_lost_wallets(safe, needs, founders.person(HOST))
+        assert "will not get claimer-wallet" in founders.screens[HOST]
 
         founders.commands["ana"] = approve(founders.invitation("ana"), founders.operator("ana"))
         settle(lambda: not founders.step("ana"))  # She was away.

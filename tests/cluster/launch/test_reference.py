@@ -12,6 +12,7 @@ import psycopg
 import pytest
 from msgspec import structs, to_builtins
 
+from quorumbook import Client
 from quorumbook.cluster.backups.backup_key import BackupKey, write_key
 from quorumbook.cluster.commands.options import history_lag
 from quorumbook.cluster.deploy.settings_text import dotted
@@ -28,6 +29,7 @@ from quorumbook.cluster.venue import clients
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config.outgoing.blocking import fetch_internal
 from quorumbook.contracts.addresses import checksummed
+from quorumbook.node.confirmation.replica_keys import encode_replica_keys
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Role
 from tests.support.reference.differences import LOCAL_SETTINGS, NOT_RUN, ON_ONE_MACHINE, Differences
@@ -54,6 +56,11 @@ def differing(file: ExchangeFile) -> set[str]:
 
 def limits_in(data: Path) -> list[int]:
     return list(clients.read(data, lambda client: client.queries.status()).limits)[: len(Limit)]
+
+
+async def has_bids(client: Client) -> bool:
+    books = [await client.queries.depth(one.number) for one in await client.queries.markets()]
+    return any(book.bids for book in books)
 
 
 def test_each_choice_changes_only_its_own_key(tmp_path: Path) -> None:
@@ -165,6 +172,10 @@ def test_history_that_is_behind_is_refused_until_the_backups_fill_it(
     assert not list(machine.root.rglob("backup.key"))
     write_key(other := tmp_path / "other.key", BackupKey.new())
     assert "FORGED" in server("history", "rebuild", "--backup-key", str(other), code=1)
+    strangers = tmp_path / "replicas.txt"
+    strangers.write_bytes(encode_replica_keys([BackupKey.new().public for _ in range(3)], 0))
+    server.invoke(["history", "rebuild", "--replicas", str(strangers), "--data", str(machine.data)])
+    assert operator("history", "statement", "carol", "--partial")["items"] == []
     needed = clients.read(exchange.data, lambda client: client.queries.status()).log_index
     exchange.wait(lambda: server("history", "rebuild")["recorded_index"] < needed)
     (deposit,) = operator("history", "statement", "carol", "--partial")["items"]
@@ -182,7 +193,7 @@ def test_added_maker_quotes_a_series_whose_resolvers_are_on_new_servers(
     """This test changes the exchange, so it comes last."""
     before, nodes = active_keys(exchange.data), exchange.process_ids()["node"]
     hosts = structs.replace(exchange.file.hosts, resolvers=(SERVER, "127.0.0.21", "127.0.0.22"))
-    (tmp_path / "series.toml").write_text(SERIES)
+    (tmp_path / "series.toml").write_text(SERIES.replace("1h", "5m"))
     file = tmp_path / "more.toml"
     file.write_text(
         exchange_text(structs.replace(exchange.file, markets="series.toml", hosts=hosts))
@@ -202,7 +213,7 @@ def test_added_maker_quotes_a_series_whose_resolvers_are_on_new_servers(
     assert sorted(role for _, role in changed) == sorted([Role.CREATOR, *[Role.RESOLVER] * 3])
     exchange.deposit([exchange.agreement.keys["maker-wallet"]], 10**10)
     exchange.await_ready()
-    exchange.wait(lambda: not exchange.command("depth", 1)["bids"])
+    exchange.wait(lambda: not clients.read(exchange.data, has_bids))
     assert exchange.process_ids()["node"] == nodes
     assert not [line for line in exchange.screens[SERVER] if "local settings" in line]
     jobs = (machines[SERVER].root / "etc/prometheus/prometheus.yml").read_text()
