@@ -123,13 +123,24 @@ def odds(file: Path) -> Result:
     """
     from quorumbook.cluster.markets.file import read_markets_file
     from quorumbook.cluster.markets.maker.odds_feed import current_pairings
+    from quorumbook.cluster.markets.matches.addresses import DAY_NS
+    from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
     from quorumbook.cluster.output.times import at_text
 
     with failures_explained():
         tables = [one for one in read_markets_file(file).matches if one.odds]
         if not tables:
             raise DeploymentError(f"{file} has no table [matches.odds]")
-        found = [(one.name, each) for one in tables for each in asyncio.run(current_pairings(one))]
+        found, costs = [], []
+        for one in tables:
+            assert one.odds is not None
+            notes = AnswerNotes()
+            found += [(one.name, each) for each in asyncio.run(current_pairings(one, notes))]
+            costs.append(
+                f"{one.name}: {one.odds.provider.name} is asked only while a match is listed. That "
+                f"takes up to {notes.credits * 30 * DAY_NS // one.odds.poll_ns:,} credits or "
+                "requests a month"
+            )
     records, lines = [], []
     for table, (fixture, line, doubt) in found:
         record = {"table": table, "match": fixture.id, "starts": at_text(fixture.starts_ns)}
@@ -142,7 +153,7 @@ def odds(file: Path) -> Result:
                 sides.append({"team": team.name, "name_in_odds": name, "chance": round(chance, 4)})
                 lines.append(f"  {team.name}: {chance:.1%}, from the odds for {name}")
         records.append({**record, "title": fixture.title, "sides": sides, "doubt": doubt or None})
-    return Result(records, *(lines or ["no match is coming or running"]))
+    return Result(records, *(lines or ["no match is coming or running"]), *costs)
 
 
 @command.command("report", short_help="show the maker's profit and loss")

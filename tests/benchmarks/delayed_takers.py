@@ -33,6 +33,7 @@ _LOTS: Final = 10_000
 _FILL_LIMIT: Final = 5
 """For the flood. With the usual 1,000 it works alike, but takes hours to simulate."""
 _LAST_SECOND: Final = 50
+_FEE: Final = 25
 _USDC: Final = 10**6
 
 
@@ -98,7 +99,7 @@ class TwoWallets(_Takers):
 
     def _steer(self, intent: Intent, lots: int) -> Iterator[c.Command]:
         """Yield the offers that leave the maker only with the trades that it loses on."""
-        worth = 10_000 * (self._opinion if intent == Intent.BUY_YES else 1 - self._opinion)
+        worth = _worth(intent, self._opinion)
         offers = self._offers(intent)
         cheap = sum(size for price, size in offers if price < worth)
         if not offers or cheap >= lots:
@@ -108,6 +109,40 @@ class TwoWallets(_Takers):
                 yield self._offer(OTHERS[0], intent, offers[0][0] - 100, 200)
         elif cheap or self._way != WAYS[2]:
             yield self._offer(OTHERS[0], intent, offers[0][0] - 100, lots - cheap)
+
+
+class Blocker(_Takers):
+    """Buys each second. If that turns out badly, a second wallet bids in the next quote's way."""
+
+    _sent: tuple[Intent, int, float] | None = None
+    """The waiting order's intent and limit, and the price that it will probably get."""
+    _opinion = 0.5
+
+    def _trade(self, opinion: float) -> None:
+        if self._now_ns % SECOND_NS:
+            super()._trade(opinion)
+            return
+        self._apply(c.CancelAll(OTHERS[0], self._market))
+        if self._sent:
+            intent, limit, expected = self._sent
+            if _worth(intent, opinion) < expected + _FEE:
+                price = min([limit, *(price - 100 for price, _ in self._offers(intent))])
+                self._apply(self._offer(OTHERS[0], _OPPOSITE[intent], 10_000 - price, 100))
+
+    def _act(self, opinion: float, second: int) -> None:
+        intent, self._sent = list(_OPPOSITE)[second % 2], None
+        offers = self._offers(intent)
+        if 0.1 < opinion < 0.9 and 0 < second <= _LAST_SECOND and len(offers) == 2:
+            (near, lots), (far, _) = offers
+            if near < far:
+                expected = near + _worth(intent, opinion) - _worth(intent, self._opinion)
+                self._sent = intent, far - 100, expected
+                self._apply(self._take(intent, far - 100, lots + 100, TimeInForce.IOC))
+        self._opinion = opinion
+
+
+def _worth(intent: Intent, opinion: float) -> float:
+    return 10_000 * (opinion if intent == Intent.BUY_YES else 1 - opinion)
 
 
 class Buyers(NamedTuple):
@@ -159,10 +194,11 @@ class Honest(_Takers):
 def two_wallets(scenario: Scenario, periods: int, recorded: list[float] | None) -> bool:
     """Print what each way costs the maker. Return whether that is at most 2% under rules 6."""
     rows, is_safe = [], True
-    for way in WAYS:
+    for way in (*WAYS, "blocks the next quote"):
         rows.append([way])
         for rules in (5, 6):
-            run = TwoWallets(way, scenario._replace(rules=rules), recorded)
+            ruled = scenario._replace(rules=rules)
+            run = TwoWallets(way, ruled, recorded) if way in WAYS else Blocker(ruled, 1, recorded)
             losses = [run.period() / LIQUIDITY for _ in range(periods)]
             rows[-1].append(f"{fmean(losses):.1%} ± {stdev(losses) / periods**0.5:.1%}")
             is_safe &= rules == 5 or fmean(losses) <= 0.02

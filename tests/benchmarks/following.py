@@ -13,6 +13,7 @@ import argparse
 import math
 import sys
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import count
 from pathlib import Path
 from random import Random
@@ -23,6 +24,8 @@ from quorumbook.client.commands.batch import NewOrder
 from quorumbook.client.event_types.events import iterate_events
 from quorumbook.client.record_types.records import OrderRecord, parse_orders
 from quorumbook.cluster.markets.cells import read_taker_delay
+from quorumbook.cluster.markets.maker.blocking import behind
+from quorumbook.cluster.markets.maker.changes import Placement
 from quorumbook.cluster.markets.maker.ladder import Grid
 from quorumbook.cluster.markets.maker.ledger import Ledger
 from quorumbook.cluster.markets.maker.prices import STEPS, Prices, step_for
@@ -30,6 +33,7 @@ from quorumbook.cluster.markets.maker.spreads import Situation, spread_changes
 from quorumbook.cluster.markets.maker_settings import MakerSettings
 from quorumbook.cluster.markets.model import MarketPlan, Rule
 from quorumbook.cluster.output.console import print_lines, print_table
+from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.terms import Intent, OrderFlag, TimeInForce
 from quorumbook.node.engine.records.account import Account
@@ -46,7 +50,7 @@ from tests.benchmarks.recorded_prices import (
 )
 from tests.support.commands import basic as c
 from tests.support.commands.rules import TakerDelaySet
-from tests.support.engine.venue_driver import VenueDriver, address_of, genesis, key_of
+from tests.support.engine.venue_driver import VenueDriver, address_of, genesis, key_of, read_replies
 
 SECOND_NS: Final = 10**9
 LIQUIDITY: Final = 500 * 10**6
@@ -179,19 +183,31 @@ class Simulation:
 
     def _requote(self, rule: Rule, threshold: float, leaves_ns: int) -> None:
         resting, holding = self._resting(), self._ledger.holding(self._market)
-        cancels, orders = [one.order_id for one in resting], []
+        cancels, placements = [one.order_id for one in resting], list[Placement]()
         if not self._prices.obstacle(self._now_ns):
             outlook, times = self._prices.outlook(rule, threshold), (self._now_ns, leaves_ns)
-            grid = Grid(100, 0, self._scenario.fee_bps)
-            now = Situation(self._market, LIQUIDITY, grid, 0, outlook, holding, *times)
+            grid, delay_ns = Grid(100, 0, self._scenario.fee_bps), self._scenario.taker_delay_ns
+            now = Situation(self._market, LIQUIDITY, grid, 0, outlook, holding, *times, delay_ns)
             now = now._replace(schedule=resting[0].schedule) if resting else now
             cancels, placements = spread_changes(now, _SETTINGS, resting)
-            orders = [one.order for one in placements]
+        orders = [one.order for one in placements]
         self._apply(
             *(c.Cancel(_MAKER, self._market, one) for one in cancels), *map(self._placing, orders)
         )
+        replies = read_replies(self._venue.replies)[len(cancels) :]
+        for placement, reply in zip(placements, replies, strict=True):
+            if reply.code is Code.WOULD_CROSS:
+                bid, taking = behind(placement, self._best_offer(placement.order.intent), 100)
+                self._apply(self._placing(bid))
+                if taking:
+                    self._apply(replace(self._placing(taking), flags=OrderFlag.MAY_WAIT))
 
-    def _placing(self, order: NewOrder) -> c.Command:
+    def _best_offer(self, intent: int) -> int:
+        """Return the lowest price at which other accounts sell an outcome."""
+        orders = (one for account in OTHERS for one in self._resting(account))
+        return min((10_000 - one.price for one in orders if one.intent != intent), default=10_000)
+
+    def _placing(self, order: NewOrder) -> c.PlaceWithTerms:
         terms = (order.market, order.intent, order.price, order.lots, next(self._ids))
         return c.PlaceWithTerms(_MAKER, *terms, order.time_in_force, order.expiry_ns)
 
@@ -210,8 +226,8 @@ class Simulation:
         bid, other = prices
         return bid > 0 and other > 0 and 10_000 - other - bid <= 1_000
 
-    def _resting(self) -> list[OrderRecord]:
-        found = self._reads.find(messages.OPEN_ORDERS, _MAKER, self._market, 0, 1 << 16)
+    def _resting(self, account: int = _MAKER) -> list[OrderRecord]:
+        found = self._reads.find(messages.OPEN_ORDERS, account, self._market, 0, 1 << 16)
         assert found is not None
         return parse_orders(found.records)
 

@@ -159,11 +159,12 @@ class Follower:
 
     async def _pass(self, listed: Listed, rule: Rule, feed: Feed) -> Outcome:
         number, queries, ledger = listed.number, self._queries, self._books.ledger
-        (resting, _), market, times, rules, status = await asyncio.gather(
+        (resting, _), market, times, rules, delay_ns, status = await asyncio.gather(
             live_orders(queries, market=number),
             queries.market(number),
             queries.market_times(number),
             queries.rules(number),
+            queries.taker_delay(number),
             queries.status(linearizable=True),
         )
         # After the orders were read: a fill in between then counts twice, and never not at all.
@@ -184,9 +185,12 @@ class Follower:
                 grid = Grid(market.tick, *fees, rules.min_lots, rules.min_value)
                 now = Situation(
                     number, liquidity, grid, rules.schedule, outlook, holding, now_ns, leaves_ns
-                )
+                )._replace(delay_ns=delay_ns)
                 todo, outcome.quoted = spread_changes(now, self._settings, resting), 1
-        await self._quoter.send_together(todo, outcome)
+        if delay_ns and market is not None:
+            await self._quoter.send_without_gap(todo, resting, market.tick, outcome)
+        else:
+            await self._quoter.send_together(todo, outcome)
         return outcome
 
     def _note(self, number: int, outcome: Outcome) -> None:

@@ -106,7 +106,10 @@ class MatchMarket:
                 stake = Stake(number, plan.terms.liquidity, grid, rules.schedule, holding)
                 todo = odds_changes(stake, fair._replace(until_ns=until_ns), now_ns, resting)
                 outcome.quoted = 1
-        await self._quoter.send_together(todo, outcome)
+        if delay_ns:
+            await self._quoter.send_without_gap(todo, resting, market.tick, outcome)
+        else:
+            await self._quoter.send_together(todo, outcome)
         return outcome
 
 

@@ -9,6 +9,7 @@ from quorumbook.cluster.markets.matches.fixture import AWAY, DRAW, HOME, Fixture
 from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
 from quorumbook.cluster.markets.matches.table import BOTH, Matches
 from quorumbook.cluster.markets.model import Match
+from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 from quorumbook.node.domain.units import PRICE_SCALE
 
@@ -66,7 +67,9 @@ class OddsBoard:
         self._courses: dict[str, _Course] = {}
         self.lines: list[Line] = []
         self.lines_ns = 0
-        """When the last odds were asked for."""
+        """When the last odds were asked for, by the maker or by the cache that has answered."""
+        self.is_cached = False
+        """Whether a cache hides their changes for longer than a poll."""
         self.pairings: dict[str, Pairing] = {}
 
     def take_fixtures(self, fixtures: Mapping[str, Fixture], now_ns: int) -> None:
@@ -80,10 +83,23 @@ class OddsBoard:
                 course.standing, course.standing_ns = standing, now_ns
         self._pair()
 
-    def take_lines(self, lines: list[Line], asked_ns: int) -> None:
+    def take_lines(
+        self, lines: list[Line], asked_ns: int, notes: AnswerNotes | None = None
+    ) -> None:
         """Take the odds that were asked for at a time."""
-        self.lines, self.lines_ns = lines, asked_ns
+        notes = notes or AnswerNotes()
+        made_ns = asked_ns - notes.age_seconds * SECOND_NS
+        # Ages are rounded, and the same copy must not count as a second answer.
+        if not notes.age_seconds or abs(made_ns - self.lines_ns) > _ANSWER_NS:
+            self.lines_ns = made_ns
+        self.lines, self.is_cached = lines, notes.cached_seconds * SECOND_NS > self._odds.poll_ns
         self._pair()
+
+    def needs_odds(self, now_ns: int) -> bool:
+        """Return whether the maker could quote in any match. Sources charge for each answer."""
+        fixtures = self._fixtures.values()
+        is_live = self._odds.in_play and any(one.status is Status.PLAYING for one in fixtures)
+        return is_live or bool(self._table.coming(fixtures, now_ns))
 
     def _pair(self) -> None:
         pairings = pair(self._fixtures.values(), self.lines, self._odds)
@@ -136,7 +152,7 @@ class OddsBoard:
             return 0
         # Odds that have not moved since a goal, or since the start, do not know of it.
         is_paused = now_ns < course.standing_ns + self._odds.pause_ns
-        if is_paused or course.moved_ns <= course.standing_ns:
+        if is_paused or self.is_cached or course.moved_ns <= course.standing_ns:
             return 0
         return read_ns + _POLLS_IN_PLAY * poll_ns
 

@@ -8,9 +8,10 @@ from typing import Final
 import structlog
 
 from quorumbook.cluster.markets.maker.odds_board import OddsBoard
-from quorumbook.cluster.markets.maker.odds_lines import Pairing, fetch_lines, pair
+from quorumbook.cluster.markets.maker.odds_lines import Pairing, fetch_lines
 from quorumbook.cluster.markets.matches.fixture import Status
 from quorumbook.cluster.markets.matches.table import Matches
+from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
 from quorumbook.cluster.markets.resolvers.fixture_requests import coming_fixtures
 from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.markets.resolvers.sources import Sources
@@ -56,6 +57,10 @@ class OddsFeed:
         while True:
             # The time outlasts a lost connection, after which the maker starts this again.
             await asyncio.sleep(self._poll_at.get(what, 0) - time.monotonic())
+            while what == "odds" and not self._needs_odds():
+                if self.board.lines_ns:
+                    self._failures.pop(what, None)
+                await self.news.wait()
             self._poll_at[what] = time.monotonic() + poll_ns / NANOSECONDS_PER_SECOND
             try:
                 await read()
@@ -73,18 +78,24 @@ class OddsFeed:
             if self.board.lines_ns:
                 self._note_pairings()
 
+    def _needs_odds(self) -> bool:
+        # The first answer is always asked for, which shows a wrong key before any match does.
+        if "odds" not in self._poll_at:
+            return True
+        return "list" not in self._failures and self.board.needs_odds(time.time_ns())
+
     async def _read_fixtures(self) -> None:
         self.board.take_fixtures(await coming_fixtures(self._sources, self._table), time.time_ns())
 
     async def _read_lines(self) -> None:
-        asked_ns = time.time_ns()
-        lines = await fetch_lines(self._sources, self._odds, self._table.ahead_ns)
-        self.board.take_lines(lines, asked_ns)
+        asked_ns, notes = time.time_ns(), AnswerNotes()
+        lines = await fetch_lines(self._sources, self._odds, self._table.ahead_ns, notes)
+        self.board.take_lines(lines, asked_ns, notes)
 
     def _note_pairings(self) -> None:
         """Log each pairing when it is new or has changed."""
         before, self._logged = self._logged, {}
-        for fixture, line, doubt in _to_show(self._table, list(self.board.pairings.values())):
+        for fixture, line, doubt in _to_show(self._table, self.board):
             said = self._logged[fixture.id] = line.title if line else "", doubt
             if said != before.get(fixture.id):
                 about = {"table": self._table.name, "match": fixture.id, "title": fixture.title}
@@ -95,28 +106,31 @@ class OddsFeed:
         self.doubts = [doubt for _, doubt in self._logged.values() if doubt]
 
 
-async def current_pairings(table: Matches) -> list[Pairing]:
+async def current_pairings(table: Matches, notes: AnswerNotes | None = None) -> list[Pairing]:
     """Ask both sources once, and return what the maker would pair. Raises MarketsFileError."""
     assert table.odds is not None
-    sources = Sources()
+    sources, board, notes = Sources(), OddsBoard(table), notes or AnswerNotes()
     try:
-        fixtures = await coming_fixtures(sources, table)
-        lines = await fetch_lines(sources, table.odds, table.ahead_ns)
+        board.take_fixtures(await coming_fixtures(sources, table), time.time_ns())
+        lines = await fetch_lines(sources, table.odds, table.ahead_ns, notes)
     except SourceFailedError as error:
         raise table.place.error("odds", str(error)) from error
     finally:
         await sources.close()
-    return _to_show(table, pair(fixtures.values(), lines, table.odds))
+    board.take_lines(lines, time.time_ns(), notes)
+    return _to_show(table, board)
 
 
-def _to_show(table: Matches, pairings: list[Pairing]) -> list[Pairing]:
+def _to_show(table: Matches, board: OddsBoard) -> list[Pairing]:
     """Return those of coming and running matches, with what else keeps the maker out of them."""
     assert table.odds is not None
     now_ns, shown = time.time_ns(), []
-    for one in sorted(pairings, key=lambda one: one.fixture.starts_ns):
+    for one in sorted(board.pairings.values(), key=lambda one: one.fixture.starts_ns):
         is_live = one.fixture.status is Status.PLAYING and table.odds.in_play
         doubt = "its score is not known" if is_live and not one.fixture.score else ""
-        if one.line and 0 < one.line.updated_ns <= now_ns - table.odds.max_age_ns:
+        if is_live and board.is_cached:
+            doubt = "its odds come from a cache, which is too slow for a running match"
+        if one.line and (one.line.updated_ns or board.lines_ns) <= now_ns - table.odds.max_age_ns:
             doubt = "its odds are older than `max_age`"
         if one.line and not is_live and one.line.starts_ns <= now_ns:
             doubt = "its odds say that it has started, and the feed of matches does not"

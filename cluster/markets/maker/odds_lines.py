@@ -1,11 +1,12 @@
 """Reads outside odds, removes the bookmaker's margin, and pairs them with a table's matches.
 
 A *line* is what the source of odds says about one match. Quotes around the line of another match,
-or with its sides swapped, would give money away. So names are never guessed.
+or with its sides swapped, would give money away. So a doubtful match gets no line.
 """
 
+import re
 import time
-from collections import defaultdict
+from collections import Counter
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 
@@ -14,6 +15,8 @@ from quorumbook.cluster.markets.matches.fixture import AWAY, HOME, Fixture
 from quorumbook.cluster.markets.matches.odds_source import OddsSource
 from quorumbook.cluster.markets.matches.pairing import APART_MAX_NS, plain_name
 from quorumbook.cluster.markets.matches.provider import ODDS
+from quorumbook.cluster.markets.matches.similar_names import are_similar
+from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
 from quorumbook.cluster.markets.resolvers.json_fields import number_at, text_at
 from quorumbook.cluster.markets.resolvers.list_entries import (
     pages_of,
@@ -59,11 +62,13 @@ class Pairing(NamedTuple):
     """Why the match gets no quotes."""
 
 
-async def fetch_lines(sources: Sources, odds: OddsSource, ahead_ns: int) -> list[Line]:
+async def fetch_lines(
+    sources: Sources, odds: OddsSource, ahead_ns: int, notes: AnswerNotes | None = None
+) -> list[Line]:
     """Return all lines of a source. Raises SourceFailedError."""
     urls = urls_around(odds.provider.list_url, time.time_ns(), ahead_ns)
     try:
-        pages = [one async for one in pages_of(sources, odds.provider, urls)]
+        pages = [one async for one in pages_of(sources, odds.provider, urls, notes)]
         return read_lines(pages, odds)
     except SourceFailedError as error:
         raise type(error)(f"{odds.provider.name} {error}") from error
@@ -99,7 +104,10 @@ def _chances(entry: object, odds: OddsSource, line: Line) -> tuple[float, ...]:
     pointers, names = odds.provider.pointers, dict(zip((HOME, AWAY), line.names, strict=True))
 
     def chance(key: str) -> float:
-        number = float(number_at(entry, with_teams(pointers[key], names)))
+        pointer = with_teams(pointers[key], names)
+        if odds.is_american:
+            return _american_chance(text_at(entry, pointer), key)
+        number = float(number_at(entry, pointer))
         share = 1 / number if odds.is_decimal and number else number
         if not 0 < share < 1:
             kind = "decimal odds above 1" if odds.is_decimal else "a probability between 0 and 1"
@@ -114,37 +122,62 @@ def _chances(entry: object, odds: OddsSource, line: Line) -> tuple[float, ...]:
     return tuple(one / sum(shares) for one in shares[:2])
 
 
+def _american_chance(text: str, key: str) -> float:
+    """Return the chance of odds like +150 (100 win 150) or -120 (120 win 100)."""
+    if text.casefold() in {"even", "evens", "ev"}:
+        return 0.5
+    plain = text.replace("\N{MINUS SIGN}", "-")
+    if not re.fullmatch(r"[+-]?[1-9][0-9]{2,6}(\.[0-9]+)?", plain):
+        raise SourceFailedError(f"does not have American odds like +150 or -120 for `{key}`")
+    number = float(plain)
+    return (100 if number > 0 else -number) / (100 + abs(number))
+
+
+class _Side(NamedTuple):
+    """A line in one of its two directions."""
+
+    place: int
+    line: Line
+    names: tuple[str, ...]
+
+
 def pair(fixtures: Iterable[Fixture], lines: Iterable[Line], odds: OddsSource) -> list[Pairing]:
     """Give each match the only line with its two teams near its start, unless others fit it too."""
     renamed = {plain_name(own): plain_name(first) for own, first in odds.provider.names.items()}
-    by_team: dict[str, list[tuple[str, Line]]] = defaultdict(list)
-    """Each team's opponents, and the lines with that team first."""
-    for line in lines:
-        first, second = (renamed.get(plain_name(one), plain_name(one)) for one in line.names)
+    sides = []
+    for place, line in enumerate(lines):
+        names = tuple(renamed.get(plain_name(one), plain_name(one)) for one in line.names)
         swapped = line._replace(names=line.names[::-1], chances=line.chances[::-1])
-        by_team[first].append((second, line))
-        by_team[second].append((first, swapped))
-    meetings: dict[frozenset[str], list[Fixture]] = defaultdict(list)
-    for one in fixtures:
-        if one.teams:
-            meetings[frozenset(plain_name(team.name) for team in one.teams)].append(one)
-    return [_pairing(one, same, by_team) for same in meetings.values() for one in same]
+        sides += [_Side(place, line, names), _Side(place, swapped, names[::-1])]
+    matches = [
+        (one, [plain_name(team.name) for team in one.teams]) for one in fixtures if one.teams
+    ]
+    # A name that both sources use means only that team: Dundee is then not Dundee United.
+    shared = {name for _, teams in matches for name in teams} & {one.names[0] for one in sides}
+
+    def fits(team: str, name: str) -> bool:
+        return team == name or (not {team, name} & shared and are_similar(team, name))
+
+    found = []
+    for fixture, teams in matches:
+        near = (one for one in sides if _is_near(fixture, one.line))
+        partly = [one for one in near if any(map(fits, teams, one.names))]
+        found.append((fixture, partly, [one for one in partly if all(map(fits, teams, one.names))]))
+    uses = Counter(one.place for *_, fitting in found for one in fitting)
+    return [_pairing(*one, uses) for one in found]
 
 
 def _pairing(
-    fixture: Fixture, meetings: list[Fixture], by_team: dict[str, list[tuple[str, Line]]]
+    fixture: Fixture, partly: list[_Side], fitting: list[_Side], uses: Counter[int]
 ) -> Pairing:
-    home, away = (plain_name(one.name) for one in fixture.teams)
-    found = [line for other, line in by_team[home] if other == away and _is_near(fixture, line)]
-    if not found:
-        similar = [line for _, line in by_team[home] + by_team[away] if _is_near(fixture, line)]
-        hint = f"; if it is {similar[0].title}, add the other name to `names`" if similar else ""
+    if not fitting:
+        hint = f"; if it is {partly[0].line.title}, add the other name to `names`" if partly else ""
         return Pairing(fixture, doubt=f"no odds have both teams within two hours{hint}")
-    if len(found) > 1:
+    if len(fitting) > 1:  # Also one line that fits in both directions.
         return Pairing(fixture, doubt="several entries of the odds fit it")
-    if sum(_is_near(one, found[0]) for one in meetings) > 1:
+    if uses[fitting[0].place] > 1:
         return Pairing(fixture, doubt="its odds also fit another match of the same teams")
-    return Pairing(fixture, found[0], found[0].fault)
+    return Pairing(fixture, fitting[0].line, fitting[0].line.fault)
 
 
 def _is_near(fixture: Fixture, line: Line) -> bool:

@@ -18,10 +18,7 @@ def odds_changes(
     stake: Stake, fair: FairValue, now_ns: int, resting: Sequence[OrderRecord]
 ) -> Changes:
     """Return what turns the resting orders into the wanted ones. All may be sent together."""
-    found = bounded_changes(stake, partial(_bids, stake, fair), renewal_ns(fair, now_ns), resting)
-    if fair.is_live:  # An order that takes has to wait, and cannot be cancelled after a goal.
-        return Changes(found.cancels, [one._replace(taking=None) for one in found.placements])
-    return found
+    return bounded_changes(stake, partial(_bids, stake, fair), renewal_ns(fair, now_ns), resting)
 
 
 def renewal_ns(fair: FairValue, now_ns: int) -> int:

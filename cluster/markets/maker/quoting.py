@@ -20,6 +20,7 @@ from quorumbook.client.commands.batch import NewOrder, run_all
 from quorumbook.client.record_types.life_records import TimesRecord
 from quorumbook.client.record_types.records import MarketRecord, OrderRecord, PositionRecord
 from quorumbook.cluster.markets.directory import Listed
+from quorumbook.cluster.markets.maker.blocking import behind, outbid_orders
 from quorumbook.cluster.markets.maker.changes import Changes, Placement, Wanted, changes
 from quorumbook.cluster.markets.maker.curves import exclusive_curves, single_curve
 from quorumbook.cluster.markets.maker.ladder import Curve, Grid
@@ -28,7 +29,7 @@ from quorumbook.cluster.markets.maker_settings import MakerSettings
 from quorumbook.cluster.markets.model import Terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
-from quorumbook.node.domain.terms import MarketState
+from quorumbook.node.domain.terms import Intent, MarketState
 from quorumbook.node.domain.units import LOTS_PER_SHARE, PRICE_SCALE
 
 _SETTLED: Final = (MarketState.RESOLVED, MarketState.VOIDED)
@@ -107,6 +108,42 @@ class Quoter:
         for error in await asyncio.gather(*work, return_exceptions=True):
             if error is not None:
                 raise error
+
+    async def send_without_gap(
+        self, todo: Changes, resting: Sequence[OrderRecord], tick: int, outcome: Outcome
+    ) -> None:
+        """Do the same with the bids of one market with a taker delay, whatever is in their way."""
+        staying = outbid_orders(todo, resting)
+        later = [one.order_id for one in staying]
+        now = [one for one in todo.cancels if one not in later]
+        work = (
+            self._cancel(now, outcome),
+            self._place_behind(todo.placements, staying, tick, outcome),
+        )
+        for error in await asyncio.gather(*work, return_exceptions=True):
+            if error is not None:
+                raise error
+        await self._cancel(later, outcome)
+
+    async def _place_behind(
+        self, placements: list[Placement], staying: list[OrderRecord], tick: int, outcome: Outcome
+    ) -> None:
+        blocked = await self._post(placements, outcome)
+        for is_last in (False, True):
+            if not blocked:
+                return
+            depth, moved = await self._queries.depth(blocked[0].order.market), []
+            for one in blocked:
+                offers = [level.price for level in depth.asks]
+                if one.order.intent == Intent.BUY_NO:
+                    offers = [PRICE_SCALE - level.price for level in depth.bids]
+                own = [old.price for old in staying if old.intent == one.order.intent]
+                if is_last and own:  # The offer keeps moving, but it cannot pass the old bid.
+                    offers.append(max(own) + tick)
+                moved.append(behind(one, min(offers, default=PRICE_SCALE), tick))
+            bids = [Placement(one.order, None) for one in moved if one.order.price]
+            blocked = await self._post(bids, outcome)
+            await self._take_all(moved, outcome)
 
     async def _pass(
         self,
@@ -219,23 +256,29 @@ class Quoter:
         return 1
 
     async def _cancel(self, order_ids: list[int], outcome: Outcome) -> None:
-        for reply in await self._client.orders.cancel_many(order_ids):
+        for reply in await self._client.orders.cancel_many(order_ids) if order_ids else ():
             if _count(reply, outcome) is Code.UNKNOWN_ORDER:
                 del outcome.rejections[Code.UNKNOWN_ORDER]  # It has just filled or expired.
                 outcome.changed = True
             outcome.changed |= isinstance(reply, Reply)
 
     async def _place(self, placements: list[Placement], outcome: Outcome) -> None:
+        # Otherwise one order on the wrong side of the curve would keep a side of the book empty.
+        await self._take_all(await self._post(placements, outcome), outcome)
+
+    async def _post(self, placements: list[Placement], outcome: Outcome) -> list[Placement]:
+        """Send the post-only orders, and return those that would have crossed."""
+        if not placements:
+            return []
         replies = await self._client.orders.place_many(one.order for one in placements)
         codes = [_count(reply, outcome) for reply in replies]
         self.placed += codes.count(Code.OK)
         outcome.changed |= Code.OK in codes
-        # Otherwise one order on the wrong side of the curve would keep a side of the book empty.
-        taking = [
-            one.taking
-            for one, code in zip(placements, codes, strict=True)
-            if code is Code.WOULD_CROSS and one.taking
-        ]
+        pairs = zip(placements, codes, strict=True)
+        return [one for one, code in pairs if code is Code.WOULD_CROSS]
+
+    async def _take_all(self, placements: list[Placement], outcome: Outcome) -> None:
+        taking = [one.taking for one in placements if one.taking]
         for reply in await run_all(map(self._take, taking)) if taking else ():
             _count(reply, outcome)
             outcome.changed |= isinstance(reply, Reply) and reply.filled > 0

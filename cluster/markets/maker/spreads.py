@@ -2,6 +2,7 @@
 
 The near bids expire when the next value could make them wrong. So a trader who sees that value
 first finds them gone, however slow the maker is. The far bids last longer, and are priced for that.
+With a taker delay, that trader must wait, so a bid lasts until the next pass has replaced it.
 
 The bound on the loss does not rely on the model. New bids for an outcome cost at most the
 liquidity, less what is lost already if that outcome loses, less all such bids that can still fill.
@@ -35,6 +36,8 @@ _SKEW: Final = 0.3
 _STEEP_SKEW: Final = 3.0
 """The same, for what is at risk beyond one bid. So a single fill keeps the spread narrow."""
 _LIFE_MAX_NS: Final = 30 * SECOND_NS
+_OVERLAP_NS: Final = 3 * SECOND_NS // 4
+"""A pass begins at most half a second after a value is due."""
 _FAR_POLLS: Final = 3
 """So much longer than a near bid a far one lasts."""
 
@@ -51,6 +54,8 @@ class Situation(NamedTuple):
     """With all fills until after the resting orders were read."""
     now_ns: int
     leaves_ns: int
+    delay_ns: int = 0
+    """The market's taker delay."""
 
 
 class Stake(NamedTuple):
@@ -145,7 +150,7 @@ def _bids(now: Situation, settings: MakerSettings, *, is_yes: bool) -> Iterator[
         )
         worth = int(share * PRICE_SCALE) // now.grid.tick * now.grid.tick
         if worth > 0 and unseen < 1 and expiry_ns > now.now_ns:
-            yield Bid(worth, expiry_ns)
+            yield Bid(worth, min(expiry_ns + min(now.delay_ns, _OVERLAP_NS), now.leaves_ns))
 
 
 def _skew(now: Situation, payout: int) -> float:

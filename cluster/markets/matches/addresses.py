@@ -14,7 +14,7 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 DAY_NS: Final = 24 * HOUR_NS
 _TIMES: Final = ("from", "to")
 _DAYS: Final = ("from_date", "to_date", "day")
-OF_LIST: Final = (*_TIMES, *_DAYS, "page", "offset")
+OF_LIST: Final = (*_TIMES, *_DAYS, "page", "offset", "cursor")
 _PLACEHOLDER: Final = re.compile(r"\{([^{}:]*)(?::([^{}]*))?\}")
 _FORMAT: Final = re.compile(r"unix|[^%]*(%[YymdHMS][^%]*)+")
 

@@ -31,6 +31,8 @@ class OddsSource:
     """Between its best bid and ask during a match."""
     in_play: bool
     """Whether it quotes during a match at all."""
+    is_american: bool = False
+    """Whether the numbers are odds like +150 and -120."""
 
 
 def parse_odds_source(table: object) -> OddsSource:
@@ -39,8 +41,11 @@ def parse_odds_source(table: object) -> OddsSource:
         raise ValueError("write it as the table [matches.odds]")  # noqa: TRY004 - a file's mistake
     provider = parse_list(table, _NEEDED, _OPTIONAL, _OTHER)
     form = str(table.get("format", "")).casefold()
-    if form not in {"decimal", "probability"}:
-        raise ValueError('`format` is "decimal" for odds like 2.50, or "probability" for 0.40')
+    if form not in {"decimal", "american", "probability"}:
+        raise ValueError(
+            '`format` is "decimal" for odds like 2.50, "american" for +150, '
+            'or "probability" for 0.40'
+        )
     if ("bid" in table) != ("ask" in table):
         raise ValueError("give both `bid` and `ask`, or neither")
     poll_ns = _read(table, "poll", _span, 10 * SECOND_NS)
@@ -56,6 +61,7 @@ def parse_odds_source(table: object) -> OddsSource:
         _read(table, "spread", cells.read_price, 400),
         _read(table, "live_spread", cells.read_price, 800),
         _read(table, "in_play", cells.read_flag, default=True),
+        form == "american",
     )
 
 

@@ -12,6 +12,11 @@ from quorumbook.cluster.markets.model import HOUR_NS
 APART_MAX_NS: Final = 2 * HOUR_NS
 """The same teams may play twice in a day."""
 _CLUB_WORDS: Final = frozenset({"fc", "afc", "cf", "sc", "and"})
+_PLAIN: Final = str.maketrans(
+    {"ø": "o", "\N{LATIN SMALL LETTER DOTLESS I}": "i", "ł": "l", "đ": "d", "ð": "d", "ħ": "h"}
+    | {"ə": "a", "æ": "ae", "œ": "oe", "þ": "th", ".": ""}
+)
+"""Unicode does not split these letters into a plain one and an accent."""
 
 
 def counterpart(
@@ -52,5 +57,5 @@ def not_paired(fixture: Fixture, second: Provider) -> str:
 def plain_name(name: str) -> str:
     """Return a team's name without case, accents, punctuation and words such as "FC"."""
     letters = "".join(one for one in normalize("NFKD", name.casefold()) if not combining(one))
-    words = re.findall(r"\w+", letters.replace(".", ""))
+    words = re.findall(r"\w+", letters.translate(_PLAIN))
     return " ".join(one for one in words if one not in _CLUB_WORDS) or letters

@@ -101,9 +101,12 @@ class Provider:
         """Return a page of the matches from yesterday until `ahead_ns` from now."""
         return self.page_address(urls_around(self.list_url, now_ns, ahead_ns)[0], page)
 
-    def page_address(self, url: str, page: int) -> JsonAddress:
+    def page_address(self, url: str, page: int, cursor: str = "") -> JsonAddress:
         """Return a page of an address whose times are filled in. Pages count from 1."""
         url = url.replace("{page}", str(page)).replace("{offset}", str((page - 1) * self.page_size))
+        if not cursor:  # A provider may refuse an empty one.
+            url = re.sub(r"(?<=[?&])[^?&=]+=\{cursor\}&|[?&][^?&=]+=\{cursor\}$", "", url)
+        url = url.replace("{cursor}", quote(cursor, safe=""))
         return JsonAddress(url, "", headers=self.headers)
 
     def address_of(self, ids: Sequence[str]) -> JsonAddress:
@@ -137,7 +140,7 @@ def parse_list(
 
     `needed` and `optional` are the keys of pointers. The caller reads the `other` keys.
     """
-    known = (*_OF_EVERY_LIST, "list", *needed, *optional, *other)
+    known = (*_OF_EVERY_LIST, "list", "cursor", *needed, *optional, *other)
     for key in table:
         if key not in known:
             raise ValueError(f"this table has no key {key!r}, only {', '.join(known)}")
@@ -147,7 +150,12 @@ def parse_list(
         raise ValueError(
             "for a list with pages, put {page} or {offset} into `json`, and give `page_size`"
         )
-    keys = (*needed, *(one for one in ("list", *optional) if one in table))
+    if ("{cursor}" in url) != ("cursor" in table) or (has_pages and "cursor" in table):
+        raise ValueError(
+            "for a list with a cursor, put {cursor} into `json`, point `cursor` at the next one in "
+            "the answer, and leave `page_size` out"
+        )
+    keys = (*needed, *(one for one in ("list", "cursor", *optional) if one in table))
     return Provider(
         name=str(table.get("name") or urlsplit(url).hostname),
         link="",

@@ -10,6 +10,7 @@ from http import HTTPStatus
 from typing import Final
 from urllib.parse import quote, urlsplit
 
+from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
 from quorumbook.cluster.markets.resolvers.json_fields import read_document, read_value
 from quorumbook.cluster.markets.resolvers.reading import (
     BrokenSourceError,
@@ -95,15 +96,18 @@ class JsonReader:
     async def sample(self, source: JsonAddress, at_ns: int) -> Reading:
         """Return what one request finds. Raises NotYetError or SourceFailedError."""
         try:
-            document = read_document(await self._fetch(source, at_ns))
+            document = read_document((await self._fetch(source, at_ns)).content)
             value, update = read_value(document, source, at_ns)
         except (NotYetError, SourceFailedError) as error:
             raise type(error)(f"{source.label} {error}") from error
         return Reading(value, {"url": with_time(public(source.url), at_ns)}, update)
 
-    async def document(self, source: JsonAddress) -> object:
+    async def document(self, source: JsonAddress, notes: AnswerNotes | None = None) -> object:
         """Return the whole answer of an address without a time. Raises SourceFailedError."""
-        return read_document(await self._fetch(source, 0))
+        answer = await self._fetch(source, 0)
+        if notes is not None:
+            notes.take(answer.headers)
+        return read_document(answer.content)
 
     async def _observe(self, source: JsonAddress, at_ns: int) -> tuple[Reading, float]:
         """Return a reading, and for how many seconds the source has been seen to give its value."""
@@ -120,7 +124,7 @@ class JsonReader:
         self._seen[source, at_ns] = reading, since
         return reading, now - since
 
-    async def _fetch(self, source: JsonAddress, at_ns: int) -> bytes:
+    async def _fetch(self, source: JsonAddress, at_ns: int) -> Answer:
         request = Request(
             with_secrets(with_time(source.url, at_ns)),
             headers=_HEADERS | {name: _secret(variable) for name, variable in source.headers},
@@ -132,7 +136,7 @@ class JsonReader:
         async with server.turn():
             answer = await _send(request)
             if answer.status == HTTPStatus.OK:
-                return answer.content
+                return answer
             text, wait_s = f"answers HTTP {answer.status}", retry_after_s(answer.headers)
             if wait_s is None and answer.status == HTTPStatus.TOO_MANY_REQUESTS:
                 wait_s = _BUSY_SECONDS

@@ -7,7 +7,8 @@ from datetime import UTC, datetime
 from typing import Final
 
 from quorumbook.cluster.markets.matches.provider import Provider
-from quorumbook.cluster.markets.resolvers.json_fields import field_at, text_at, time_in
+from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.markets.resolvers.json_fields import field_at, text_at, text_if_any, time_in
 from quorumbook.cluster.markets.resolvers.reading import BrokenSourceError, SourceFailedError
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -18,17 +19,31 @@ _YEARS: Final = range(1971, 2200)
 
 
 async def pages_of(
-    sources: Sources, provider: Provider, urls: Iterable[str]
+    sources: Sources, provider: Provider, urls: Iterable[str], notes: AnswerNotes | None = None
 ) -> AsyncIterator[object]:
     """Yield every page of some addresses. Raises SourceFailedError."""
     for url in urls:
+        cursor = ""
         for page in range(1, _PAGES_MAX + 1):
-            document = await sources.document(provider.page_address(url, page))
+            document = await sources.document(provider.page_address(url, page, cursor), notes)
             yield document
-            if not 0 < provider.page_size <= len(entries_at(document, provider.list_pointer)):
+            if "{cursor}" in url:
+                if not (cursor := _next_cursor(document, provider.pointers["cursor"], cursor)):
+                    break
+            elif not 0 < provider.page_size <= len(entries_at(document, provider.list_pointer)):
                 break
         else:
             raise BrokenSourceError(f"lists over {_PAGES_MAX} pages: ask for fewer matches")
+
+
+def _next_cursor(document: object, pointer: str, last: str) -> str:
+    """Return "" on the last page, which may lack the field."""
+    if not text_if_any(document, pointer):
+        return ""
+    cursor = str(field_at(document, pointer))  # It may be longer than a line.
+    if cursor == last:
+        raise BrokenSourceError("ignores its cursor: check the name of the parameter with {cursor}")
+    return cursor
 
 
 def entries_at(document: object, pointer: str) -> list[object]:

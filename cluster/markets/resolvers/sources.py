@@ -15,6 +15,7 @@ from urllib.parse import urlsplit
 
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.model import MarketsFileError
+from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
 from quorumbook.cluster.markets.resolvers.reading import Reading
 from quorumbook.cluster.markets.resolvers.simulated import simulated_price
 from quorumbook.cluster.markets.second_source import second_table
@@ -154,9 +155,9 @@ class Sources:
         """Ask an address once. Raises NotYetError or SourceFailedError unless it gives a value."""
         await self._json.sample(source, at_ns)
 
-    async def document(self, source: JsonAddress) -> object:
+    async def document(self, source: JsonAddress, notes: AnswerNotes | None = None) -> object:
         """Return the whole answer of an address. Raises SourceFailedError."""
-        return await self._json.document(source)
+        return await self._json.document(source, notes)
 
     def _expire(self, key: tuple[Source, int], task: asyncio.Task[Reading]) -> None:
         if task.cancelled() or task.exception():

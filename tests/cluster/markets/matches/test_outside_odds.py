@@ -173,13 +173,14 @@ def test_shipped_odds_read_their_sources_shape(
 ) -> None:
     odds = read_markets_file(EXAMPLES / f"{example}.toml").matches[0].odds
     assert odds is not None
-    assert [one.chances for one in read_lines([document([entry])], odds)] == chances
+    page = {odds.provider.list_pointer[1:]: [entry]} if odds.provider.list_pointer else [entry]
+    assert [one.chances for one in read_lines([document(page)], odds)] == chances
 
 
 @pytest.mark.parametrize(
     ("old", "new", "reason"),
     [
-        ('"decimal"', '"american"', '`format` is "decimal"'),
+        ('"decimal"', '"fractional"', '`format` is "decimal"'),
         ('"11s"', '"1s"', "at least twice `poll`"),
         ("pause =", "paws =", "has no key 'paws'"),
         ("ahead", 'draws = "market"\nahead', "give `draw_odds` too"),

@@ -1,0 +1,191 @@
+"""Odds as real sources send them: with other names, from caches, in pages, and for a price."""
+
+from pathlib import Path
+
+import pytest
+from aiohttp import web
+
+from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.cluster.markets.maker.ladder import Grid
+from quorumbook.cluster.markets.maker.ledger import Ledger
+from quorumbook.cluster.markets.maker.odds_board import FairValue
+from quorumbook.cluster.markets.maker.odds_feed import current_pairings
+from quorumbook.cluster.markets.maker.odds_lines import read_lines
+from quorumbook.cluster.markets.maker.odds_quotes import odds_changes
+from quorumbook.cluster.markets.maker.spreads import Stake
+from quorumbook.cluster.markets.model import MarketsFileError
+from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.node.domain.terms import Intent, TimeInForce
+from tests.cluster.markets.matches.test_outside_odds import FAVOURITE, Board, best, document, start
+from tests.cluster.markets.resolvers.fast_time import BEGINS
+from tests.cluster.markets.resolvers.world import World, at, with_world
+from tests.support.league import ODDS, SOURCE, game
+from tests.support.markets import USDC
+from tests.support.sports import EXAMPLES
+
+
+def paired(matches: list[list[str]], line: list[str]) -> list[bool]:
+    """Return which of the matches get the line's odds, and check their direction."""
+    board = Board()
+    games = [game(number, 100, teams=teams) for number, teams in enumerate(matches, 1)]
+    board.at(0, games, [game(9, 100, teams=line[::-1], odds=FAVOURITE[::-1])])
+    lines = [one.line for one in board.board.pairings.values()]
+    assert all(one.chances == pytest.approx((0.75, 0.25)) for one in lines if one)
+    return [one is not None for one in lines]
+
+
+@pytest.mark.parametrize(
+    ("listed", "quoted", "is_same"),
+    [
+        ("Bodo/Glimt", "FK Bodø/Glimt", True),
+        ("Brøndby IF", "Broendby", True),
+        ("Kasimpasa", "Kas\N{LATIN SMALL LETTER DOTLESS I}mpaşa SK", True),
+        ("Widzew Lodz", "Widzew Łódź", True),
+        ("Mainz", "1. FSV Mainz 05", True),
+        ("WeiboGaming", "Weibo Gaming", True),
+        ("Xi'an Team WE", "Team WE", True),
+        ("Atlanta Hawks", "Hawks", True),
+        ("BNK FEARX", "BNK FearX Youth", False),
+        ("Arsenal", "Arsenal Women", False),
+        ("Real Sociedad", "Real Sociedad B", False),
+        ("Spain", "Spain U-21", False),
+        ("Michigan", "Michigan State", False),
+        ("Manchester United", "Manchester City", False),
+        ("Leeds United", "United", False),
+    ],
+)
+def test_spellings_pair_and_other_teams_do_not(listed: str, quoted: str, *, is_same: bool) -> None:
+    assert paired([[listed, "Owls"]], [quoted, "Owls"]) == [is_same]
+
+
+def test_name_within_another_teams_name_never_swaps_the_sides() -> None:
+    derby = ["Dundee", "Dundee United"]
+    assert paired([derby], derby) == [True]
+    assert paired([["Milan", "Inter Milan"]], ["Milan Inter", "Inter Milan 1908"]) == [False]
+    matches = [["Dundee", "Rangers"], ["Dundee United", "Celtic"]]
+    assert paired(matches, ["Dundee United", "Cove Rangers"]) == [False, False]
+
+
+@pytest.mark.parametrize(
+    ("home", "away", "chance"),
+    [("+102", "-122", 0.4739), ("EVEN", -120, 0.4783), ("OFF", "OFF", None), (1.9, 1.9, None)],
+)
+def test_espns_own_american_odds_are_read(home: object, away: object, chance: float | None) -> None:
+    odds = read_markets_file(EXAMPLES / "espn-nba.toml").matches[0].odds
+    assert odds is not None
+    prices = {"home": {"close": {"odds": home}}, "away": {"close": {"odds": away}}}
+    teams = [{"homeAway": side, "team": {"displayName": side}} for side in prices]
+    event = {
+        "date": at(0),
+        "competitions": [{"odds": [{"moneyline": prices}], "competitors": teams}],
+    }
+    (line,) = read_lines([document({"events": [event]})], odds)
+    assert (round(line.chances[0], 4) if line.chances else None) == chance
+
+
+def is_quoted(
+    board: Board, second: int, state: str, odds: list[float], headers: dict[str, str]
+) -> bool:
+    """Give a board an answer with headers."""
+    assert board.table.odds is not None
+    board.at(second, [game(1, 100, state=state, score=[0, 0]) if state else game(1, 100)])
+    (notes := AnswerNotes()).take(headers)
+    lines = read_lines([document([game(1, 100, odds=odds)])], board.table.odds)
+    board.board.take_lines(lines, (BEGINS + second) * 10**9, notes)
+    return bool(board.at(second))
+
+
+@pytest.mark.parametrize(
+    ("headers", "is_live"),
+    [
+        ({}, True),
+        ({"cache-control": "private, max-age=300"}, True),
+        ({"cache-control": "public, max-age=300", "age": "0"}, False),
+        ({"cache-control": "max-age=0, s-maxage=60"}, False),
+        ({"age": "3"}, False),
+    ],
+)
+def test_cached_odds_never_count_as_live(headers: dict[str, str], *, is_live: bool) -> None:
+    board = Board()
+    is_quoted(board, 100, "live", FAVOURITE, headers)
+    assert is_quoted(board, 107, "live", [1.26, 3.75], headers) == is_live
+
+
+def test_cached_copy_has_its_real_age_and_confirms_no_jump() -> None:
+    board = Board()
+    assert not is_quoted(board, 0, "", FAVOURITE, {"age": "11"})
+    assert is_quoted(board, 1, "", FAVOURITE, {"age": "5"})
+    assert not is_quoted(board, 2, "", FAVOURITE[::-1], {})
+    assert not is_quoted(board, 9, "", FAVOURITE[::-1], {"age": "6"})
+    assert is_quoted(board, 10, "", FAVOURITE[::-1], {})
+
+
+@pytest.mark.parametrize("example", ["espn", "espn-nba", "mlb", "riot"])
+def test_shipped_liquidity_fills_a_bet_of_ten_on_an_outsider(example: str) -> None:
+    liquidity = read_markets_file(EXAMPLES / f"{example}.toml").matches[0].terms.liquidity
+    stake = Stake(1, liquidity, Grid(100), 0, Ledger().holding(1))
+    todo = odds_changes(stake, FairValue(1_500, 400, is_live=False, until_ns=9), 0, [])
+    offers = [one.order for one in todo.placements if one.order.intent == Intent.BUY_NO]
+    assert sum(one.lots * (10_000 - one.price) for one in offers) >= 10 * USDC
+
+
+@pytest.mark.integration
+@with_world
+async def test_cursor_is_followed_and_each_page_counts_its_credits(world: World) -> None:
+    cursor = "a+/=" * 100
+
+    def answer(request: web.Request) -> object:
+        if request.path != "/odds":
+            return [game(1, 50)]
+        pages = {None: {"all": [], "next": cursor}, cursor: {"all": [game(1, 50, odds=FAVOURITE)]}}
+        return web.json_response(
+            pages[request.query.get("after")], headers={"X-Requests-Last": "3"}
+        )
+
+    world.answer, notes = answer, AnswerNotes()
+    text = (
+        SOURCE
+        + ODDS.replace("URL/odds", "URL/odds?after={cursor}")
+        + 'list = "/all"\ncursor = "/next"'
+    )
+    (pairing,) = await current_pairings(world.file(text).matches[0], notes)
+    assert (pairing.doubt, notes.credits) == ("", 6)
+    with pytest.raises(MarketsFileError, match="ignores its cursor"):
+        await current_pairings(world.file(text.replace("after=", "wrong=")).matches[0])
+
+
+@pytest.mark.slow
+@with_world
+async def test_odds_are_asked_for_only_while_a_match_is_listed(
+    world: World, tmp_path: Path
+) -> None:
+    league, _ = await start(world, 86_420, tmp_path, SOURCE + ODDS)
+    paths = []
+
+    def answer(request: web.Request) -> object:
+        paths.append(request.path)
+        return league.answer(request)
+
+    world.answer = answer
+    await world.until(15)
+    assert paths.count("/odds") == 1
+    assert await best(world, 35) == [7_300, 7_700]
+
+
+@pytest.mark.slow
+@with_world
+async def test_resting_order_does_not_keep_the_maker_out_of_a_running_match(
+    world: World, tmp_path: Path
+) -> None:
+    league, _ = await start(world, 10, tmp_path, SOURCE + ODDS)
+    trader = await world.exchange.trader(100 * USDC)
+    assert await best(world, 11) == []
+    for price in (9_900, 7_600):
+        await trader.orders.place(
+            1, Intent.BUY_YES, price, 200, time_in_force=TimeInForce.POST_ONLY
+        )
+    league.games[0]["state"] = "live"
+    for second in range(12, 30):
+        league.odds[0]["odds"] = [1.2, 2.8 + second / 10**6]
+        await world.until(second)
+    assert await best(world, 30.5) == [7_600, 7_700]
