@@ -1,5 +1,6 @@
 """Records the history from the backups: up to a restored cluster's start, or across a gap."""
 
+import sys
 from collections import deque
 from collections.abc import Iterator
 from pathlib import Path
@@ -75,11 +76,16 @@ def fill_gap(
             f"the history ends at log index {index}, before the oldest backup in {store.address}. "
             "Name the folders of `history archive`, or first load a newer dump of the database"
         )
+    if confirmed and confirmed.stated_index <= index and _log_end(store) > index:
+        raise StoreError(
+            f"no two replicas have stated the log after index {index}. Try again in a minute, or "
+            "give --replicas an operator's newest replicas.txt"
+        )
     state, gaps = start.state, []
 
     def events() -> Iterator[tuple[int, bytes]]:
         try:
-            yield from _confirmed_events(store, start, confirmed, tell, warn)
+            yield from _confirmed_events(store, start, confirmed, tell)
         except LogGapError as error:  # What came before it must still be written.
             gaps.append(error)
 
@@ -93,11 +99,16 @@ def fill_gap(
         ) from gaps[0]
 
 
+def _log_end(store: Store) -> int:
+    return max((one.last for one in store.segments()), default=0)
+
+
 def _confirmed_events(
-    store: Store, start: Start, confirmed: ConfirmedLog | None, tell: Tell, warn: Tell
+    store: Store, start: Start, confirmed: ConfirmedLog | None, tell: Tell
 ) -> Iterator[tuple[int, bytes]]:
     """Hold each entry's events back until two replicas have stated that entry or a later one."""
     held: deque[tuple[int, bytes]] = deque()
+    end = confirmed.stated_index if confirmed else sys.maxsize
     for entry in entries_after(store, start, tell):
         if (events := start.state.apply(entry)) is not None:
             held.append((entry.index, events))
@@ -107,11 +118,8 @@ def _confirmed_events(
                 raise StoreError(f"the backups are FORGED: {confirmed.contradiction}")
         while held and (confirmed is None or confirmed.has_witnesses(held[0][0])):
             yield held.popleft()
-    if held:
-        warn(
-            f"the last {len(held):,} log entries are left out, because no two replicas have stated "
-            "them yet. If nodes were replaced, give --replicas an operator's replicas.txt"
-        )
+        if entry.index >= end and (not held or held[0][0] > end):
+            return
 
 
 def _events_until(

@@ -105,6 +105,15 @@ class ConfirmedLog:
         return sum(reached >= index for reached in self._reached.values()) >= WITNESSES
 
     @property
+    def stated_index(self) -> int:
+        """The index after which no replay can have witnesses."""
+        stating: set[bytes] = set()
+        for point in sorted(self._points, key=lambda one: -one.log_index):
+            if len(stating := stating | self._points[point]) >= WITNESSES:
+                return point.log_index
+        return 0
+
+    @property
     def is_unsupported(self) -> bool:
         """Whether the store has statements, and yet no two keys vouch for any of the replay."""
         has_statements = self._has_older or bool(self._points)

@@ -24,7 +24,7 @@ WRITE_BYTES: Final = 8 << 20
 PAUSE_SECONDS: Final = 0.05
 """Between two transactions, so that each has many events when there are many."""
 BUSY_PAUSE_SECONDS: Final = 0.15
-BUSY_EVENTS: Final = 3_000
+BUSY_EVENTS: Final = 400
 """From so many a second, the pause is longer: a busy account's rows are then written less often."""
 CONFIRM_SECONDS: Final = 2.0
 """Without news, so often the node is asked, and the database is told that nothing has happened."""

@@ -69,6 +69,11 @@ def addition_between(before: Proposal, after: Proposal) -> Addition:
             raise FixedTextError(f"only a restore can add {part}")
         if host in nodes:
             raise FixedTextError(f"{part} must not run beside a node's signer: use another server")
+    if changes_markets and not any(name_of(part) in MARKET_PROGRAMS for _, part in added):
+        raise FixedTextError(
+            "the markets file has changed, but adds no program. Keep `markets` as it is, and move "
+            "the edited markets file away: the agreed one then stays"
+        )
     affected = {"prometheus", *told_of((one for _, one in added), changes_markets=changes_markets)}
     hosts = {host for host, _ in added} | {host for host, part in has if name_of(part) in affected}
     programs = {host: [part for at, part in added if at == host] for host in sorted(hosts)}

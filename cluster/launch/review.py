@@ -298,6 +298,8 @@ def main_terms(proposal: Proposal) -> list[str]:
         lines += _age_of_settings(proposal)
     if proposal.addition:  # `check_proposal` has computed the same names.
         lines.append(f"These programs are added: {', '.join(proposal.addition.parts)}.")
+        if proposal.addition.changes_markets:
+            lines.append("THE MARKETS FILE CHANGES. Its sources decide results: read all of it.")
         if any(part.startswith("resolver") for part in proposal.addition.parts):
             lines.append("RESOLVERS DECIDE RESULTS. Check who controls each of their servers.")
     if proposal.file.vault.deposits == "fast":

@@ -7,6 +7,7 @@ from typing import Final
 from quorumbook.client.history import location
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
+from quorumbook.cluster.backups.statements import statement_files
 from quorumbook.cluster.backups.store import Store, open_files
 from quorumbook.cluster.backups.trust import open_for_reading
 from quorumbook.cluster.commands.options.backup_options import KeyChoice, warn
@@ -15,10 +16,12 @@ from quorumbook.cluster.launch.installing import replicas_of
 from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.messages import Agreement, decode
 from quorumbook.cluster.launch.safes import AGREEMENT
+from quorumbook.cluster.local.deployment import holds_cluster, open_deployment
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.confirmation.replica_keys import decode_replica_keys
 from quorumbook.node.confirmation.restores import restore_in
 
+_NAME_KEYS: Final = "give --replicas an operator's newest replicas.txt"
 _STORE: Final = "QUORUMBOOK_BACKUPS"
 
 
@@ -48,14 +51,20 @@ def open_backups(address: str, choice: KeyChoice) -> Store:
     return open_for_reading(files, key, warn, unverified=choice.unverified, restores=True)[0]
 
 
-def confirmed_log(store: Store, replicas: Path | None, data: Path) -> ConfirmedLog | None:
+def confirmed_log(store: Store, replicas: Path | None, choice: KeyChoice) -> ConfirmedLog | None:
     """Return the check by the replica keys in a file, or else by those that this server knows."""
-    machine = _server_of(data)
+    machine = _server_of(data := choice.data)
     if replicas is not None:
         content = replicas.read_bytes()
     elif machine and (file := machine.settings / AGREEMENT).exists():
         content = replicas_of(decode(file.read_bytes(), Agreement, file))
+        warn(f"the replica keys in {file} count. If a node was replaced since, {_NAME_KEYS}")
+    elif holds_cluster(data) and not open_deployment(data).is_spread:
+        return None  # One machine has all keys anyway.
+    elif statement_files(store) and not choice.unverified:
+        raise DeploymentError(f"one node alone could have forged these backups: {_NAME_KEYS}")
     else:
+        warn("no replica keys confirm these backups, so whoever has the backup key is believed")
         return None
     try:
         return ConfirmedLog(store, decode_replica_keys(content), warn, restore_in(content))

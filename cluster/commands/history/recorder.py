@@ -204,7 +204,7 @@ def rebuild(
             steps = run(database, logs)
         else:
             downloads = ending.enter_context(scratch_folder(scratch))
-            confirmed = confirmed_log(store, replicas, data)
+            confirmed = confirmed_log(store, replicas, choice)
             steps = fill_gap(store, database, downloads, progress, warn, confirmed)
         for index in steps:
             progress(f"recorded up to log index {index:,}")

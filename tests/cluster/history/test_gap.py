@@ -27,6 +27,7 @@ ROUNDS, ORDERS = 40, 5_000
 async def requote(data: Path) -> int:
     """Cause more events than the nodes keep, and return the last log index."""
     orders = [NewOrder(market=1, intent=Intent.BUY_YES, price="0.40", shares="5")] * ORDERS
+    index = 0
     async with Client.local(data, "maker") as maker, Client.local(data) as operator:
         for number in range(ROUNDS):
             await maker.orders.place_many(orders)

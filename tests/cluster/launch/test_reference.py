@@ -177,7 +177,16 @@ def test_history_that_is_behind_is_refused_until_the_backups_fill_it(
     server.invoke(["history", "rebuild", "--replicas", str(strangers), "--data", str(machine.data)])
     assert operator("history", "statement", "carol", "--partial")["items"] == []
     needed = clients.read(exchange.data, lambda client: client.queries.status()).log_index
-    exchange.wait(lambda: server("history", "rebuild")["recorded_index"] < needed)
+
+    def is_incomplete() -> bool:
+        """It fails until the backups have the replicas' statements."""
+        done = server.invoke(["history", "rebuild", "--json", "--data", str(machine.data)])
+        assert not done.exit_code or "no two" in done.output, done.output
+        return bool(done.exit_code or json.loads(done.stdout)["recorded_index"] < needed)
+
+    exchange.wait(is_incomplete)
+    store = exchange.agreement.proposal.store
+    assert "give --replicas" in operator("history", "rebuild", store, code=1)
     (deposit,) = operator("history", "statement", "carol", "--partial")["items"]
     assert deposit["amount"] == 7_000_000
     machine.start(["quorumbook-recorder"])
