@@ -331,7 +331,9 @@ class Assembly:
         self.progress.stop()
         deadline = loop.time() + _HAND_OVER_SECONDS
         self._proposer.is_closed = self.confirmations.is_required
-        handing_over = self.replica.is_leader and self.replica.transfer_leadership()
+        handing_over = self.replica.is_leader and (
+            self.progress.hand_over() or self.replica.transfer_leadership()
+        )
         while handing_over and loop.time() < deadline:
             await asyncio.sleep(0.01)
             handing_over = self.replica.is_leader

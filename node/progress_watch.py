@@ -72,6 +72,18 @@ class ProgressWatch:
         self._worked_at, self._has_worked = self._now(), True
         return was_paused
 
+    def hand_over(self) -> bool:
+        """Start to hand the leadership to a voter that has no log to replay, if there is one."""
+        replica = self._replica
+        current = [
+            one
+            for one in replica.guard.voters.others
+            if not replica.backpressure.is_behind(one, replica.clock.log_time_ns)
+            and not replica.guard.election.is_leaving(one.peer)
+        ]
+        current.sort(key=lambda one: (-one.match_index, one.peer))
+        return any(replica.transfer_leadership(one.peer) for one in current)
+
     def reading(self) -> ProgressReading:
         """Return what keeps the node from its work. May be called in any thread."""
         seconds = self._now() - self._worked_at if self.is_paused else 0.0
@@ -118,6 +130,6 @@ class ProgressWatch:
         # If the others' disks hang too, an election would only add to the pause.
         others_store = replica.is_leader and replica.commit_index > replica.journal.synced_index
         is_due = now >= self._handed_over_at + _HAND_OVER_EVERY_SECONDS
-        if others_store and is_due and replica.transfer_leadership():
+        if others_store and is_due and self.hand_over():
             self._handed_over_at = now
             log.warning("leader_disk_hung", seconds=round(self._flush_seconds))

@@ -126,9 +126,11 @@ class Comparison:
         self._ask: Final = ask
         self._haste: Final = haste
         self._answered_before: Final = answered_before
+        self.has_open_difference = False
+        """Whether providers have answered a call differently, and none had a second."""
         self._known: Final = heads
         self._takes_lowest: Final = time.monotonic() < heads.lowest_until
-        self._needs_two: Final = needs_two
+        self._needs_two = needs_two
         self._first_blocks: Final = {} if first_blocks is None else first_blocks
         self._heads: Final[dict[str, Answer]] = {}
 
@@ -138,6 +140,9 @@ class Comparison:
         yield from self._collect(list(tallies.values()))
         agreed = {place: tally.agreed() for place, tally in tallies.items()}
         differing = [one for one in tallies.values() if _differs(one)]
+        # Neither of two that differ may win because the other fails in the calls that follow.
+        self.has_open_difference = any(not one.agreed() for one in differing)
+        self._needs_two |= self.has_open_difference
         for place, tally in tallies.items():
             tallies[place] = yield from self._at_one_block(tally)
         yield from self._collect(list(tallies.values()))
@@ -169,8 +174,6 @@ class Comparison:
         if member.is_slow_to_fail and member.is_resting and not self._needs_two:
             # Waiting for it in every request would stop the work, too.
             tallies = [one for one in tallies if len(one.answers) != 1 or one.errors]
-        if member.has_just_timed_out and self._needs_two:  # It counts as down for a moment.
-            tallies = [one for one in tallies if len(one.answers) + len(one.errors) <= 1]
         if self._haste and member.is_slow and not is_brief:
             postponed = {one for one in tallies if self._can_do_without(member, one)}
             self._haste.postponed |= postponed
@@ -314,7 +317,8 @@ class Comparison:
 
     def _common_block(self, heads: Tally, depth: str) -> Asking[Answer]:
         blocks, tally = _blocks(heads), heads
-        if len(blocks) == 1 and not self._needs_two:
+        is_alone = len(blocks) == 1 and self._answered_before <= heads.answers.keys()
+        if is_alone and not self._needs_two:
             return blocks[0]
         numbers, retraction = set(map(_number, blocks[1:])), None
         if numbers:

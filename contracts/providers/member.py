@@ -26,7 +26,7 @@ _SLOW_SECONDS: Final = 2.0
 _DOUBT_SECONDS: Final = 10.0
 """A provider that has missed that time once gets its second chance after so long."""
 _TIMED_OUT_SECONDS: Final = 20.0
-"""After a provider has missed the full timeout, few requests wait for it for so long."""
+"""After a missed full timeout, no search for the newest block waits for a provider for so long."""
 _PASSING: Final = re.compile(
     r"header not found|internal (server )?error|try again|temporar|unavailable|bad gateway",
     re.IGNORECASE,

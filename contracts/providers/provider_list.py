@@ -97,7 +97,7 @@ class ProviderList:
                     for one in self._members:  # The first to return must not be believed alone.
                         one.is_slow_to_fail = False
                 # A contradicted provider must not win because the other fails in the next attempt.
-                needs_two = needs_two or isinstance(error, DifferenceError)
+                needs_two |= attempt.has_open_difference or isinstance(error, DifferenceError)
                 answered |= haste.undecided() if haste else set()
                 failure = attempt.failure(error)
                 is_lasting = isinstance(failure, BusyError | DeniedError)
@@ -109,6 +109,7 @@ class ProviderList:
                     # A liar can pretend to lag for ever, so the slow provider must decide.
                     end, tried, hurries = time.monotonic() + RETRY_SECONDS, 0, False
                 continue
+            needs_two |= attempt.has_open_difference
             if tried >= self._tries_for(answers) or time.monotonic() > end:
                 break
         if calls and calls[0][0] == "eth_chainId" and not self._chain_id:
@@ -150,7 +151,10 @@ class ProviderList:
             haste=haste,
             answered_before=answered_before,
         )
-        return (yield from comparison.answers(calls))
+        try:
+            return (yield from comparison.answers(calls))
+        finally:
+            attempt.has_open_difference = comparison.has_open_difference
 
     def _in_order(self) -> list[Member]:
         first, now = self._turn % len(self._members), time.monotonic()
@@ -165,6 +169,7 @@ class _Attempt:
         self._chain_id: Final = 0 if is_single else chain_id
         self._is_single: Final = is_single
         self._waits: Final = is_single or tried > 0
+        self.has_open_difference = False
         self._pause = _PAUSE_SECONDS * tried
         self._failures: Final[dict[Member, NodeError]] = {}
 

@@ -7,6 +7,7 @@ import json
 import math
 import time
 from collections.abc import Iterator
+from contextlib import suppress
 from random import Random
 from typing import Any
 
@@ -249,3 +250,19 @@ def test_only_one_of_concurrent_requests_tries_a_silent_provider() -> None:
     Clock.now += 60
     asked = [nodes.by_url[next(nodes.providers.ask([AT_HEAD]))[0]] for _ in range(8)]
     assert asked.count(nodes.slow) == 1
+
+
+def test_liar_does_not_win_because_the_provider_that_contradicted_it_then_fails() -> None:
+    nodes, replies = _noticed([honest := Node(), Node(eth_call="0xff")], SILENT), iter([None])
+    honest.before = lambda _: next(replies, DOWN)
+    with pytest.raises(NodeError):
+        nodes.ask(CALL, needs_two=False)
+
+
+@pytest.mark.parametrize("lie", ["0xff", refused(-1, "header not found")])
+def test_provider_that_has_timed_out_once_still_decides_against_a_liar(lie: Any) -> None:
+    nodes = _noticed([Node(), Node(eth_call=lie)], SILENT)
+    with suppress(NodeError):
+        nodes.ask(AT_HEAD)
+    nodes.seconds = 0
+    assert nodes.ask(AT_HEAD) == f"0x{HEAD:08x}"

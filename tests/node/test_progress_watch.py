@@ -91,6 +91,18 @@ def test_leader_whose_disk_hangs_says_so_and_hands_over(exchange: Exchange) -> N
     assert not trouble(new)
 
 
+def test_leader_does_not_hand_over_to_a_node_that_replays(
+    exchange: Exchange, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    old, replaying, current = exchange.by_role()
+    monkeypatch.setattr(node_of(replaying).replica, "_apply_committed", lambda: None)
+    exchange.run(1)
+    old.slow_disk_down(60 * SECOND_NS, lambda: None)
+    exchange.run(4)
+    assert node_of(current).replica.ready
+    assert "catching up" in trouble(replaying)
+
+
 def test_leader_stays_if_all_disks_hang_and_makers_get_time_afterwards(exchange: Exchange) -> None:
     leader = node_of(exchange.by_role()[0])
     term = leader.replica.term
