@@ -24,8 +24,13 @@ def approved_key(cluster: Cluster, name: str, *terms: str) -> dict[str, str]:
     """Let an account's wallet approve the web process, and return an API key that it has made."""
     file = cluster.data / "chain" / f"{name}.key"
     cluster.quorumbook("keys", "approve", "--wallet", file, *terms)
-    secret = bytes.fromhex(file.read_text().strip().removeprefix("0x"))
-    return new_key(log_in(cluster, Wallet(secret)))
+    return new_key(log_in(cluster, wallet_of(cluster, name)))
+
+
+def wallet_of(cluster: Cluster, name: str) -> Wallet:
+    """Return the wallet that `account create` has made."""
+    text = (cluster.data / "chain" / f"{name}.key").read_text()
+    return Wallet(bytes.fromhex(text.strip().removeprefix("0x")))
 
 
 def new_key(browser: Browser) -> dict[str, str]:

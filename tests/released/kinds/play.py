@@ -3,10 +3,11 @@
 import time
 from contextlib import closing
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
+from quorumbook.cluster.catalogue.moderation_tables import set_role
 from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day
 from quorumbook.cluster.catalogue.reward_terms import day_of
 from tests.released import comparison
@@ -23,6 +24,7 @@ from tests.support.web.play_exchange import await_grant
 
 _DAY_NS: Final = 86_400 * 10**9
 _WINNER, _LOSER = Wallet(b"\1" * 32), Wallet(b"\2" * 32)
+_FOUNDER: Final = Wallet(b"\4" * 32)
 _KICK_OFF_SECONDS: Final = 300
 
 
@@ -49,6 +51,7 @@ def add_play(release: Release, installed: Installed, work: Path) -> None:
             kept = {
                 "/v1/markets/1": {name: market[name] for name in ("name", "rules", "rules_hash")},
                 "/v1/rewards": {"referrals": winner("GET", "/v1/rewards")["referrals"]},
+                **_moderate(cluster),
             }
     name_markets_file(data, Path(FILE))
     databases.use_database(data, databases.SQLITE)
@@ -92,6 +95,30 @@ def _join(cluster: Cluster, wallet: Wallet) -> dict[str, str]:
     browser = log_in(cluster, wallet)
     await_grant(browser)
     return new_key(browser)
+
+
+def _moderate(cluster: Cluster) -> dict[str, Any]:
+    """Let a founder ask and edit a question, and begin a season. Return the answers that stay."""
+    await_grant(founder := log_in(cluster, _FOUNDER))
+    address = history_address(cluster.data)
+    with closing(open_database(address)) as database, database.transaction() as rows:
+        set_role(rows, bytes.fromhex(_FOUNDER.address[2:]), "founder")
+
+    def do(path: str, **body: object) -> Any:
+        answer = founder("POST", f"/v1/moderation/{path}", body)
+        assert answer.status == 200, answer.json
+        request = f"/v1/moderation/requests/{answer.json['id']}"
+        until(
+            lambda: [] if (one := founder("GET", request).json)["state"] == "done" else [str(one)]
+        )
+        return founder("GET", request).json
+
+    event = do("questions", title="Will it snow?")["subject"].split()[1]
+    do(f"questions/{event}/edit", description="At the town hall.")
+    do("seasons", name="Spring")
+    kept = {f"/v1/events/{event}": {"name": "Will it snow?", "description": "At the town hall."}}
+    until_answered(with_key(cluster, new_key(founder)), kept)
+    return kept
 
 
 def _earn_two_acorns(data: Path) -> None:
