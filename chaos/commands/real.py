@@ -1,5 +1,6 @@
 """`python -m quorumbook.chaos real`: faults in real processes, networks and disks."""
 
+import sys
 from datetime import UTC, datetime
 from pathlib import Path
 from secrets import randbelow
@@ -11,7 +12,7 @@ import click
 from quorumbook.chaos.commands.finite import FiniteRange
 from quorumbook.chaos.invocation import invocation, invocation_given
 from quorumbook.chaos.real.campaign import Campaign, RunState, run_rounds
-from quorumbook.chaos.real.capabilities import Capabilities
+from quorumbook.chaos.real.capabilities import STRACE, Capabilities
 from quorumbook.chaos.real.catalogue import CATALOGUE, Kind
 from quorumbook.chaos.real.node_process import NODE_MODULE
 from quorumbook.chaos.real.resources import Resources
@@ -66,7 +67,16 @@ class RunOptions(NamedTuple):
     help="commands a second that the clients try to send",
 )
 @click.option("--rootless", is_flag=True, help="loopback only, and no fault that needs root")
-@click.option("--faults", help="kinds to draw from, comma-separated; all that work here by default")
+@click.option(
+    "--faults",
+    help="kinds to draw from, comma-separated; by default all that work here, "
+    "except those for a whole exchange, which `half-working` selects",
+)
+@click.option(
+    "--python",
+    type=click.Path(path_type=Path, exists=True, dir_okay=False),
+    help="with faults for a whole exchange: the interpreter of another build, whose programs run",
+)
 @click.option(
     "--times",
     type=click.IntRange(1),
@@ -101,6 +111,7 @@ def command(
     json_file: Path | None,
     html_file: Path | None,
     keep: Path | None,
+    python: Path | None = None,
 ) -> int:
     """Inject faults into a real cluster while real clients trade, and check that nothing is lost.
 
@@ -117,8 +128,55 @@ def command(
     options = RunOptions(
         minutes, int(nodes), seed, rate, rootless, faults, keep, times or 0, without_fdatasync, kind
     )
-    report, asked = run_faults(options)
+    if whole := _for_whole_exchange(options):
+        report, asked = _check_whole_exchange(whole, python or Path(sys.executable), keep)
+    elif python:
+        raise click.UsageError("--python needs faults for a whole exchange: see --list-faults")
+    else:
+        report, asked = run_faults(options)
     return publish(report, json_file, html_file, asked)
+
+
+def _for_whole_exchange(options: RunOptions) -> list[str]:
+    """Return the chosen faults if they are for a whole exchange, and otherwise none."""
+    from quorumbook.chaos.real.half_working.faults import FAULTS, TRACED
+
+    names = [one.strip() for one in (options.faults or "").split(",") if one.strip()]
+    names = list(FAULTS) if names == ["half-working"] else names
+    if not FAULTS.keys() & names:
+        return []
+    if others := [one for one in names if one not in FAULTS]:
+        raise click.UsageError(f"{others[0]} is no fault for a whole exchange: see --list-faults")
+    if options._replace(faults=None, keep=None, rootless=False) != RunOptions(
+        exchange=ExchangeKind.REAL
+    ):
+        raise click.UsageError(
+            "faults for a whole exchange run once each, and take only --python, --rootless, "
+            "--keep, --json and --html"
+        )
+    lacking = Capabilities(rootless=options.rootless).missing_reason((STRACE,))
+    if lacking and (traced := [one for one in names if one.endswith(TRACED)]):
+        raise click.ClickException(f"the fault {traced[0]} does not work here: {lacking}")
+    return names
+
+
+def _check_whole_exchange(
+    faults: list[str], python: Path, keep: Path | None
+) -> tuple[RunReport, int]:
+    from quorumbook.chaos.real.half_working.run import Run, find_launcher
+    from quorumbook.chaos.shutdown import until_shutdown
+    from quorumbook.cluster.output.source_commit import source_commit
+
+    try:
+        launcher = find_launcher()
+    except ImportError as error:
+        raise click.ClickException(f"run these faults in a built checkout: {error}") from error
+    started, began = datetime.now(UTC).isoformat(timespec="seconds"), monotonic()
+    report = RunReport("real: a whole exchange", invocation_given(), source_commit(), started)
+    with until_shutdown(report) as ending:
+        Run(report, click.echo).check(faults, launcher, python.absolute(), keep)
+    report.elapsed_seconds = monotonic() - began
+    return report, ending.code
 
 
 def run_faults(options: RunOptions, *, only_possible: bool = False) -> tuple[RunReport, int]:
@@ -162,6 +220,7 @@ def run_faults(options: RunOptions, *, only_possible: bool = False) -> tuple[Run
 
 def _print_catalogue(capabilities: Capabilities) -> None:
     from quorumbook.chaos.real import faults as _  # noqa: F401 - fills the catalogue
+    from quorumbook.chaos.real.half_working.faults import FAULTS
 
     for name, kind in sorted(CATALOGUE.items(), key=lambda item: (item[1].lane, item[0])):
         lacking = capabilities.missing_reason(kind.needs)
@@ -169,6 +228,9 @@ def _print_catalogue(capabilities: Capabilities) -> None:
         click.echo(f"{kind.lane:8} {name:22} {kind.promise}{note}")
     able = sum(not capabilities.missing_reason(kind.needs) for kind in CATALOGUE.values())
     click.echo(f"{len(CATALOGUE)} kinds, {able} of which work here")
+    click.echo("`--faults half-working` runs these instead, one after the other:")
+    for name, promise in FAULTS.items():
+        click.echo(f"{'parts':8} {name:22} {promise}")
 
 
 def _chosen(
