@@ -26,6 +26,8 @@ from tests.support.paths import ROOT
 FIRST_RELEASE: Final = "fc3a754"
 _TRADER: Final = Path(__file__).with_name("steady_orders.py")
 _MARKET: Final = 1
+_LOTS: Final = 100
+"""One share. Many orders rest, and since rules 6 an owner may have only 100 smaller ones."""
 _SIDES: Final = {"alice": "BUY_YES", "bob": "BUY_NO"}
 
 
@@ -87,9 +89,13 @@ def open_market(cluster: Cluster) -> None:
     cluster.quorumbook("market", "open", str(_MARKET))
 
 
-def balance_of(cluster: Cluster, reports: dict[str, dict[str, Any]]) -> dict[str, int]:
+def balance_of(
+    cluster: Cluster, reports: dict[str, dict[str, Any]], lots: int = 1
+) -> dict[str, int]:
     """Compare the orders that clients saw accepted with those that the exchange has."""
-    differences = [lots_of(cluster, name) - report["accepted"] for name, report in reports.items()]
+    differences = [
+        lots_of(cluster, name) // lots - report["accepted"] for name, report in reports.items()
+    ]
     return {
         "lost": sum(max(0, -one) for one in differences),
         "executed_twice": sum(max(0, one) for one in differences),
@@ -104,8 +110,8 @@ def upgrade_under_load(old: Installed, new: Installed, data: Path, rate: int) ->
         open_market(cluster)
         each = rate // 2
         with (
-            trading(cluster, old, "alice", each) as alice,
-            trading(cluster, new, "bob", each) as bob,
+            trading(cluster, old, "alice", each, _LOTS) as alice,
+            trading(cluster, new, "bob", each, _LOTS) as bob,
         ):
             began = time.monotonic()
             cluster.installed = new
@@ -113,7 +119,7 @@ def upgrade_under_load(old: Installed, new: Installed, data: Path, rate: int) ->
             seconds = time.monotonic() - began
         cluster.ask("upgrade", "--check")
         reports = {"alice": alice[0], "bob": bob[0]}
-        balance = balance_of(cluster, reports)
+        balance = balance_of(cluster, reports, _LOTS)
     nodes = sorted(data.glob("node-*"))
     ends = [node["end"] for one in (old, new) for node in replayed(one, *nodes)]
     is_exact = not balance["lost"] and not balance["executed_twice"]
