@@ -10,6 +10,7 @@ from quorumbook import Client, Intent, NewOrder
 from quorumbook.client.history import History, HistoryBehindError, all_items
 from quorumbook.cluster.deploy.programs import RECORDER
 from quorumbook.cluster.local.side_processes import stop_side_processes
+from quorumbook.cluster.venue import clients
 from quorumbook.config.outgoing.blocking import fetch_internal
 from tests.support.terminal import Terminal, running_cluster, settle
 
@@ -65,8 +66,8 @@ def test_one_command_fills_a_gap_while_the_recorder_keeps_trying(tmp_path: Path)
                 history.await_index(newest, 0)
             settle(lambda: any(int(one.name[-20:]) >= newest for one in store.glob("log/0*[0-9]")))
             assert terminal("history", "rebuild")["recorded_index"] >= newest
-            history.await_index(
-                terminal("event", "create", "Next", "--independent")["log_index"], 120
-            )
+            terminal("event", "create", "Next", "--independent")
+            status = clients.read(data, lambda client: client.queries.status(linearizable=True))
+            history.await_index(status.log_index, 120)
             assert sum(1 for _ in all_items(history.orders, account=1)) == ROUNDS * ORDERS
         assert has_metric(terminal, "\nquorumbook_history_gap 0.0")

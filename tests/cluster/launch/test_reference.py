@@ -113,7 +113,7 @@ def test_file_and_limits_are_the_guides(exchange: ReferenceExchange) -> None:
     limits = list(limits_of(GUIDE))
     limits[Limit.BATCH_SECONDS] = 1
     assert limits_in(exchange.data) == limits
-    assert clients.read(exchange.data, lambda client: client.queries.signing()).required
+    assert exchange.read(lambda client: client.queries.signing()).required
 
 
 @pytest.mark.slow
@@ -176,7 +176,7 @@ def test_history_that_is_behind_is_refused_until_the_backups_fill_it(
     strangers.write_bytes(encode_replica_keys([BackupKey.new().public for _ in range(3)], 0))
     server.invoke(["history", "rebuild", "--replicas", str(strangers), "--data", str(machine.data)])
     assert operator("history", "statement", "carol", "--partial")["items"] == []
-    needed = clients.read(exchange.data, lambda client: client.queries.status()).log_index
+    needed = exchange.read(lambda client: client.queries.status()).log_index
 
     def is_incomplete() -> bool:
         """It fails until the backups have the replicas' statements."""
@@ -222,7 +222,7 @@ def test_added_maker_quotes_a_series_whose_resolvers_are_on_new_servers(
     assert sorted(role for _, role in changed) == sorted([Role.CREATOR, *[Role.RESOLVER] * 3])
     exchange.deposit([exchange.agreement.keys["maker-wallet"]], 10**10)
     exchange.await_ready()
-    exchange.wait(lambda: not clients.read(exchange.data, has_bids))
+    exchange.wait(lambda: not exchange.read(has_bids))
     assert exchange.process_ids()["node"] == nodes
     assert not [line for line in exchange.screens[SERVER] if "local settings" in line]
     jobs = (machines[SERVER].root / "etc/prometheus/prometheus.yml").read_text()

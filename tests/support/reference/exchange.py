@@ -15,7 +15,7 @@ from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any, Final
+from typing import Any, Final, TypeVar
 from unittest.mock import patch
 
 from nacl.signing import SigningKey
@@ -32,7 +32,7 @@ from quorumbook.cluster.launch.joining import join
 from quorumbook.cluster.launch.leading import GAS_KEY, launch
 from quorumbook.cluster.launch.messages import Agreement, public_of
 from quorumbook.cluster.launch.people import Operator, Person
-from quorumbook.cluster.launch.waiting import Waits
+from quorumbook.cluster.launch.waiting import Waits, retried
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import write_key
 from quorumbook.cluster.machines.units import REPORTER
@@ -54,6 +54,7 @@ from tests.support.reference.public_file import SERVER, local_file, with_differe
 from tests.support.reference.servers import LaunchedPostgresql, ReferenceMachine
 from tests.support.terminal import Terminal
 
+_T = TypeVar("_T")
 _KINDS: Final = {kind.name: kind for kind in (*PROGRAMS, REPORTER)}
 _WAIT_SECONDS: Final = 600
 
@@ -233,6 +234,12 @@ class ReferenceExchange:
                 machine.start([unit])
         self.await_ready()
 
+    def read(self, question: Callable[[Client], Awaitable[_T]]) -> _T:
+        """Ask as the first operator, and ask again while the nodes are too busy to answer."""
+        found: list[_T] = []
+        self.follow(retried("the nodes", lambda: found.append(clients.read(self.data, question))))
+        return found[0]
+
     def operator(self, number: int = 0) -> Client:
         """Return a client of operator 0, 1 or 2. It is not open yet."""
         return Client.local(self.operators[number])
@@ -270,7 +277,7 @@ class ReferenceExchange:
         """Deposit new USDC for each wallet, and wait until the exchange has credited them."""
 
         def credited() -> int:
-            return clients.read(self.data, lambda client: client.queries.treasury()).deposits
+            return self.read(lambda client: client.queries.treasury()).deposits
 
         wanted = credited() + amount * len(owners)
         wallet.deposit(self.chain_url, (self.vault, self.usdc), [*map(_raw, owners)], amount)
