@@ -146,7 +146,7 @@ def test_page_shows_the_terms_first_and_lets_a_blocked_user_sell(
         check_looks(page, tmp_path, "blocked")
         expect(page.get_by_text("You hold 200 YES")).to_be_visible()
         page.get_by_role("button", name="Sell", exact=True).click()
-        page.get_by_role("button", name="Sell YES for $80.00").click()
+        page.get_by_role("button", name="Sell YES for about $80.00").click()
         expect(page.get_by_role("heading", name="✓ Sold 200 YES")).to_be_visible()
 
         page.context.set_extra_http_headers({"X-Country": "NZ"})
