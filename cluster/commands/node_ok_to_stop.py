@@ -41,7 +41,7 @@ def command(number: int, *, timeout: int, data: Path) -> Result:
     That is when all other nodes are up to date, and their settlers are ready. It stops nothing.
     Machines take turns, so stop the node at once when the command succeeds.
 
-    Example: quorumbook node ok-to-stop 2 && systemctl reboot
+    Example: quorumbook node ok-to-stop 2
     """
     with failures_explained():
         deployment = open_deployment(data)

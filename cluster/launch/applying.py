@@ -11,7 +11,8 @@ from typing import Final
 from msgspec import to_builtins
 
 from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.launch import additions, operator_folder, review, signed_settings, undoing
+from quorumbook.cluster.launch import operator_folder, review, signed_settings, undoing
+from quorumbook.cluster.launch.adding import additions
 from quorumbook.cluster.launch.limit_votes import cast_votes, votes_for_change
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.proposing import bucket_access

@@ -1,6 +1,6 @@
 """`quorumbook join`: a server makes its keys, and installs itself when the operators agree."""
 
-from quorumbook.cluster.launch.extending import Extending
+from quorumbook.cluster.launch.adding.extending import Extending
 from quorumbook.cluster.launch.guest import Guest
 from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.messages import Agreement

@@ -10,7 +10,8 @@ from msgspec import structs
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.files import StoreError, is_address
 from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE, S3Settings
-from quorumbook.cluster.launch import additions, restored_data
+from quorumbook.cluster.launch import restored_data
+from quorumbook.cluster.launch.adding import additions
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Secrets, decode, encode
 from quorumbook.cluster.launch.operator_folder import seal_secrets
 from quorumbook.cluster.launch.people import Operator

@@ -10,7 +10,7 @@ from msgspec import structs, to_builtins
 
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.launch import additions
+from quorumbook.cluster.launch.adding import additions
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore
 from quorumbook.cluster.launch.quoting import quoted
 from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe

@@ -19,8 +19,9 @@ class ServerKey:
 
     def __init__(self, secret: bytes) -> None:
         """Use 32 random bytes, the same in all processes that serve one exchange."""
+        self._secret: Final = secret
         # Setting the key takes most of the time, and each request of a page derives three texts.
-        self._keyed: Final = HMAC(secret, SHA256())
+        self._keyed: Final = HMAC(self._secret, SHA256())
 
     def derive(self, purpose: str, *parts: str) -> str:
         """Return 64 hexadecimal digits for a purpose and what it is about."""

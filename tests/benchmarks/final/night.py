@@ -219,6 +219,7 @@ async def night_on(stage: Stage, *, webs: int = 1, polls: bool = False) -> Async
     )
     crowd, markets = Crowd(traffic._replace(polls=polls)), traffic.markets + others.markets
     async with exchange.operator() as client:
+        assert client.session.leader is not None
         leader = [port for _, port in exchange.nodes].index(client.session.leader.port)
     try:
         for name in MAKERS:

@@ -7,7 +7,7 @@ import signal
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager
 from random import Random
-from typing import Any, Final
+from typing import Any, Final, cast
 
 import pytest
 import uvloop
@@ -53,7 +53,7 @@ class Site:
     def follower(self) -> int:
         async def find() -> int:
             async with self.exchange.operator() as client:
-                return 2 if client.session.leader.port == self.exchange.nodes[0][1] else 1
+                return 2 if client.session.leader == tuple(self.exchange.nodes[0]) else 1
 
         return uvloop.run(find())
 
@@ -109,8 +109,7 @@ def trade(maker: Browser, taker: Browser, market: int, cents: int, shares: int) 
         answer = user(
             "POST", "/v1/orders", order(market, "buy", outcome, f"0.{price}", str(shares))
         )
-        assert answer.status == 200, answer
-    assert answer.json["filled"] == str(shares)
+        assert answer.json.get("filled") == (str(shares) if user is taker else "0"), answer
 
 
 def test_changes_add_up_to_the_account_through_random_trading_and_a_payout(site: Site) -> None:
@@ -151,7 +150,7 @@ def test_update_names_only_its_market_also_while_a_follower_is_silent(site: Site
 
 def test_lagging_history_denies_no_fill_and_refuses_no_idle_account(site: Site) -> None:
     maker, idle, wallet, user = site.user(), site.user(), site.wallets[-1], site.user()
-    (market,), bot = site.markets(1), Program(None, wallet, url=site.exchange.url)
+    (market,), bot = site.markets(1), Program(cast("Any", None), wallet, url=site.exchange.url)
     trade(maker, user, market, 20, 10)
     settle(lambda: user("GET", "/v1/fills").json.get("data"))
     with site.stopped("recorder"):

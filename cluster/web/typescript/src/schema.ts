@@ -2875,7 +2875,7 @@ export interface components {
      * @description Shares in one market, including those set aside for sales.
      *
      *     `value` is what they are worth at the market's price, and `profit` that less their cost. The
-     *     average price and the profit need the history, and are null without it.
+     *     average price and the profit need the history, and are null while it is missing or behind.
      *
      *     For a key with a budget of its own, `value` is what other owners bid for the shares, or what a
      *     proposed result pays. `without_bid` of its shares count as 0.
@@ -4491,6 +4491,8 @@ export interface components {
     /**
      * AccountUpdate
      * @description What happened, and what the account has now.
+     *
+     *     With `changes_only`, `positions` has only those that changed, and one without shares is gone.
      */
     AccountUpdate: {
       sequence: number;
@@ -4520,6 +4522,7 @@ export interface components {
        * @enum {unknown}
        */
       channel: 'account';
+      changes_only?: boolean;
     };
     /**
      * ErrorMessage

@@ -6,12 +6,13 @@ The server believes only its own files on who the operators are, and how many mu
 from msgspec import structs
 
 from quorumbook.cluster.deploy.programs import PROGRAMS
-from quorumbook.cluster.launch import additions, kept_secrets, machine_keys, messages
-from quorumbook.cluster.launch.additions import MARKET_PROGRAMS, name_of
+from quorumbook.cluster.launch import kept_secrets, machine_keys, messages
+from quorumbook.cluster.launch.adding import additions
+from quorumbook.cluster.launch.adding.additions import MARKET_PROGRAMS, name_of
+from quorumbook.cluster.launch.adding.new_programs import NewPrograms
 from quorumbook.cluster.launch.key_lists import kinds_of
 from quorumbook.cluster.launch.machine import HOST
 from quorumbook.cluster.launch.messages import Addition, Agreement, Answer, Secrets, Stage
-from quorumbook.cluster.launch.new_programs import NewPrograms
 from quorumbook.cluster.launch.providers import VARIABLE, checked_providers
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, files_in
 from quorumbook.cluster.launch.screen import own_errors

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.cluster.deploy.programs import CLAIMER
-from quorumbook.cluster.launch.additions import MARKET_PROGRAMS, name_of, with_programs
+from quorumbook.cluster.launch.adding.additions import MARKET_PROGRAMS, name_of, with_programs
 from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.machine_keys import key_text
 from quorumbook.cluster.launch.messages import Addition, Agreement, Secrets, encode

@@ -1,0 +1,1 @@
+"""Adds programs to a launched exchange: `launch --add`."""
