@@ -24,7 +24,7 @@ _TIMING: Final = "\n[timing]\nheartbeat_ms = 250\nelection_min_ms = 3000\nelecti
 class LocalMachine(Machine):
     """SQLite stands in for PostgreSQL. There is no proxy and no Prometheus."""
 
-    own_settings = ("timing.", "signer", "urls", "prometheus")
+    own_settings: tuple[str, ...] = ("timing.", "signer", "urls", "prometheus")
     python = sys.executable
     """Runs its programs. It may belong to another installation."""
     slow_elections = True
