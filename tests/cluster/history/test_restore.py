@@ -152,8 +152,9 @@ def test_candles_extend_to_now_only_while_the_recorder_is_current(tmp_path: Path
 
 
 def deposits(terminal: Terminal, account: str) -> list[int]:
+    """Return what is recorded. Some tests stop the recorder, so the history may be behind."""
     result = CliRunner().invoke(
-        app, ["history", "statement", account, "--json", "--data", str(terminal.data)]
+        app, ["history", "statement", account, "--partial", "--json", "--data", str(terminal.data)]
     )
     items: list[Any] = [] if result.exit_code else json.loads(result.stdout)["items"]
     return [one["amount"] // 10**6 for one in items]
