@@ -30,7 +30,7 @@ THEFTS = {
     "false-members": "one history is signed",
     "rewritten-log": "one history is signed",
 }
-SEEDS = range(8)
+SEEDS = range(12)
 LOSES_A_MACHINE = 8
 """A seed that does."""
 
