@@ -25,7 +25,7 @@ MAKERS: Final = [f"maker{number}" for number in range(4)]
 TAKERS: Final = ["buyer", "seller"]
 _DIFFERENCES: Final = Differences(
     limits={"rate_refill": 20_000, "rate_burst": 20_000},  # Two bots make 1,000 fills a second.
-    waits={"challenge_seconds": 1, "resume_seconds": 0},
+    waits={"challenge_seconds": 1},
     web_processes=2,
 )
 _AT_ONCE: Final = 8

@@ -1,5 +1,6 @@
 """The reference exchange's chain: anvil, which answers at the addresses of three providers."""
 
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Final
 
@@ -7,7 +8,7 @@ from web3 import HTTPProvider, Web3
 
 from quorumbook.cluster.chain import wallet
 from quorumbook.cluster.chain.deployment import deploy_usdc
-from quorumbook.cluster.chain.vault_interface import Interface
+from quorumbook.cluster.chain.vault_interface import Interface, vault_interface
 from quorumbook.cluster.rehearsal.processes import Process
 from quorumbook.contracts import anvil, deploy
 from quorumbook.contracts.devchain.accounts import development_keys
@@ -47,6 +48,24 @@ class ReferenceChain:
         """Call USDC from the account that deposits for others."""
         call = Interface("MockUsdc").call(function, *arguments)
         wallet.send(self.web3, self._giver, deploy.address(self._usdc), [call])
+
+    def deposit(self, vault: str, owners: Sequence[bytes], amount: int) -> None:
+        """Mint USDC, and deposit it for each owner.
+
+        Each transaction waits for the one before. If anvil mines a block while several arrive, it
+        can leave the later ones in its queue for ever.
+        """
+        self.call_token("mint", self._giver.address, amount * len(owners))
+        eth = self.web3.eth
+        terms = {"to": deploy.address(vault), "chainId": eth.chain_id, "gas": 500_000}
+        terms["gasPrice"] = 4 * eth.gas_price
+        for nonce, owner in enumerate(owners, eth.get_transaction_count(self._giver.address)):
+            call: Any = terms | {
+                "nonce": nonce,
+                "data": vault_interface().call("deposit", owner, amount),
+            }
+            sent = eth.send_raw_transaction(self._giver.sign_transaction(call).raw_transaction)
+            assert eth.wait_for_transaction_receipt(sent, poll_latency=0.003)["status"]
 
     def send_ether(self, address: str, wei: int) -> None:
         """Give a wallet ETH."""

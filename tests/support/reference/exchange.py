@@ -23,7 +23,6 @@ from nacl.signing import SigningKey
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.local_cluster import find_cluster
 from quorumbook.client.wallet import Wallet
-from quorumbook.cluster.chain import wallet
 from quorumbook.cluster.deploy.programs import BACKUP, CHAIN, PROGRAMS, WEB
 from quorumbook.cluster.launch import operator_folder
 from quorumbook.cluster.launch.approving import approve
@@ -280,7 +279,7 @@ class ReferenceExchange:
             return self.read(lambda client: client.queries.treasury()).deposits
 
         wanted = credited() + amount * len(owners)
-        wallet.deposit(self.chain_url, (self.vault, self.usdc), [*map(_raw, owners)], amount)
+        self.chain.deposit(self.vault, [*map(_raw, owners)], amount)
         self.wait(lambda: "the deposits" * (credited() < wanted))
 
     def add_trader(self, name: str, amount: int) -> Wallet:
