@@ -23,6 +23,7 @@ from quorumbook.cluster.catalogue import (
     member_tables,
     moderation_tables,
     name_skeletons,
+    parlay_legs,
     public_accounts,
     recent_prices,
     reward_tables,
@@ -48,6 +49,7 @@ _OTHER_SCHEMAS: Final = (
     name_skeletons,
     recent_prices,
     season_boundaries,
+    parlay_legs,
 )
 """Modules with tables and migrations of their own, which an older program does not look at."""
 

@@ -26,7 +26,7 @@ from quorumbook.node.domain.groups import NEWEST_RULES
 WITH_MIGRATIONS: Final = {
     "client.history": "revenue schema source totals",
     "cluster.catalogue": "change_log heartbeats key_wallets live_prices live_scores member_tables "
-    "moderation_tables name_skeletons play_tables public_accounts "
+    "moderation_tables name_skeletons parlay_legs play_tables public_accounts "
     "recent_prices reward_tables season_boundaries store",
     "cluster.history": "expiry",
 }
