@@ -42,14 +42,15 @@ class Stage:
     def __init__(self, exchange: ReferenceExchange) -> None:
         self.exchange = exchange
         self.users: list[browser.Browser] = []
-        for name in (*MAKERS, *TAKERS):
-            exchange.add_trader(name, 10**13)
+        exchange.add_traders([*MAKERS, *TAKERS], 10**13)
 
     def add_users(self, total: int) -> None:
         """Let new wallets deposit on the chain, approve the web process and log in."""
+        if new := range(len(self.users), total):
+            print(f"{len(new)} users deposit", file=sys.stderr)
+            self.exchange.deposit([Wallet(_secret(one)).address for one in new], 10**10)
         while (first := len(self.users)) < total:
             numbers = range(first, min(first + 500, total))
-            self.exchange.deposit([Wallet(_secret(one)).address for one in numbers], 10**10)
             self.users += uvloop.run(self._join_all(numbers))
             print(f"{len(self.users)} of {total} users have logged in", file=sys.stderr)
 

@@ -284,12 +284,18 @@ class ReferenceExchange:
 
     def add_trader(self, name: str, amount: int) -> Wallet:
         """Fund a new wallet, and register the key that `Client.local(data, name)` uses."""
-        file = self.folder / f"{name}.wallet"
-        write_key(file, SigningKey.generate())
-        owner = Wallet.load(file)
-        self.deposit([owner.address], amount)
-        self.command("keys", "register", name, "--wallet", file, "--rights", "withdraw")
-        return owner
+        return self.add_traders([name], amount)[0]
+
+    def add_traders(self, names: Sequence[str], amount: int) -> list[Wallet]:
+        """Do the same for several at once. Settlers look for final deposits only twice a minute."""
+        files = [self.folder / f"{name}.wallet" for name in names]
+        for file in files:
+            write_key(file, SigningKey.generate())
+        owners = [*map(Wallet.load, files)]
+        self.deposit([one.address for one in owners], amount)
+        for name, file in zip(names, files, strict=True):
+            self.command("keys", "register", name, "--wallet", file, "--rights", "withdraw")
+        return owners
 
 
 class _TwoOperators(Terminal):
