@@ -19,6 +19,9 @@ not_in_nav: |
   /security.md
   /settlement.md
   /web.md
+  /exchange/rehearsal.md
+  /exchange/containers.md
+  /auditors/old-vault-security.md
 
 theme:
   name: readthedocs

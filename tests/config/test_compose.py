@@ -113,7 +113,7 @@ def test_services_become_healthy_and_trade_through_the_proxy(exchange: Path) -> 
             limited = f"timeout {WAIT_SECONDS} bash -ec {shlex.quote(commands)}"
             return containers["cli"].run(as_service(services["cli"], exchange, limited))
 
-        (first_steps,) = blocks_of("containers.md")
+        first_steps = blocks_of("deployment.md")[-1]
         # The page's commands expect that their market is the first.
         roles = "quorumbook keys grant-all\n"
         first_steps = first_steps.replace(roles, "").replace(

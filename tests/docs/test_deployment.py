@@ -60,7 +60,7 @@ from tests.support.terminal import settle
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(1_800)]
 
-BY_HAND: Final = blocks_of("deployment.md")
+BY_HAND: Final = blocks_of("deployment.md")[:-1]  # The last block is for containers.
 CREATE, PACK, INSTALL, GRANT_DATABASE, START, GRANT, FILL_SAFE = BY_HAND[:7]
 PREPARE, API_KEY, ORDER = BY_HAND[7:]
 RESTORE, RESTORE_DATABASE = blocks_of("../on-call/restore.md")

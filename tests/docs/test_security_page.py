@@ -11,7 +11,11 @@ ROOT = FOLDER.parent
 
 @pytest.mark.parametrize(
     "pages",
-    [["security.md", "compromised-machines.md"], ["vault-version-3.md"], ["old-vault-security.md"]],
+    [
+        ["security.md", "compromised-machines.md"],
+        ["vault-version-3.md"],
+        ["../exchange/old-vaults.md"],
+    ],
 )
 def test_every_test_named_in_the_security_page_exists(pages: list[str]) -> None:
     text = "".join((ROOT / "docs/auditors" / page).read_text() for page in pages)
