@@ -22,6 +22,10 @@ not_in_nav: |
   /exchange/rehearsal.md
   /exchange/containers.md
   /auditors/old-vault-security.md
+  /exchange/history-databases.md
+  /exchange/publishing-events.md
+  /exchange/parquet-pipeline.md
+  /on-call/machines.md
 
 theme:
   name: readthedocs
