@@ -38,8 +38,10 @@ _CHOICES: dict[str, type[IntEnum]] = {
     one.__name__: one
     for one in (
         terms.AccountMode,
+        terms.DeclineReason,
         terms.FeeShape,
         terms.Intent,
+        terms.LegResult,
         terms.PauseLevel,
         terms.PauseScope,
         terms.Role,

@@ -14,6 +14,7 @@ from quorumbook.client.commands.accounts import Accounts
 from quorumbook.client.commands.administration import Administration
 from quorumbook.client.commands.order_entry import OrderEntry
 from quorumbook.client.commands.order_groups import OrderGroups
+from quorumbook.client.commands.parlays import Parlays
 from quorumbook.client.commands.resolving import Resolving
 from quorumbook.client.commands.vault import Vault
 from quorumbook.client.queries import Queries
@@ -67,6 +68,7 @@ class BlockingOrderEntry(Blocking[OrderEntry]):
     amend = blocking(OrderEntry.amend)
     replace = blocking(OrderEntry.replace)
     cancel_all = blocking(OrderEntry.cancel_all)
+    heartbeat = blocking(OrderEntry.heartbeat)
     split = blocking(OrderEntry.split)
     merge = blocking(OrderEntry.merge)
     convert = blocking(OrderEntry.convert)
@@ -87,6 +89,21 @@ class BlockingOrderGroups(Blocking[OrderGroups]):
     delete = blocking(OrderGroups.delete)
     reset = blocking(OrderGroups.reset)
     trigger = blocking(OrderGroups.trigger)
+
+
+class BlockingParlays(Blocking[Parlays]):
+    """Bets on several markets at once."""
+
+    place = blocking(Parlays.place)
+    cash_out = blocking(Parlays.cash_out)
+    accept = blocking(Parlays.accept)
+    decline = blocking(Parlays.decline)
+
+    def in_slot(self, slot: int) -> BlockingParlays:
+        """Return these methods for a broker that acts under the owners' approvals in a slot."""
+        return BlockingParlays(self._client, self._methods.in_slot(slot))
+
+    update_wrapper(in_slot, Parlays.in_slot, ())
 
 
 class BlockingAccounts(Blocking[Accounts]):
@@ -147,6 +164,8 @@ class BlockingAdministration(Blocking[Administration]):
     protect = blocking(Administration.protect)
     set_taker_delay = blocking(Administration.set_taker_delay)
     set_late_limit = blocking(Administration.set_late_limit)
+    set_rate_factor = blocking(Administration.set_rate_factor)
+    set_house = blocking(Administration.set_house)
     require_signatures = blocking(Administration.require_signatures)
     join_vote = blocking(Administration.join_vote)
     set_withdrawal_terms = blocking(Administration.set_withdrawal_terms)
@@ -195,6 +214,11 @@ class BlockingQueries(Blocking[Queries]):
     taker_delay = blocking(Queries.taker_delay)
     waiting_orders = blocking(Queries.waiting_orders)
     delay_result = blocking(Queries.delay_result)
+    parlays = blocking(Queries.parlays)
+    parlay = blocking(Queries.parlay)
+    house = blocking(Queries.house)
+    rate_limit = blocking(Queries.rate_limit)
+    rate_factors = blocking(Queries.rate_factors)
     market_timers = blocking(Queries.market_timers)
     resolution = blocking(Queries.resolution)
     pauses = blocking(Queries.pauses)

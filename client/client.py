@@ -18,6 +18,7 @@ from quorumbook.client.commands.delayed_orders import DelayedOrders
 from quorumbook.client.commands.lone_orders import LoneOrders
 from quorumbook.client.commands.order_entry import CommandSender, OrderEntry, ReplyWaiters
 from quorumbook.client.commands.order_groups import OrderGroups
+from quorumbook.client.commands.parlays import Parlays
 from quorumbook.client.commands.resolving import Resolving
 from quorumbook.client.commands.vault import Vault
 from quorumbook.client.gap import StreamGap
@@ -117,6 +118,7 @@ class Client(StaysHere):
         self.orders = OrderEntry(sender, source, lone, delayed)
         self.order_groups = OrderGroups(sender)
         self.groups = self.order_groups  # Its name in version 0.1.0.
+        self.parlays = Parlays(sender, source)
         self.accounts = Accounts(sender)
         self.admin = Administration(sender)
         self.resolving = Resolving(sender)

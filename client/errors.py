@@ -133,6 +133,20 @@ class RejectedError(ClientError):
         return self.result if self.code in _TOO_FAST else 0
 
 
+class LegRejectedError(RejectedError):
+    """The exchange rejected a parlay's command because of one of its legs."""
+
+    @property
+    def leg(self) -> int:
+        """The position of that leg, from 1."""
+        return self.result
+
+    @property
+    def explanation(self) -> str:
+        """The leg, and what the code means."""
+        return f"leg {self.leg}: {super().explanation}"
+
+
 class CommandRefusedError(ClientError):
     """No node accepts the bytes of this command. It was not executed and never will be."""
 

@@ -29,7 +29,7 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.TOO_MANY_SESSIONS: "the venue has reached its limit of sessions; close one or wait",
     Code.WINDOW_OUT_OF_RANGE: "the window must be between 16 replies and the venue's limit",
     Code.KEY_EXISTS: "this key is registered already; create another one",
-    Code.TOO_MANY_KEYS: "the venue has reached its limit of keys",
+    Code.TOO_MANY_KEYS: "the venue has reached its limit of keys, or an account of heartbeats",
     Code.ROLE_INVALID: (
         "there is no such role, or it needs an account; reader, stopper and creator need "
         "`config rules 3`"
@@ -49,7 +49,10 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.ALREADY_STOPPED: "the kill switch is active already",
     Code.NOT_STOPPED: "the kill switch is not active",
     Code.STOP_SWEEPING: "the kill switch is still cancelling orders; retry in a moment",
-    Code.DEADLINE_INVALID: "the time must be 0, or at least the limit deadline_ms from now",
+    Code.DEADLINE_INVALID: (
+        "the time must be 0, or at least the limit deadline_ms from now; a heartbeat lasts at most "
+        "an hour, and only a broker's has a tag"
+    ),
     Code.BOUNDS_INVALID: "a trading limit is out of range, or does not apply to markets",
     Code.KEY_STOPPED: (
         "the kill switch of this key, or of its granter, is active: only cancels work"
@@ -131,7 +134,7 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.UNKNOWN_EVENT: "there is no event with this number",
     Code.UNKNOWN_MARKET: "there is no market with this number",
     Code.TOO_MANY_EVENTS: "the venue has reached its limit of events",
-    Code.TOO_MANY_MARKETS: "the venue has reached its limit of markets",
+    Code.TOO_MANY_MARKETS: "the venue has reached its limit of markets, or of open parlays",
     Code.EVENT_FULL: "the event has reached its limit of markets",
     Code.EVENT_STARTED: "an exclusive event accepts no new markets once one of them has opened",
     Code.NAME_INVALID: "the name is empty or begins with a zero byte",
@@ -207,7 +210,10 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.ACCEPT_BY_PASSED: "the order arrived after its accept-by time and was not executed",
     Code.SPEND_INVALID: "only an IOC or FOK buy can have a notional amount, which must be above 0",
     Code.SIDE_INVALID: "the side must be bid, ask or both",
-    Code.LEGS_INVALID: "a quote must have 1 to 8 legs",
+    Code.LEGS_INVALID: (
+        "a quote must have 1 to 8 legs; a parlay 2 to 8, and only one of each market or exclusive "
+        "event"
+    ),
     Code.ORDER_GROUP_INVALID: "the number of an order group must be from 1 to the venue's limit",
     Code.ORDER_GROUP_LIMIT_OUT_OF_RANGE: (
         "the group's limit must be a valid order size, or 0 to delete it"
@@ -244,7 +250,8 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.WOULD_CROSS: "the post-only order would have traded at once; use a price further away",
     Code.CANNOT_FILL: "the complete order could not fill at once, so nothing was traded",
     Code.VALUE_BELOW_MINIMUM: (
-        "the order would trade at once and is below the market's minimum value"
+        "the order would trade at once and is below the market's minimum value, or a parlay's "
+        "stake is below 1 USDC"
     ),
     Code.ORDER_CANNOT_WAIT: (
         "in a market with a taker delay, an order that takes cannot be in a group, be a "

@@ -14,6 +14,12 @@ from quorumbook.client.previews import Preview, parse_preview
 from quorumbook.client.record_types import key_records, life_records, owner_records, records
 from quorumbook.client.record_types.key_records import KeyRecord, parse_keys
 from quorumbook.client.record_types.member_records import MemberRecord, parse_members
+from quorumbook.client.record_types.parlay_records import (
+    HouseRecord,
+    ParlayRecord,
+    parse_house,
+    parse_parlays,
+)
 from quorumbook.client.streams.book_view import BookView
 from quorumbook.client.units import (
     EventId,
@@ -186,6 +192,49 @@ class Queries:
         with _unless_node_is_older():
             found = await self._one(messages.DELAY_RESULT, owner, order_id, linearizable)
         return records.parse_delay_result(found) if found else None
+
+    async def parlays(self, account: int = 0, *, linearizable: bool = True) -> list[ParlayRecord]:
+        """Return the bids and open parlays of a bettor, or the open parlays of a house."""
+        found = b""
+        with _unless_node_is_older():
+            found = (await self._listed(messages.PARLAYS, account, 0, linearizable)).records
+        # What moved between two answers came twice.
+        return sorted({one.parlay: one for one in parse_parlays(found)}.values())
+
+    async def parlay(
+        self, number: int, account: int = 0, *, linearizable: bool = True
+    ) -> ParlayRecord | None:
+        """Return a parlay of a bettor or a house, or None. It is deleted soon after its end."""
+        owner = await self._own(account)
+        found = b""
+        with _unless_node_is_older():
+            found = await self._one(messages.PARLAY, owner, number, linearizable)
+        return parse_parlays(found)[0] if found else None
+
+    async def house(self, *, linearizable: bool = True) -> HouseRecord | None:
+        """Return the account that sells parlays, or None if the operators have named none."""
+        found = b""
+        with _unless_node_is_older():
+            found = await self._one(messages.HOUSE, 0, 0, linearizable)
+        return parse_house(found) if found else None
+
+    async def rate_limit(
+        self, account: int = 0, *, linearizable: bool = True
+    ) -> owner_records.RateLimitRecord | None:
+        """Return the rate limit of an account's owner, or None if the node knows of none."""
+        found = b""
+        if owner := await self._own(account):
+            with _unless_node_is_older():
+                found = await self._one(messages.RATE_LIMITS, owner, 0, linearizable)
+        return owner_records.parse_rate_limits(found)[0] if found else None
+
+    async def rate_factors(self, *, linearizable: bool = True) -> dict[int, int]:
+        """Return the rate factors above 1, by owner. For brokers, operators and readers."""
+        found = b""
+        with _unless_node_is_older():
+            answer = await self._reader.ask_all(messages.RATE_LIMITS, linearizable=linearizable)
+            found = answer.records
+        return {one.owner: one.factor for one in owner_records.parse_rate_limits(found)}
 
     async def auction_price(
         self, market: MarketId, *, linearizable: bool = True

@@ -18,6 +18,7 @@ from quorumbook.client.blocking import (
     BlockingMarketData,
     BlockingOrderEntry,
     BlockingOrderGroups,
+    BlockingParlays,
     BlockingQueries,
     BlockingResolving,
     BlockingVault,
@@ -39,8 +40,8 @@ class SyncClient(StaysHere):
     Every method blocks until its result is there. Threads may share one client, also in programs
     with a running event loop, such as notebooks. After a fork, the child needs its own client.
 
-    `orders`, `order_groups`, `accounts`, `admin`, `resolving`, `queries`, `market_data` and `vault`
-    have the same methods as in `Client`. `iterate` yields the items of a subscription.
+    `orders`, `order_groups`, `parlays`, `accounts`, `admin`, `resolving`, `queries`, `market_data`
+    and `vault` have the same methods as in `Client`. `iterate` yields the items of a subscription.
     """
 
     def __init__(self, make_client: Callable[[], Client], *, reads_only: bool = False) -> None:
@@ -70,6 +71,7 @@ class SyncClient(StaysHere):
         self.orders = BlockingOrderEntry(self, self.client.orders)
         self.order_groups = BlockingOrderGroups(self, self.client.order_groups)
         self.groups = self.order_groups  # Its name in version 0.1.0.
+        self.parlays = BlockingParlays(self, self.client.parlays)
         self.accounts = BlockingAccounts(self, self.client.accounts)
         self.admin = BlockingAdministration(self, self.client.admin)
         self.resolving = BlockingResolving(self, self.client.resolving)

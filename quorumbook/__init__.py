@@ -36,12 +36,13 @@ if TYPE_CHECKING:
     from quorumbook.client.commands.accounts import Budget
     from quorumbook.client.commands.administration import TradingLimits
     from quorumbook.client.commands.resolving import Attestation
-    from quorumbook.client.errors import KeyFileError
+    from quorumbook.client.errors import KeyFileError, LegRejectedError
     from quorumbook.client.event_types.private_events import (
         Converted,
         DelayEnded,
         Deposited,
         FeeReceived,
+        HouseChanged,
         OrderAmended,
         OrderClosed,
         OrderDelayed,
@@ -50,6 +51,9 @@ if TYPE_CHECKING:
         OrderReduced,
         OrderRested,
         OutcomesMerged,
+        ParlayChanged,
+        ParlayDeclined,
+        RateChanged,
         Redeemed,
         SetsChanged,
         Transferred,
@@ -77,6 +81,7 @@ if TYPE_CHECKING:
         ScheduleChanged,
         TakerDelaySet,
     )
+    from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
     from quorumbook.client.streams.market_data import BookRenewed
     from quorumbook.client.units import shares, usdc
     from quorumbook.client.wallet import KeyRegistry, Wallet
@@ -86,14 +91,17 @@ if TYPE_CHECKING:
     from quorumbook.node.domain.terms import (
         AccountMode,
         CloseReason,
+        DeclineReason,
         EventKind,
         FeeShape,
         Intent,
+        LegResult,
         Liquidity,
         MarketState,
         MatchKind,
         OrderFlag,
         OrderGroupState,
+        ParlayState,
         PauseLevel,
         PauseScope,
         ResolutionStage,
@@ -118,6 +126,7 @@ _MODULES = (
     "quorumbook.client.errors",
     "quorumbook.client.event_types.private_events",
     "quorumbook.client.event_types.public_events",
+    "quorumbook.client.parlay_legs",
     "quorumbook.client.streams.market_data",
     "quorumbook.client.units",
     "quorumbook.client.wallet",
@@ -139,6 +148,7 @@ __all__ = [
     "Code",
     "CommandRefusedError",
     "Converted",
+    "DeclineReason",
     "DelayEnded",
     "Deposited",
     "DepthChanged",
@@ -148,9 +158,12 @@ __all__ = [
     "Fill",
     "GridChanged",
     "GuardsChanged",
+    "HouseChanged",
     "Intent",
     "KeyFileError",
     "KeyRegistry",
+    "LegRejectedError",
+    "LegResult",
     "Limit",
     "Liquidity",
     "LoginRefusedError",
@@ -179,10 +192,15 @@ __all__ = [
     "OutcomeNamed",
     "OutcomeUnknownError",
     "OutcomesMerged",
+    "ParlayChanged",
+    "ParlayDeclined",
+    "ParlayLeg",
+    "ParlayState",
     "PauseLevel",
     "PauseScope",
     "QueryRefusedError",
     "QuoteLeg",
+    "RateChanged",
     "Redeemed",
     "RejectedError",
     "Reply",
@@ -212,6 +230,7 @@ __all__ = [
     "WithdrawalState",
     "WrongContextError",
     "load_key",
+    "parlay_price",
     "shares",
     "trace_context",
     "usdc",

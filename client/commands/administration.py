@@ -373,6 +373,21 @@ class Administration:
         """
         return await self._sender.execute(lambda f: f.late_limit_set(micro_usdc))
 
+    async def set_rate_factor(self, address: bytes, factor: int) -> Reply:
+        """Multiply the rate limit of a wallet's accounts by 1 to 1,000. It needs rules 7.
+
+        With a vault, this also works before the wallet's first deposit.
+        """
+        return await self._sender.execute(lambda f: f.rate_set(address, factor))
+
+    async def set_house(self, address: bytes, most_open: int, schedule: int = 0) -> Reply:
+        """Let a subaccount of a wallet sell parlays; `result` is that account. It needs rules 7.
+
+        The subaccount is opened unless the wallet has the house already. `most_open` limits the
+        open parlays, and 0 allows no new ones. `schedule` is their fee schedule, 0 for no fees.
+        """
+        return await self._sender.execute(lambda f: f.house_set(address, most_open, schedule))
+
     async def join_vote(self, vote: VoteRecord) -> Reply:
         """Send the command of another operator's vote, from `queries.votes()`."""
         check_kind(vote, VoteRecord, "vote")

@@ -40,6 +40,10 @@ Event = (
     | vault_events.SharesMoved
     | private_events.OrderDelayed
     | private_events.DelayEnded
+    | private_events.ParlayChanged
+    | private_events.ParlayDeclined
+    | private_events.HouseChanged
+    | private_events.RateChanged
     | public_events.Fill
     | public_events.DepthChanged
     | public_events.MarketStateChanged
@@ -111,6 +115,10 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     vault_layout.SHARES_MOVED: (vault_events.SharesMoved, formats.SHARES_MOVED),
     layout.ORDER_DELAYED: (private_events.OrderDelayed, formats.ORDER_DELAYED),
     layout.DELAY_ENDED: (private_events.DelayEnded, formats.DELAY_ENDED),
+    layout.PARLAY_CHANGED: (private_events.ParlayChanged, formats.PARLAY_CHANGED),
+    layout.PARLAY_DECLINED: (private_events.ParlayDeclined, formats.PARLAY_DECLINED),
+    layout.HOUSE_CHANGED: (private_events.HouseChanged, formats.HOUSE_CHANGED),
+    layout.RATE_CHANGED: (private_events.RateChanged, formats.RATE_CHANGED),
     layout.FILL: (public_events.Fill, formats.FILL),
     layout.DEPTH: (public_events.DepthChanged, formats.DEPTH),
     layout.MARKET_STATE: (public_events.MarketStateChanged, formats.MARKET_STATE),

@@ -9,11 +9,14 @@ from typing import NamedTuple
 
 from quorumbook.client.display import lots_in_shares, money_in_usdc, price_in_usdc, prints
 from quorumbook.client.event_types.event_header import Header
+from quorumbook.client.parlay_legs import ParlayLeg, unpack_legs
 from quorumbook.node.domain.terms import (
     CloseReason,
+    DeclineReason,
     Intent,
     Liquidity,
     OrderGroupState,
+    ParlayState,
     TimeInForce,
     WithdrawalState,
 )
@@ -362,3 +365,74 @@ class DelayEnded(NamedTuple):
     """Lots that filled."""
     rested: int
     """Lots that joined the book."""
+
+
+@prints(state=ParlayState)
+class ParlayChanged(NamedTuple):
+    """A parlay was created or has changed. The bettor and the house each get this event."""
+
+    header: Header
+    parlay: int
+    """Number of the parlay, and of its market."""
+    account: int
+    """Account of the bettor."""
+    owner: int
+    """Main account of the bettor."""
+    house: int
+    """Account on the other side."""
+    state: int
+    """A value of `ParlayState`."""
+    price: int
+    """Price of the bid."""
+    lots: int
+    """Size of the bid."""
+    placed_ns: int
+    """Time of the bid."""
+    order_id: int
+    """Id of the bid or sale that waits for the house; else 0."""
+    order_price: int
+    """Price of that order."""
+    final_price: int
+    """What a lot has paid, if the parlay was won or cashed out; else 0."""
+    packed_legs: bytes
+    """PARLAY_LEG records, followed by zeros."""
+
+    @property
+    def legs(self) -> tuple[ParlayLeg, ...]:
+        """The legs, in the order of the bid."""
+        return unpack_legs(self.packed_legs)
+
+
+@prints(reason=DeclineReason)
+class ParlayDeclined(NamedTuple):
+    """The house has declined a parlay's bid or sale. The order's ORDER_CLOSED follows."""
+
+    header: Header
+    order_id: int
+    """Id of the order."""
+    client_order_id: int
+    """Id that the client gave the order."""
+    market: int
+    """Number of the market."""
+    reason: int
+    """A value of `DeclineReason`."""
+    leg: int
+    """Market of the leg that is the cause, or 0."""
+
+
+class HouseChanged(NamedTuple):
+    """The operators have made this account the house, or changed its terms."""
+
+    header: Header
+    schedule: int
+    """Fee schedule of new parlays."""
+    most_open: int
+    """As in HOUSE_SET."""
+
+
+class RateChanged(NamedTuple):
+    """The operators have set the rate factor of this owner."""
+
+    header: Header
+    factor: int
+    """As in RATE_SET."""

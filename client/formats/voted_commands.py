@@ -120,5 +120,10 @@ FIELDS: Final[list[tuple[int, str, int, int, str]]] = [
     (108, "market", 16, 4, "number"),
     (108, "delay", 24, 8, "number"),
     (110, "amount", 16, 8, "number"),
+    (115, "address", 16, 20, "bytes"),
+    (115, "most_open", 36, 4, "number"),
+    (115, "schedule", 40, 4, "number"),
+    (117, "address", 16, 20, "bytes"),
+    (117, "factor", 36, 4, "number"),
 ]
 """Command, field, offset, size, and the name of its form or its enum."""

@@ -148,6 +148,27 @@ class ApprovalRecord(NamedTuple):
         return 0 if self.has_ended else max(0, self.spend - self.spent - self.reserved)
 
 
+class RateLimitRecord(NamedTuple):
+    """The rate limit that all accounts of an owner share, in tokens."""
+
+    owner: int
+    """Main account of the owner."""
+    factor: int
+    """As in RATE_SET; `refill` and `burst` include it."""
+    refill: int
+    """Tokens a second; 0 for no limit."""
+    burst: int
+    """The most tokens that the owner can have."""
+    available: int
+    """Tokens that it has now."""
+    place_cost: int
+    """Tokens for an order."""
+    amend_cost: int
+    """Tokens for an amendment."""
+    cancel_cost: int
+    """Tokens for a cancel."""
+
+
 def parse_withdrawals(records: bytes) -> list[WithdrawalRecord]:
     """Read WITHDRAWAL records."""
     return list(map(WithdrawalRecord._make, formats.WITHDRAWAL.iter_unpack(records)))
@@ -227,6 +248,11 @@ def _approved(fields: tuple[Any, ...]) -> ApprovalRecord:
 def parse_approvals(records: bytes) -> list[ApprovalRecord]:
     """Read APPROVED records."""
     return list(map(_approved, formats.APPROVED.iter_unpack(records)))
+
+
+def parse_rate_limits(records: bytes) -> list[RateLimitRecord]:
+    """Read RATE_LIMIT records."""
+    return list(map(RateLimitRecord._make, formats.RATE_LIMIT.iter_unpack(records)))
 
 
 BUCKETS: Final = 16

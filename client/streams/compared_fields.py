@@ -13,6 +13,7 @@ from typing import Final, NamedTuple
 from quorumbook.client.record_types import (
     life_records,
     owner_records,
+    parlay_records,
     records,
     vault_records,
 )
@@ -45,6 +46,22 @@ def _limits(found: bytes) -> Hashable:
     return status.rules_version, status.limits
 
 
+def _bets(found: bytes) -> Hashable:
+    """Return what never changes of parlays: the legs without their results, and the bid."""
+    return tuple(
+        (
+            one.parlay,
+            one.account,
+            one.owner,
+            one.house,
+            one.price,
+            one.lots,
+            *(leg[:3] for leg in one.legs),
+        )
+        for one in parlay_records.parse_parlays(found)
+    )
+
+
 _ACCOUNTS: Final = (messages.ACCOUNT, messages.ACCOUNTS)
 _EVENTS: Final = (messages.EVENT, messages.EVENTS, messages.EVENT_BY_KEY, messages.ARCHIVED_EVENTS)
 _MARKETS: Final = (
@@ -67,6 +84,7 @@ NAMES: Final = Comparison(
         **dict.fromkeys(_MARKETS, _of_each(records.parse_markets, _MARKET)),
         messages.SUBACCOUNTS: _of_each(owner_records.parse_subaccounts, "account owner"),
         messages.APPROVALS: _of_each(owner_records.parse_approvals, _APPROVAL),
+        messages.PARLAY: _bets,
         messages.VAULT: _of_one(vault_records.parse_vault, "chain_id address"),
     },
     is_final=True,
@@ -95,6 +113,9 @@ NAMES_AND_TERMS: Final = Comparison(
             owner_records.parse_agents,
             "key times_in_force order_value spend window_ns exposure expiry_ns rate allowed",
         ),
+        messages.PARLAY: bytes,
+        messages.HOUSE: _of_one(parlay_records.parse_house, "account schedule most_open"),
+        messages.RATE_LIMITS: _of_each(owner_records.parse_rate_limits, "owner factor"),
         messages.STATUS: _limits,
     },
     is_final=False,

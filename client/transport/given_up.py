@@ -25,6 +25,7 @@ _DROPPED: Final = frozenset(
         *(commands.PLACE, commands.PLACE_WITH_TERMS, commands.REPLACE, commands.QUOTE),
         *(commands.AMEND, commands.AMEND_WITH_EXPIRY, commands.ORDER_GROUP_RESET),
         *(commands.SPLIT, commands.MERGE_SETS, commands.CONVERT, commands.MERGE_OUTCOMES),
+        *(commands.PARLAY_PLACE, commands.PARLAY_CASH_OUT, commands.PARLAY_ACCEPT),
         *(commands.TRANSFER, commands.WITHDRAW_REQUEST, commands.STOP_LIFT),
         *(commands.MARKET_OPEN, commands.MARKET_RESOLVE, commands.MARKET_VOID),
         *(commands.EVENT_RESOLVE, commands.PROPOSE, commands.DECIDE, commands.AUCTION_CALL),

@@ -9,7 +9,8 @@ import click
 from quorumbook.client import Client, Reply
 from quorumbook.client.commands.administration import TradingLimits
 from quorumbook.client.record_types.life_records import KillSwitchRecord, PauseRecord
-from quorumbook.client.record_types.owner_records import TradingLimitsRecord
+from quorumbook.client.record_types.owner_records import RateLimitRecord, TradingLimitsRecord
+from quorumbook.client.record_types.parlay_records import HouseRecord
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
 from quorumbook.cluster.commands.options.subjects import subject_number
@@ -20,10 +21,13 @@ from quorumbook.cluster.commands.risk_agents import COMMANDS
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.console import shares
 from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.venue.newer_commands import require_command
+from quorumbook.node.domain.commands import HOUSE_SET, MAX_RATE_FACTOR, RATE_SET
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope, StopReason
 
 SCOPES = click.Choice([scope.name.lower() for scope in Scope])
 REASONS = click.Choice([reason.name.lower() for reason in StopReason])
+_OF_ACCOUNTS = frozenset({"reduce_only", "open_orders", "positions"})
 
 
 @click.group(
@@ -135,11 +139,18 @@ def show(*, data: Path) -> Result:
 
     async def work(
         client: Client,
-    ) -> tuple[list[KillSwitchRecord], list[PauseRecord], list[TradingLimitsRecord]]:
+    ) -> tuple[
+        list[KillSwitchRecord], list[PauseRecord], list[TradingLimitsRecord], dict[int, int]
+    ]:
         asked = client.queries
-        return await asked.stops(), await asked.pauses(), await asked.bounds(0)
+        return (
+            await asked.stops(),
+            await asked.pauses(),
+            await asked.bounds(0),
+            await asked.rate_factors(),
+        )
 
-    stops, pauses, bounded = read(data, work)
+    stops, pauses, bounded, factors = read(data, work)
     stop_rows = [
         (
             Scope(one.scope).name.lower(),
@@ -158,8 +169,12 @@ def show(*, data: Path) -> Result:
     limits = [one._asdict() | {"scope": Scope(one.scope).name.lower()} for one in bounded]
     texts = [_bounds_text(TradingLimits._make(one[2:])) for one in bounded]
     rows = [(one["scope"], one["subject"], text) for one, text in zip(limits, texts, strict=True)]
+    rows += [
+        ("account", owner, f"{factor} times the usual rate") for owner, factor in factors.items()
+    ]
+    raised = {"rate_factors": list(factors.items())} if factors else {}
     return Result(
-        {"stops": stop_rows, "pauses": pause_rows, "bounds": limits},
+        {"stops": stop_rows, "pauses": pause_rows, "bounds": limits, **raised},
         Table(
             ("scope", "number", "reason", "by key", "reference", "its orders"),
             stop_rows,
@@ -191,9 +206,16 @@ def show(*, data: Path) -> Result:
     type=SHARES,
     help="Largest position in a market, open orders included: YES minus NO, in shares.",
 )
+@click.option(
+    "--rate-factor",
+    type=click.IntRange(1, MAX_RATE_FACTOR),
+    help="Multiply the rate limits of the account's owner, in the nodes and the web process.",
+)
 @data_option
 @prints_result
-def bounds(scope: str, subject: str, *, data: Path, **chosen: int | None) -> Result:
+def bounds(
+    scope: str, subject: str, *, data: Path, rate_factor: int | None = None, **chosen: int | None
+) -> Result:
     """Set the trading limits of an account, or of every account in a market.
 
     Without options, show the current limits. Limits that you leave out stay as they are; 0 removes
@@ -204,23 +226,92 @@ def bounds(scope: str, subject: str, *, data: Path, **chosen: int | None) -> Res
     what = Scope[scope.upper()]
     number = subject_number(data, what, subject)
     named: dict[str, Any] = {name: value for name, value in chosen.items() if value is not None}
-    if what == Scope.MARKET and named.keys() & {"reduce_only", "open_orders", "positions"}:
+    if what == Scope.MARKET and (rate_factor or named.keys() & _OF_ACCOUNTS):
         raise click.UsageError("a market can only limit order size, order value and position")
+    if rate_factor and named:
+        raise click.UsageError(
+            "--rate-factor is a vote of its own: set the other limits separately"
+        )
 
-    async def work(client: Client) -> TradingLimits:
+    async def work(client: Client) -> tuple[TradingLimits, RateLimitRecord | None]:
         market = number if what == Scope.MARKET else 0
         known = await client.queries.trading_limits(0 if market else number, market=market)
         limits = TradingLimits._make(known[0][2:]) if known else TradingLimits()
         if named:
             limits = limits._replace(**named)
             await client.admin.set_trading_limits(what, number, limits)
-        return limits
+        if rate_factor:
+            await require_command(client, RATE_SET, "a rate factor")
+            await client.admin.set_rate_factor(await _address_of(client, number), rate_factor)
+        return limits, None if market else await client.queries.rate_limit(number)
 
-    limits = trade(data, work) if named else read(data, work)
+    limits, rate = trade(data, work) if named or rate_factor else read(data, work)
+    factor = {"rate_factor": rate.factor} if rate else {}
     return Result(
-        {"scope": scope, "subject": number, **limits._asdict()},
-        f"{scope} {number}, at most: {_bounds_text(limits)}",
+        {"scope": scope, "subject": number, **limits._asdict(), **factor},
+        f"{scope} {number}, at most: {_bounds_text(limits)}{_rate_text(rate)}",
     )
+
+
+@command.command("house", short_help="show and name the house of parlays")
+@click.argument("account", required=False)
+@click.option(
+    "--most-open", type=click.IntRange(0), help="Largest number of open parlays; 0 stops new ones."
+)
+@click.option(
+    "--schedule", type=click.IntRange(0), help="Fee schedule of new parlays; 0 for no fees."
+)
+@data_option
+@prints_result
+def house(
+    account: str | None, *, most_open: int | None, schedule: int | None, data: Path
+) -> Result:
+    """Show or name the account that takes the other side of parlays.
+
+    The house is always a subaccount. If ACCOUNT is a main account that does not have the house yet,
+    it gets a new subaccount. What you leave out stays as it is. Open parlays keep their house.
+
+    Example: quorumbook risk house maker --most-open 5000
+    """
+    named = 0 if account is None else subject_number(data, Scope.ACCOUNT, account)
+    changes = (account, most_open, schedule) != (None, None, None)
+
+    async def work(client: Client) -> HouseRecord | None:
+        if changes:
+            await require_command(client, HOUSE_SET, "a house")
+            known = await client.queries.house() or HouseRecord(0, 0, 0, 0, 0)
+            if not known.account and (account is None or most_open is None):
+                raise click.UsageError("there is no house yet: give ACCOUNT and --most-open")
+            await client.admin.set_house(
+                await _address_of(client, named or known.account),
+                known.most_open if most_open is None else most_open,
+                known.schedule if schedule is None else schedule,
+            )
+        return await client.queries.house()
+
+    found = trade(data, work) if changes else read(data, work)
+    if found is None:
+        return Result({"house": None}, "there is no house, so nobody can place a parlay")
+    return Result(
+        {"house": found._asdict()},
+        f"the house is account {found.account}, with {found.open:,} of at most "
+        f"{found.most_open:,} open parlays",
+    )
+
+
+async def _address_of(client: Client, number: int) -> bytes:
+    account = await client.queries.account(number)
+    if account is None:
+        raise click.UsageError(f"there is no account {number}")
+    return account.address
+
+
+def _rate_text(rate: RateLimitRecord | None) -> str:
+    if rate is None or rate.factor == 1:
+        return ""
+    is_limited = rate.refill and rate.place_cost
+    orders = f", which is {rate.refill // rate.place_cost:,} orders a second" if is_limited else ""
+    return f"; rate factor {rate.factor}{orders}"
 
 
 def _bounds_text(limits: TradingLimits) -> str:

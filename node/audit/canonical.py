@@ -12,8 +12,10 @@ from quorumbook.node.audit.canonical_records import (
     AccountRecord,
     EventRecord,
     GroupRecord,
+    HouseRecord,
     MarketRecord,
     OrderRecord,
+    ParlayRecord,
     PositionChangeRecord,
     PositionRecord,
     RulesRecord,
@@ -37,6 +39,8 @@ from quorumbook.node.domain.records import (
     EVENT_SIZE,
     GROUP,
     GROUP_SIZE,
+    HOUSE,
+    HOUSE_SIZE,
     KINSHIP,
     KINSHIP_SIZE,
     MARKET,
@@ -44,6 +48,8 @@ from quorumbook.node.domain.records import (
     ORDER,
     ORDER_SIZE,
     PAGE_SHIFT,
+    PARLAY,
+    PARLAY_SIZE,
     POSITION,
     POSITION_SIZE,
     RULES,
@@ -87,6 +93,8 @@ _KINSHIP: Final = Struct("<4iq")
 _VAULT: Final = Struct("<q20s4xq32s11q")
 _HOLDER: Final = Struct("<2i20si2q")
 _LANE: Final = Struct("<q2i4q")
+_HOUSE: Final = Struct("<4iq8x")
+_PARLAY: Final = Struct("<2i4x2i4xq24x64s")
 
 assert _TREASURY.size == TREASURY_SIZE
 assert _EVENT.size == EVENT_SIZE
@@ -104,6 +112,8 @@ assert _KINSHIP.size == KINSHIP_SIZE
 assert _VAULT.size == VAULT_SIZE
 assert _HOLDER.size == HOLDER_SIZE
 assert _LANE.size == LANE_SIZE
+assert _HOUSE.size == HOUSE_SIZE
+assert _PARLAY.size == PARLAY_SIZE
 
 
 class CanonicalState(NamedTuple):
@@ -129,6 +139,8 @@ class CanonicalState(NamedTuple):
     """How many there are. They hold no money."""
     waiting: tuple[tuple[OrderRecord, int], ...] = ()
     """Orders that wait for a taker delay, each with the most that it may cost, or 0."""
+    house: HouseRecord | None = None
+    parlays: tuple[ParlayRecord, ...] = ()
 
 
 class CanonicalStateError(ValueError):
@@ -175,6 +187,8 @@ def read_state(pages: Iterable[tuple[bytes, bytes]]) -> CanonicalState:
         archived_events=_count(by_kind, ARCHIVED_EVENT, ARCHIVED_EVENT_SIZE),
         archived_markets=_count(by_kind, ARCHIVED_MARKET, ARCHIVED_MARKET_SIZE),
         waiting=tuple(_records(by_kind, WAITING_ORDER, _WAITING, _waiting, lambda one: one[0].id)),
+        house=next(iter(_records(by_kind, HOUSE, _HOUSE, HouseRecord, lambda _: 0)), None),
+        parlays=tuple(_records(by_kind, PARLAY, _PARLAY, ParlayRecord, lambda one: one.number)),
     )
 
 

@@ -252,3 +252,24 @@ class PositionChangeRecord(NamedTuple):
     change: int
     value: int
     state: int
+
+
+class HouseRecord(NamedTuple):
+    """The account that sells new parlays, and the counts of all parlays."""
+
+    account: int
+    schedule: int
+    most_open: int
+    open: int
+    created: int
+
+
+class ParlayRecord(NamedTuple):
+    """A bet on several legs. Its money and shares are those of the market with its number."""
+
+    number: int
+    account: int
+    house: int
+    state: int
+    lots: int
+    legs: bytes

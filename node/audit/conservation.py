@@ -10,11 +10,13 @@ from typing import Final, NamedTuple
 
 from quorumbook.node.audit.canonical import CanonicalState
 from quorumbook.node.audit.canonical_records import AccountRecord, OrderRecord, ScheduleRecord
+from quorumbook.node.audit.parlays import check_parlays
 from quorumbook.node.audit.shares import check_shares, held_for_shares
 from quorumbook.node.audit.vault_ledger import check_vault
 from quorumbook.node.domain.terms import (
     AUCTION,
     CLOSED,
+    FIRST_PARLAY,
     FLAT,
     GROUP_ACTIVE,
     NET,
@@ -64,6 +66,7 @@ def check_conservation(state: CanonicalState) -> Conservation:
         *_check_treasury(state),
         *_check_withdrawals(state),
         *check_shares(state),
+        *check_parlays(state),
         *check_vault(state),
         *_check_accounts(state),
         *_check_positions(state),
@@ -110,7 +113,7 @@ def _totals(state: CanonicalState) -> Totals:
         open_orders=len(state.orders),
         open_lots=sum(order.leaves for order in state.orders),
         accounts=len(state.accounts),
-        markets=len(state.markets) + state.archived_markets,
+        markets=sum(one.number < FIRST_PARLAY for one in state.markets) + state.archived_markets,
     )
 
 
@@ -128,12 +131,13 @@ def _check_treasury(state: CanonicalState) -> Iterable[str]:
             f"the treasury counts {treasury.collateral} of collateral, the "
             f"markets and events hold {totals.collateral}"
         )
+    with_rules = sum(one.market < FIRST_PARLAY for one in state.rules)
     for name, counted, listed in (
         ("accounts", treasury.accounts, len(state.accounts)),
         ("events", treasury.events, len(state.events) + state.archived_events),
-        ("markets", treasury.markets, len(state.markets) + state.archived_markets),
+        ("markets", treasury.markets, totals.markets),
         ("schedules", treasury.schedules, len(state.schedules)),
-        ("markets", treasury.markets, len(state.rules) + state.archived_markets),
+        ("markets", treasury.markets, with_rules + state.archived_markets),
     ):
         if counted != listed:
             yield f"the treasury counts {counted} {name}, there are {listed}"

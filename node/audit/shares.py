@@ -44,6 +44,8 @@ def check_shares(state: CanonicalState) -> Iterable[str]:
     held: defaultdict[int, list[Holdings]] = defaultdict(list)
     for market in state.markets:
         held[market.event].append(_holdings(market, positions[market.number]))
+    for holdings in held[0]:  # Parlays have no event.
+        yield from _check_market(holdings)
     for event in state.events:
         if event.exclusive:
             yield from _check_event(event, held[event.number])

@@ -97,6 +97,13 @@ _SENDERS: Final[dict[int, int]] = {
     commands.TAKER_DELAY_SET: OPERATOR,
     commands.ATTEST_WITH_TERMS: RESOLVER,
     commands.LATE_LIMIT_SET: OPERATOR,
+    commands.PARLAY_PLACE: ACCOUNT,
+    commands.PARLAY_CASH_OUT: ACCOUNT,
+    commands.PARLAY_ACCEPT: ACCOUNT,
+    commands.PARLAY_DECLINE: ACCOUNT,
+    commands.HOUSE_SET: OPERATOR,
+    commands.KEEP_ALIVE: ACCOUNT,
+    commands.RATE_SET: OPERATOR,
 }
 COMMAND_SENDERS: Final[list[int]] = [
     _SENDERS.get(kind, 0) for kind in range(commands.MAX_COMMAND + 1)
@@ -120,6 +127,13 @@ _SINCE: Final[dict[int, int]] = {
     commands.TAKER_DELAY_SET: 5,
     commands.ATTEST_WITH_TERMS: 5,
     commands.LATE_LIMIT_SET: 5,
+    commands.PARLAY_PLACE: 7,
+    commands.PARLAY_CASH_OUT: 7,
+    commands.PARLAY_ACCEPT: 7,
+    commands.PARLAY_DECLINE: 7,
+    commands.HOUSE_SET: 7,
+    commands.KEEP_ALIVE: 7,
+    commands.RATE_SET: 7,
 }
 COMMAND_SINCE: Final[list[int]] = [_SINCE.get(kind, 1) for kind in range(commands.MAX_COMMAND + 1)]
 """The first rules that have a command, by its number. Older rules reject it as unknown."""

@@ -88,6 +88,13 @@ COMMAND_SIZES: Final[dict[int, int]] = {
     commands.TAKER_DELAY_SET: commands.TAKER_DELAY_SET_SIZE,
     commands.ATTEST_WITH_TERMS: commands.ATTEST_WITH_TERMS_SIZE,
     commands.LATE_LIMIT_SET: commands.LATE_LIMIT_SET_SIZE,
+    commands.PARLAY_PLACE: commands.PARLAY_PLACE_SIZE,
+    commands.PARLAY_CASH_OUT: commands.PARLAY_CASH_OUT_SIZE,
+    commands.PARLAY_ACCEPT: commands.PARLAY_ACCEPT_SIZE,
+    commands.PARLAY_DECLINE: commands.PARLAY_DECLINE_SIZE,
+    commands.HOUSE_SET: commands.HOUSE_SET_SIZE,
+    commands.KEEP_ALIVE: commands.KEEP_ALIVE_SIZE,
+    commands.RATE_SET: commands.RATE_SET_SIZE,
 }
 
 CLIENT_COMMAND_SIZES: Final[list[int]] = [

@@ -90,3 +90,10 @@ class CommandType(IntEnum):
     TAKER_DELAY_SET = commands.TAKER_DELAY_SET
     ATTEST_WITH_TERMS = commands.ATTEST_WITH_TERMS
     LATE_LIMIT_SET = commands.LATE_LIMIT_SET
+    PARLAY_PLACE = commands.PARLAY_PLACE
+    PARLAY_CASH_OUT = commands.PARLAY_CASH_OUT
+    PARLAY_ACCEPT = commands.PARLAY_ACCEPT
+    PARLAY_DECLINE = commands.PARLAY_DECLINE
+    HOUSE_SET = commands.HOUSE_SET
+    KEEP_ALIVE = commands.KEEP_ALIVE
+    RATE_SET = commands.RATE_SET

@@ -272,6 +272,19 @@ APPROVAL_TIGHTEN_SPEND: Final = 40  # i64
 APPROVAL_TIGHTEN_ALLOWED: Final = 48  # i32[8]
 APPROVAL_TIGHTEN_SIZE: Final = 80
 
+KEEP_ALIVE: Final = 116
+"""A heartbeat: cancels the sender's own orders in the account, unless it is repeated in time."""
+# As in FOR_ACCOUNT: account.
+KEEP_ALIVE_TAG: Final = 20  # i32
+KEEP_ALIVE_TIMEOUT: Final = 24  # i64
+KEEP_ALIVE_SIZE: Final = 32
+
+RATE_SET: Final = 117
+"""Multiplies the rate limit of one owner; `result` is the owner's account."""
+RATE_SET_ADDRESS: Final = 16  # bytes 20
+RATE_SET_FACTOR: Final = 36  # i32
+RATE_SET_SIZE: Final = 40
+
 MARKET_OPEN: Final = 36
 """Opens a market for trading."""
 LIFECYCLE_MARKET: Final = 16  # i32
@@ -617,6 +630,49 @@ SIGNED_PREVIOUS: Final = 32  # bytes 32
 SIGNED_SIGNATURE: Final = 64  # bytes 64
 SIGNED_SIZE: Final = 128
 
+PARLAY_PLACE: Final = 111
+"""Creates a parlay, and rests the account's bid for five seconds; `result` is the parlay's
+number.
+"""
+# As in FOR_ACCOUNT: account.
+PARLAY_PLACE_PRICE: Final = 20  # i32
+PARLAY_PLACE_CLIENT_ORDER_ID: Final = 24  # i64
+PARLAY_PLACE_LOTS: Final = 32  # i64
+PARLAY_PLACE_ACCEPT_BY: Final = 40  # i64
+PARLAY_PLACE_LEGS: Final = 48  # bytes 64
+PARLAY_PLACE_SIZE: Final = 112
+
+PARLAY_CASH_OUT: Final = 112
+"""Offers a whole parlay back to its house for five seconds; `result` is the order's id."""
+# As in FOR_MARKET: account, market.
+PARLAY_CASH_OUT_CLIENT_ORDER_ID: Final = 24  # i64
+PARLAY_CASH_OUT_PRICE: Final = 32  # i32
+PARLAY_CASH_OUT_ACCEPT_BY: Final = 40  # i64
+PARLAY_CASH_OUT_SIZE: Final = 48
+
+PARLAY_ACCEPT: Final = 113
+"""Fills a parlay's bid or sale completely, at its price. Only the parlay's house may send it."""
+# As in FOR_ORDER: account, market, order_id, client_order_id.
+PARLAY_ACCEPT_SIZE: Final = 40
+
+PARLAY_DECLINE: Final = 114
+"""Ends a parlay's bid or sale at once, and tells the bettor why.
+
+Only the parlay's house may send it.
+"""
+# As in FOR_MARKET: account, market.
+PARLAY_DECLINE_ORDER_ID: Final = 24  # i64
+PARLAY_DECLINE_REASON: Final = 32  # i32
+PARLAY_DECLINE_LEG: Final = 36  # i32
+PARLAY_DECLINE_SIZE: Final = 40
+
+HOUSE_SET: Final = 115
+"""Names the house, which takes the other side of new parlays; `result` is its account."""
+HOUSE_SET_ADDRESS: Final = 16  # bytes 20
+HOUSE_SET_MOST_OPEN: Final = 36  # i32
+HOUSE_SET_SCHEDULE: Final = 40  # i32
+HOUSE_SET_SIZE: Final = 48
+
 FRAME_LENGTH: Final = 0
 """Every frame begins with `length i32, type i16, flags i16`."""
 FRAME_TYPE: Final = 4
@@ -640,3 +696,7 @@ EVENT_ENTRY: Final = 1 << 30
 """An entry of an agent's list is a market's number, or an event's with this bit."""
 MAX_SLOT: Final = 32_767
 """The highest slot of an approval."""
+ORDER_TAGS: Final = 1_000_000
+"""An order's tag is its expiry modulo this number."""
+MAX_RATE_FACTOR: Final = 1_000
+"""The highest factor of RATE_SET."""

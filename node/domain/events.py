@@ -163,6 +163,40 @@ DELAY_ENDED_FILLED: Final = 64  # i64
 DELAY_ENDED_RESTED: Final = 72  # i64
 DELAY_ENDED_SIZE: Final = 80
 
+PARLAY_CHANGED: Final = 181
+"""A parlay was created or has changed. The bettor and the house each get this event."""
+PARLAY_CHANGED_PARLAY: Final = 40  # i32
+PARLAY_CHANGED_ACCOUNT: Final = 44  # i32
+PARLAY_CHANGED_OWNER: Final = 48  # i32
+PARLAY_CHANGED_HOUSE: Final = 52  # i32
+PARLAY_CHANGED_STATE: Final = 56  # i32
+PARLAY_CHANGED_PRICE: Final = 60  # i32
+PARLAY_CHANGED_LOTS: Final = 64  # i64
+PARLAY_CHANGED_PLACED: Final = 72  # i64
+PARLAY_CHANGED_ORDER_ID: Final = 80  # i64
+PARLAY_CHANGED_ORDER_PRICE: Final = 88  # i32
+PARLAY_CHANGED_FINAL_PRICE: Final = 92  # i32
+PARLAY_CHANGED_LEGS: Final = 96  # bytes 64
+PARLAY_CHANGED_SIZE: Final = 160
+
+PARLAY_DECLINED: Final = 182
+"""The house has declined a parlay's bid or sale. The order's ORDER_CLOSED follows."""
+# As in OF_ORDER: order_id, client_order_id, market.
+PARLAY_DECLINED_REASON: Final = 60  # i32
+PARLAY_DECLINED_LEG: Final = 64  # i32
+PARLAY_DECLINED_SIZE: Final = 72
+
+HOUSE_CHANGED: Final = 183
+"""The operators have made this account the house, or changed its terms."""
+HOUSE_CHANGED_SCHEDULE: Final = 40  # i32
+HOUSE_CHANGED_MOST_OPEN: Final = 44  # i32
+HOUSE_CHANGED_SIZE: Final = 48
+
+RATE_CHANGED: Final = 184
+"""The operators have set the rate factor of this owner."""
+RATE_CHANGED_FACTOR: Final = 40  # i64
+RATE_CHANGED_SIZE: Final = 48
+
 FILL: Final = 192
 """A fill, without the accounts. The price is that of YES."""
 FILL_ID: Final = 40  # i64
@@ -493,6 +527,10 @@ class EventType(IntEnum):
     SHARES_MOVED = vault_events.SHARES_MOVED
     ORDER_DELAYED = ORDER_DELAYED
     DELAY_ENDED = DELAY_ENDED
+    PARLAY_CHANGED = PARLAY_CHANGED
+    PARLAY_DECLINED = PARLAY_DECLINED
+    HOUSE_CHANGED = HOUSE_CHANGED
+    RATE_CHANGED = RATE_CHANGED
     FILL = FILL
     DEPTH = DEPTH
     MARKET_STATE = MARKET_STATE

@@ -367,6 +367,17 @@ APPROVED_DEPOSITED: Final = 136  # i64
 APPROVED_RETURNED: Final = 144  # i64
 APPROVED_SIZE: Final = 152
 
+# RATE_LIMIT: The rate limit that all accounts of an owner share, in tokens.
+RATE_LIMIT_OWNER: Final = 0  # i32
+RATE_LIMIT_FACTOR: Final = 4  # i32
+RATE_LIMIT_REFILL: Final = 8  # i32
+RATE_LIMIT_BURST: Final = 12  # i32
+RATE_LIMIT_AVAILABLE: Final = 16  # i32
+RATE_LIMIT_PLACE_COST: Final = 20  # i32
+RATE_LIMIT_AMEND_COST: Final = 24  # i32
+RATE_LIMIT_CANCEL_COST: Final = 28  # i32
+RATE_LIMIT_SIZE: Final = 32
+
 KEY: Final = 8
 """A key of an account. `rights` are 0 unless a wallet registered it."""
 KEY_NUMBER: Final = 0  # i32
@@ -402,6 +413,38 @@ VOTE_LENGTH: Final = 32  # i32
 VOTE_BODY: Final = 40  # bytes 128
 VOTE_SIZE: Final = 168
 
+# PARLAY_LEG: One leg of a parlay.
+PARLAY_LEG_OUTCOME: Final = 0  # i32
+PARLAY_LEG_PRICE: Final = 4  # i16
+PARLAY_LEG_RESULT: Final = 6  # i16
+PARLAY_LEG_SIZE: Final = 8
+
+HOUSE: Final = 62
+"""The account that takes the other side of new parlays."""
+HOUSE_ACCOUNT: Final = 0  # i32
+HOUSE_SCHEDULE: Final = 4  # i32
+HOUSE_MOST_OPEN: Final = 8  # i32
+HOUSE_OPEN: Final = 12  # i32
+HOUSE_CREATED: Final = 16  # i64
+HOUSE_DELETED_EVENTS: Final = 24  # i64
+HOUSE_SIZE: Final = 32
+
+PARLAY: Final = 63
+"""One bet on several legs, which pays if none of them loses."""
+PARLAY_PARLAY: Final = 0  # i32
+PARLAY_ACCOUNT: Final = 4  # i32
+PARLAY_OWNER: Final = 8  # i32
+PARLAY_HOUSE: Final = 12  # i32
+PARLAY_STATE: Final = 16  # i32
+PARLAY_PRICE: Final = 20  # i32
+PARLAY_LOTS: Final = 24  # i64
+PARLAY_PLACED: Final = 32  # i64
+PARLAY_ORDER_ID: Final = 40  # i64
+PARLAY_ORDER_PRICE: Final = 48  # i32
+PARLAY_FINAL_PRICE: Final = 52  # i32
+PARLAY_LEGS: Final = 56  # bytes 64
+PARLAY_SIZE: Final = 120
+
 SESSION: Final = 9
 """A session of a client."""
 SESSION_NUMBER: Final = 0  # i32
@@ -432,7 +475,7 @@ What its fields hold depends on its kind: see `node.engine.records.background_jo
 SWEEP_NUMBER: Final = 0  # i64
 SWEEP_KIND: Final = 8  # i32
 SWEEP_ACCOUNT: Final = 12  # i32
-SWEEP_MARKET: Final = 16  # i32
+SWEEP_MARKET: Final = 16  # i64
 SWEEP_CURSOR: Final = 24  # i64
 SWEEP_UNTIL: Final = 32  # i64
 SWEEP_SIZE: Final = 40
@@ -456,6 +499,7 @@ CONDUCT: Final = 21
 CONDUCT_NUMBER: Final = 0  # i64
 CONDUCT_WATERMARK: Final = 8  # i64
 CONDUCT_REASON: Final = 16  # i32
+CONDUCT_EXTRA_RATE: Final = 20  # i32
 CONDUCT_OWED: Final = 24  # i64
 CONDUCT_OWED_SINCE: Final = 32  # i64
 CONDUCT_DRAWN: Final = 40  # i64
@@ -564,6 +608,21 @@ ALLOCATION_FILLS: Final = 12  # i32
 ALLOCATION_LOTS: Final = 16  # i64
 ALLOCATION_CASH: Final = 24  # i64
 ALLOCATION_SIZE: Final = 32
+
+HEARTBEAT: Final = 64
+"""The deadline that a KEEP_ALIVE has set. The page number is the account."""
+HEARTBEAT_NUMBER: Final = 0  # i64
+HEARTBEAT_DUE: Final = 8  # i64
+HEARTBEAT_WATERMARK: Final = 16  # i64
+HEARTBEAT_JOB: Final = 24  # i64
+HEARTBEAT_SIZE: Final = 32
+
+HANDOVER: Final = 65
+"""The orders that a session's cancel on disconnect leaves to a newer session."""
+HANDOVER_SESSION: Final = 0  # i64
+HANDOVER_SEQUENCE: Final = 8  # i64
+HANDOVER_WATERMARK: Final = 16  # i64
+HANDOVER_SIZE: Final = 24
 
 FILLS_PER_PREVIEW: Final = 4_000
 """The most fills that one answer lists. The sums count the others, too."""

@@ -42,6 +42,7 @@ class Row(NamedTuple):
 _ORDER: Final = Row({TRADER: YES, BROKER: YES, OPERATOR: YES}, {BROKER: APPROVED, OPERATOR: NO})
 _CANCEL: Final = Row({TRADER: YES, BROKER: YES, OPERATOR: YES}, {})
 _OWNER: Final = Row({TRADER: YES, OPERATOR: YES}, {OPERATOR: NO})
+_BET: Final = Row({BROKER: YES, OPERATOR: YES}, {BROKER: APPROVED, OPERATOR: NO})
 _CREATE: Final = Row({OPERATOR: YES, CREATOR: YES}, {})
 _SET_UP: Final = Row({OPERATOR: YES, CREATOR: LIMITED}, {OPERATOR: LIMITED_OR_VOTE})
 _GOVERN: Final = Row({OPERATOR: YES}, {OPERATOR: VOTE})
@@ -68,6 +69,13 @@ ROWS: Final[dict[int, Row]] = {
     commands.CANCEL_ALL: _CANCEL,
     commands.REDUCE: _CANCEL,
     commands.ON_DISCONNECT: _CANCEL,
+    commands.KEEP_ALIVE: _ORDER,
+    # Parlays.
+    commands.PARLAY_PLACE: _BET,
+    commands.PARLAY_CASH_OUT: _BET,
+    commands.PARLAY_ACCEPT: _OWNER,
+    commands.PARLAY_DECLINE: _OWNER,
+    commands.HOUSE_SET: _GOVERN,
     # An owner's money and keys.
     commands.SUBACCOUNT_OPEN: _OWNER,
     commands.TRANSFER: _OWNER,
@@ -113,6 +121,7 @@ ROWS: Final[dict[int, Row]] = {
     commands.KEY_REVOKE: _GOVERN,
     commands.CONFIGURE: _GOVERN,
     commands.BOUNDS_SET: _GOVERN,
+    commands.RATE_SET: _GOVERN,
     commands.RULES_SET: _GOVERN,
     commands.WITHDRAW_REJECT: _GOVERN,
     commands.WITHDRAWAL_TERMS_SET: _GOVERN,

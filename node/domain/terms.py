@@ -417,3 +417,59 @@ class EntryKind(IntEnum):
     KEY_BOUND = KEY_BOUND
     EXIT_REQUESTED = EXIT_REQUESTED
     RETURNED = RETURNED
+
+
+FIRST_PARLAY: Final = 1 << 29
+"""Parlays have market numbers from here on."""
+MOST_PARLAY_LEGS: Final = 8
+LEAST_PARLAY_STAKE: Final = 1_000_000
+"""In micro-USDC."""
+PARLAY_OFFER_NS: Final = 5_000_000_000
+"""How long a parlay's bid or sale waits for the house."""
+
+PARLAY_BID: Final = 1
+PARLAY_OPEN: Final = 2
+PARLAY_WON: Final = 3
+PARLAY_LOST: Final = 4
+PARLAY_CASHED_OUT: Final = 5
+PARLAY_UNSOLD: Final = 6
+
+
+class ParlayState(IntEnum):
+    """A parlay is a BID until the house fills it, and then OPEN. The other states are final."""
+
+    BID = PARLAY_BID
+    OPEN = PARLAY_OPEN
+    WON = PARLAY_WON
+    LOST = PARLAY_LOST
+    CASHED_OUT = PARLAY_CASHED_OUT
+    UNSOLD = PARLAY_UNSOLD
+
+
+LEG_OPEN: Final = 0
+LEG_WON: Final = 1
+LEG_LOST: Final = 2
+LEG_DROPPED: Final = 3
+
+
+class LegResult(IntEnum):
+    """The result of a parlay's leg. It is DROPPED if its market ends at neither 0 nor 1."""
+
+    OPEN = LEG_OPEN
+    WON = LEG_WON
+    LOST = LEG_LOST
+    DROPPED = LEG_DROPPED
+
+
+LAST_DECLINE_REASON: Final = 6
+
+
+class DeclineReason(IntEnum):
+    """Why the house has declined a parlay's bid or sale."""
+
+    STALE_PRICE = 1
+    STARTED = 2
+    SAME_MATCH = 3
+    LIMIT = 4
+    NOT_OFFERED = 5
+    UNAVAILABLE = LAST_DECLINE_REASON

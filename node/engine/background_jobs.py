@@ -16,6 +16,7 @@ from quorumbook.node.domain.terms import (
     PAUSE_ACCOUNT,
 )
 from quorumbook.node.engine.accounts.ended_approvals import return_cash_of
+from quorumbook.node.engine.accounts.heartbeats import process_missed
 from quorumbook.node.engine.authority.protection import process_granted_keys
 from quorumbook.node.engine.markets.archiving import schedule_archiving
 from quorumbook.node.engine.markets.auction import process_auction
@@ -23,6 +24,7 @@ from quorumbook.node.engine.markets.payouts import pay_out
 from quorumbook.node.engine.matching.order_groups import process_group
 from quorumbook.node.engine.orders.cancel_all import is_to_be_cancelled, process_cancelled
 from quorumbook.node.engine.orders.delay_end import close_waiting_in
+from quorumbook.node.engine.parlays.results import pass_result_on
 from quorumbook.node.engine.records.account import PASSED_PER_ITEM, Account
 from quorumbook.node.engine.records.background_job import (
     CANCEL_ACCOUNT,
@@ -31,6 +33,7 @@ from quorumbook.node.engine.records.background_job import (
     CANCEL_POSITION,
     CLOSE_GROUP,
     CLOSE_MARKET,
+    CLOSE_MISSED,
     EXIT_VAULT,
     PURGE_ACCOUNT,
     PURGE_KEY,
@@ -81,7 +84,7 @@ def finish(state: State, job: BackgroundJob) -> None:
     if job.kind >= PURGE_ACCOUNT:
         finish_closing(state, job)
     elif is_of_market(job.kind):
-        market = state.market(job.market)
+        market = state.market_or_parlay(job.market)
         assert market is not None
         state.touch(market.page)
         market.jobs -= 1
@@ -117,6 +120,8 @@ def run_job(state: State, job: BackgroundJob, budget: i64) -> i64:
         return process_account(state, job, account, budget)
     if job.kind == REVOKE_GRANTED:
         return process_granted_keys(state, job, budget)
+    if job.kind == CLOSE_MISSED:
+        return process_missed(state, job, budget)
     if job.kind == EXIT_VAULT:
         return process_exit(state, job, budget)
     if job.kind >= PURGE_ACCOUNT:
@@ -125,7 +130,7 @@ def run_job(state: State, job: BackgroundJob, budget: i64) -> i64:
         return process_paused_orders(state, job, budget)
     if job.kind == CLOSE_GROUP:
         return process_group(state, job, budget)
-    market = state.market(job.market)
+    market = state.market_or_parlay(job.market)
     require(market is not None, "a sweep names no market")
     assert market is not None
     if job.kind == CANCEL_POSITION:
@@ -156,7 +161,7 @@ def process_market(state: State, job: BackgroundJob, market: Market, budget: i64
         return process_auction(state, job, market, budget)
     if job.kind == REGRID_MARKET:
         return process_price_grid(state, job, market, budget)
-    return process_positions(state, market, budget)
+    return pass_result_on(state, market, process_positions(state, market, budget))
 
 
 def account_of_job(state: State, job: BackgroundJob) -> Account | None:

@@ -11,7 +11,14 @@ from quorumbook.node.domain import command_senders, rights, role_table, terms, v
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine import venue_settings
-from quorumbook.node.engine.accounts import accounts, agents, approvals, cancel_on_disconnect, keys
+from quorumbook.node.engine.accounts import (
+    accounts,
+    agents,
+    approvals,
+    cancel_on_disconnect,
+    heartbeats,
+    keys,
+)
 from quorumbook.node.engine.accounts.accounts import deposit, open_account
 from quorumbook.node.engine.authority import limited_commands, protection, votes
 from quorumbook.node.engine.markets import (
@@ -36,6 +43,7 @@ from quorumbook.node.engine.orders.approved_commands import check_approved, find
 from quorumbook.node.engine.orders.cancel_all import cancel_all
 from quorumbook.node.engine.orders.place import place
 from quorumbook.node.engine.orders.replace import replace
+from quorumbook.node.engine.parlays import house, offers
 from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.session import Key, Session
 from quorumbook.node.engine.risk import kill_switch, trading_limits, trading_pauses, work_quotas
@@ -224,6 +232,14 @@ class Dispatcher:
         """Find the handler of an account's other commands."""
         state = self.state
         result = self.result
+        if kind == layout.KEEP_ALIVE:
+            return heartbeats.keep_alive(state, key, frame, offset, result)
+        if kind == layout.PARLAY_PLACE:
+            return offers.place_parlay(state, key, frame, offset, result)
+        if kind == layout.PARLAY_CASH_OUT:
+            return offers.cash_out(state, key, frame, offset, result)
+        if kind == layout.PARLAY_ACCEPT or kind == layout.PARLAY_DECLINE:
+            return house.answer(state, kind, key, frame, offset, result)
         if kind == layout.ORDER_GROUP_SET:
             return order_groups.set_group(state, key, frame, offset, result)
         if kind == layout.ORDER_GROUP_RESET:
@@ -299,6 +315,10 @@ class Dispatcher:
             return withdrawal_limits.set_withdrawal_terms(state, frame, offset)
         if kind == layout.BOUNDS_SET:
             return trading_limits.set_trading_limits(state, frame, offset, result)
+        if kind == layout.RATE_SET:
+            return venue_settings.set_rate_factor(state, frame, offset, result)
+        if kind == layout.HOUSE_SET:
+            return house.set_house(state, frame, offset, result)
         if kind == layout.FEE_ACCOUNT_NAME:
             return venue_settings.name_fee_account(state, frame, offset, result)
         if kind == layout.KEY_GRANT:

@@ -7,6 +7,7 @@ from typing import Final
 from mypy_extensions import i64
 
 from quorumbook.node.domain.limits import SWEEP_ITEMS_PER_GROUP
+from quorumbook.node.engine.accounts.heartbeats import check_heartbeats, count_check
 from quorumbook.node.engine.accounts.wallet_keys import expire_on_time
 from quorumbook.node.engine.background_jobs import has_runnable_job, run_jobs
 from quorumbook.node.engine.markets import archiving
@@ -15,6 +16,7 @@ from quorumbook.node.engine.markets.lifecycle import close_on_time, reopen
 from quorumbook.node.engine.markets.opening import open_on_time
 from quorumbook.node.engine.markets.resolution import final_on_time, names_winner
 from quorumbook.node.engine.markets.trading_hours import start_on_time
+from quorumbook.node.engine.parlays.results import ITEMS_OF_A_PARLAY, expire_offer
 from quorumbook.node.engine.records.timer import (
     ARCHIVE_SEARCH,
     ARCHIVING,
@@ -26,8 +28,10 @@ from quorumbook.node.engine.records.timer import (
     FAILOVER_PAUSE_END,
     FINALITY,
     GAME,
+    HEARTBEAT_CHECK,
     KEY_EXPIRY,
     OPENING,
+    PARLAY_OFFER_END,
     Timer,
 )
 from quorumbook.node.engine.risk.order_purge import fire_dead_mans_switch
@@ -88,6 +92,10 @@ def count_items(state: State, timer: Timer) -> i64:
         require(key is not None, "a key expires that is forgotten")
         assert key is not None
         return 1 + len(agents_of(state, key.account))
+    if timer.kind == HEARTBEAT_CHECK:
+        return count_check(state, timer.subject)
+    if timer.kind == PARLAY_OFFER_END:
+        return ITEMS_OF_A_PARLAY
     if timer.kind == ARCHIVING:
         return archiving.count_archiving(state, timer.subject)
     if timer.kind == ARCHIVE_SEARCH:
@@ -105,6 +113,10 @@ def run_timer(state: State, timer: Timer) -> None:
     """Run the action of a timer."""
     if timer.kind == DEAD_MANS_SWITCH:
         fire_dead_mans_switch(state, timer.subject)
+    elif timer.kind == HEARTBEAT_CHECK:
+        check_heartbeats(state, timer.subject)
+    elif timer.kind == PARLAY_OFFER_END:
+        expire_offer(state, timer.subject)
     elif timer.kind == OPENING:
         open_on_time(state, timer.subject)
     elif timer.kind == CLOSING:

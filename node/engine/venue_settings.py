@@ -8,8 +8,12 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import groups, limits
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 from quorumbook.node.domain.units import MAX_SUPPLY
+from quorumbook.node.engine.accounts.accounts import account_for, check_address
 from quorumbook.node.engine.markets.archiving import begin_search
+from quorumbook.node.engine.records.fields import i32_at
+from quorumbook.node.engine.risk.rate_limits import payer_of
 from quorumbook.node.engine.settlement.batch_confirmations import allows_limit
 from quorumbook.node.engine.settlement.position_changes import update_backlog
 from quorumbook.node.engine.state import ledger
@@ -75,4 +79,27 @@ def set_rules(state: State, frame: bytes, offset: i64, result: CommandResult) ->
     state.next_rules = version
     state.writer.rules_changed(version)
     result.value = state.log_index
+    return Code.OK
+
+
+def set_rate_factor(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
+    """Multiply the rate limit of one owner; `result` is the owner's account."""
+    start = offset + layout.RATE_SET_ADDRESS
+    address = frame[start : start + ADDRESS_SIZE]
+    factor = i32_at(frame, offset + layout.RATE_SET_FACTOR)
+    if factor < 1 or factor > layout.MAX_RATE_FACTOR:
+        return Code.LIMIT_OUT_OF_RANGE
+    code = check_address(state, address, 1)
+    if code is not Code.OK:
+        return code
+    owner = payer_of(state, account_for(state, address))
+    restrictions = state.restrictions_of_account(owner)
+    state.touch(restrictions.page)
+    state.touch(owner.page)
+    restrictions.rate_factor = factor
+    state.registers.rate_factors[owner.number] = factor
+    if factor == 1:
+        del state.registers.rate_factors[owner.number]
+    state.writer.rate_changed(owner, factor)
+    result.value = owner.number
     return Code.OK

@@ -14,6 +14,7 @@ from quorumbook.node.gateway.budgets import Budgets, Client, is_role
 
 if TYPE_CHECKING:
     from asyncio import AbstractEventLoop
+    from collections.abc import Callable
 
 FEW_COMMANDS: Final = 64
 """A client with at most this many waiting commands is taken to wait for their replies."""
@@ -39,8 +40,14 @@ MISSED_COST: Final = 9
 class CommandPacing:
     """Knows whether an owner competes with others, and how long its commands must wait then."""
 
-    def __init__(self, loop: AbstractEventLoop, commands_a_second: int) -> None:
-        """Give each owner this rate under contention, and a burst of one second."""
+    def __init__(
+        self,
+        loop: AbstractEventLoop,
+        commands_a_second: int,
+        factor_of: Callable[[int], int] = lambda _: 1,
+    ) -> None:
+        """Give each owner this rate times its factor under contention, and a burst of a second."""
+        self._factor_of = factor_of
         self.loop = loop
         self._budgets = Budgets(loop.time, commands_a_second, commands_a_second)
         self._latest: Client = 0
@@ -70,9 +77,13 @@ class CommandPacing:
 
     def charge_turn(self, client: Client, commands: int, writes: int) -> None:
         """Charge a paced owner for a turn."""
-        self._budgets.charge(client, TURN_COST + commands + WRITE_COST * writes)
+        self._charge(client, TURN_COST + commands + WRITE_COST * writes)
 
     def charge_missed(self, client: Client, commands: int) -> None:
         """Charge an owner for commands that were answered with UNKNOWN_ORDER, if it is paced."""
         if self.applies_to(client):
-            self._budgets.charge(client, MISSED_COST * commands)
+            self._charge(client, MISSED_COST * commands)
+
+    def _charge(self, client: Client, tokens: int) -> None:
+        factor = self._factor_of(client) if isinstance(client, int) else 1
+        self._budgets.charge(client, tokens / factor)

@@ -82,7 +82,7 @@ class Gateway:
         self.counters.connections_max = limits.connections
         self._view = view
         self._leadership = leadership
-        pacing = CommandPacing(loop, limits.owner_commands)
+        pacing = CommandPacing(loop, limits.owner_commands, view.rate_factor)
         processor = Budgets(loop.time, limits.processor_us, limits.processor_burst_us)
         self.command_queue = CommandQueue(limits.turn_bytes, leadership.request_proposal, pacing)
         replies = ReplyRouter(self.counters)

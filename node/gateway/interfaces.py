@@ -123,6 +123,9 @@ class VenueView(Protocol):
     def client_of(self, key: KeyView) -> int:
         """Return the owner of a trader's key, and minus its number for the key of a role."""
 
+    def rate_factor(self, owner: int) -> int:
+        """Return what the operators have multiplied an owner's rate by."""
+
     def has_expired(self, key: KeyView) -> bool:
         """Return whether the key belongs to an expired agent."""
 

@@ -6,11 +6,11 @@ from librt.strings import write_i16_le, write_i32_le, write_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands
-from quorumbook.node.protocol.admin_frames import AdminFrames
 from quorumbook.node.protocol.frame_buffer import as_i16, as_i32
+from quorumbook.node.protocol.parlay_frames import ParlayFrames
 
 
-class OrderFrames(AdminFrames):
+class OrderFrames(ParlayFrames):
     """Writes these commands for `CommandFrames`, which inherits them."""
 
     def place(

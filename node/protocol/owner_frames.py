@@ -322,3 +322,31 @@ class OwnerFrames(LifecycleFrames):
         for entry in allowed:
             write_i32_le(out, as_i32(entry))
         out.write(bytes(4 * (8 - len(allowed))))
+
+    def keep_alive(self, account: i64, tag: i64, timeout_ns: i64) -> None:
+        """Write the command KEEP_ALIVE.
+
+        A heartbeat: cancels the sender's own orders in the account, unless it is repeated in time.
+
+        - `account`: account that the command is for
+        - `tag`: 0 covers all of the sender's orders. A broker may name 1 to 999,999, for the orders
+          whose expiry ends with these six digits
+        - `timeout_ns`: from the limit `deadline_ms` to one hour; 0 removes the deadline
+        """
+        out = self._begin(commands.KEEP_ALIVE_SIZE, commands.KEEP_ALIVE)
+        write_i32_le(out, as_i32(account))
+        write_i32_le(out, as_i32(tag))
+        write_i64_le(out, timeout_ns)
+
+    def rate_set(self, address: bytes, factor: i64) -> None:
+        """Write the command RATE_SET.
+
+        Multiplies the rate limit of one owner; `result` is the owner's account.
+
+        - `address`: address of the owner, or of one of its subaccounts
+        - `factor`: 1 to 1,000
+        """
+        assert len(address) == 20
+        out = self._begin(commands.RATE_SET_SIZE, commands.RATE_SET)
+        out.write(address)
+        write_i32_le(out, as_i32(factor))

@@ -110,11 +110,7 @@ def add_subaccount(state: State, owner: Account, mode: i64) -> Account:
     state.touch(subaccount_link.page)
     ordinal = subaccount_link.subaccounts + 1
     subaccount_link.subaccounts = ordinal
-    state.touch(state.treasury_page)
-    state.treasury.accounts += 1
-    account = Account(state.treasury.accounts, mode, subaccount_address(owner, ordinal))
-    state.add_account(account)
-    state.writer.account_opened(account)
+    account = add_account(state, mode, subaccount_address(owner, ordinal))
     own = SubaccountLink(account, owner.number, ordinal)
     state.add_subaccount_link(own)
     state.writer.subaccount_opened(own)
@@ -207,14 +203,38 @@ def open_account(state: State, frame: bytes, offset: i64, result: CommandResult)
         return Code.TOO_MANY_ACCOUNTS
     if mode != terms.NET and mode != terms.HOLD:
         return Code.MODE_INVALID
+    account = add_account(state, mode, address)
+    grant(state, terms.TRADER, account.number, public_key)
+    result.value = account.number
+    return Code.OK
+
+
+def check_address(state: State, address: bytes, new_accounts: i64) -> Code:
+    """Check that an address has an account, or that so many can be opened before it deposits.
+
+    Without a vault, an account is opened together with its key, so it must exist already.
+    """
+    if address in state.accounts_by_address:
+        return Code.OK
+    if state.vault is None:
+        return Code.UNKNOWN_ACCOUNT
+    has_room = state.treasury.accounts + new_accounts <= state.limits[limits.ACCOUNTS]
+    return Code.OK if has_room else Code.TOO_MANY_ACCOUNTS
+
+
+def account_for(state: State, address: bytes) -> Account:
+    """Return the account of an address; open it, without a key, if there is none."""
+    return state.accounts_by_address.get(address) or add_account(state, terms.NET, address)
+
+
+def add_account(state: State, mode: i64, address: bytes) -> Account:
+    """Open the next account, and announce it."""
     state.touch(state.treasury_page)
     state.treasury.accounts += 1
     account = Account(state.treasury.accounts, mode, address)
     state.add_account(account)
     state.writer.account_opened(account)
-    grant(state, terms.TRADER, account.number, public_key)
-    result.value = account.number
-    return Code.OK
+    return account
 
 
 def deposit(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:

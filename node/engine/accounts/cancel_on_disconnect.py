@@ -10,11 +10,16 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.engine.accounts.sessions import watch_disconnect
-from quorumbook.node.engine.records.session import Session
+from quorumbook.node.engine.accounts.sessions import drop_handover, watch_disconnect
+from quorumbook.node.engine.records.session import Handover, Session
 from quorumbook.node.engine.records.timer import DEAD_MANS_SWITCH
-from quorumbook.node.engine.risk.order_purge import fire_dead_mans_switch, purge_session
+from quorumbook.node.engine.risk.order_purge import (
+    fire_dead_mans_switch,
+    handed_over,
+    purge_session,
+)
 from quorumbook.node.engine.state.command_result import CommandResult
+from quorumbook.node.engine.state.owner_agents import sessions_of
 from quorumbook.node.engine.state.state import State
 
 NANOSECONDS_PER_MILLISECOND: Final = 1_000_000
@@ -63,7 +68,24 @@ def set_cancel_on_disconnect(state: State, session: Session, frame: bytes, offse
         return Code.SCOPE_INVALID
     state.touch(session.page)
     watch_disconnect(state, session, scope)
+    if scope != 0 and state.rules_version >= 7:
+        take_over(state, session)
     return Code.OK
+
+
+def take_over(state: State, session: Session) -> None:
+    """Let a session cover the orders from now on, in place of silent ones with the same scope.
+
+    So a bot that restarts keeps its new orders when its old session is found to be gone.
+    """
+    scope = session.on_disconnect
+    keys = [session.key] if scope == terms.SCOPE_KEY else state.keys_of(session.key.account)
+    for other in sessions_of(keys):
+        state.work_done += 1
+        if other is not session and other.on_disconnect == scope and handed_over(state, other) == 0:
+            drop_handover(state, other)
+            handover = Handover(other.number, other.next_sequence, state.next_watermark())
+            state.registers.handovers.put(other.number, handover)
 
 
 def handle_disconnect(state: State, frame: bytes, offset: i64) -> Code:

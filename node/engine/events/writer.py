@@ -17,6 +17,7 @@ from quorumbook.node.engine.records.fields import scope_of, subject_of, write_pa
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_group import OrderGroup
+from quorumbook.node.engine.records.parlay import House, Parlay
 from quorumbook.node.engine.records.resolution import Resolution
 from quorumbook.node.engine.records.restrictions import TradingLimits
 from quorumbook.node.engine.records.session import Key
@@ -182,6 +183,27 @@ class EventWriter(VaultWriter):
         write_i64_le(out, event.number)
         write_i64_le(out, lots)
         write_i64_le(out, account.cash_free)
+
+    def parlay_changed(self, account: Account, parlay: Parlay) -> None:
+        """Report a parlay to its bettor or its house."""
+        parlay.encode(self._private(layout.PARLAY_CHANGED_SIZE, layout.PARLAY_CHANGED, account))
+
+    def parlay_declined(self, order: Order, reason: i64, leg: i64) -> None:
+        """Report why the house has declined a bid or a sale."""
+        out = self._private(layout.PARLAY_DECLINED_SIZE, layout.PARLAY_DECLINED, order.account)
+        write_i64_le(out, order.id)
+        write_i64_le(out, order.client_order_id)
+        write_pair(out, order.position.market.number, reason)
+        write_i64_le(out, leg)
+
+    def house_changed(self, account: Account, house: House) -> None:
+        """Report to the house its terms."""
+        out = self._private(layout.HOUSE_CHANGED_SIZE, layout.HOUSE_CHANGED, account)
+        write_pair(out, house.schedule, house.most_open)
+
+    def rate_changed(self, owner: Account, factor: i64) -> None:
+        """Report to an owner its rate factor."""
+        write_i64_le(self._private(layout.RATE_CHANGED_SIZE, layout.RATE_CHANGED, owner), factor)
 
     # A market's public feed.
 

@@ -87,18 +87,21 @@ def must_wait(state: State, first: Market) -> bool:
 
 def count_archiving(state: State, number: i64) -> i64:
     """Return how much of the budget the timer of a pool uses."""
-    first = state.market(number)
+    first = state.market_or_parlay(number)
     assert first is not None
     return 1 if must_wait(state, first) else ITEMS_OF_A_MARKET * len(first.pool())
 
 
 def archive_on_time(state: State, number: i64) -> None:
     """Archive the pool whose first market has this number, or try again later."""
-    first = state.market(number)
+    first = state.market_or_parlay(number)
     assert first is not None
     if must_wait(state, first):
         # At a full minute, so that all pools that wait share their log entries.
         state.timers.set(ARCHIVING, number, (state.stamp_ns // DELAY_NS + 1) * DELAY_NS)
+        return
+    if first.is_parlay:
+        delete_parlay(state, first)
         return
     state.archive.note_widest(state.registers.widest_event)
     event = first.event
@@ -135,14 +138,32 @@ def archive_market(state: State, market: Market, seconds: i64, quorum: i64) -> N
     archive.markets_by_event.add(market.event.number, number)
     archive.stream_events += market.stream_sequence
     drop_restrictions(state, market)
-    vault = state.vault
-    if vault is not None and market.pooled is not None:
-        vault.pool_pages.drop(number)
-    state.life_pages.terms.drop(number)
-    state.registers.rules_pages.drop(number)
-    state.market_pages.drop(number)
+    drop_records(state, market)
     state.markets[number] = None
     del archive.current_markets[bisect_left(archive.current_markets, number)]
+
+
+def delete_parlay(state: State, market: Market) -> None:
+    """Delete all records of a parlay. Only the history keeps it."""
+    require(len(market.positions) == 0, "a deleted parlay has positions")
+    house = state.parlays.house
+    state.touch(market.page)
+    state.touch(house.page)
+    state.writer.market_archived(market)
+    house.deleted_events += market.stream_sequence
+    state.parlays.table.drop(market.number)
+    drop_records(state, market)
+
+
+def drop_records(state: State, market: Market) -> None:
+    """Delete the record of a market, and those of its pool, terms and rules."""
+    vault = state.vault
+    if vault is not None and market.pooled is not None:
+        vault.pool_pages.drop(market.number)
+    if market.terms is not None:
+        state.life_pages.terms.drop(market.number)
+    state.registers.rules_pages.drop(market.number)
+    state.market_pages.drop(market.number)
 
 
 def drop_restrictions(state: State, market: Market) -> None:

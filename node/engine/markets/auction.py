@@ -40,6 +40,7 @@ from quorumbook.node.engine.records.background_job import (
     CANCEL_AT_GAME_START,
     CANCEL_PAUSED,
     CANCEL_POSITION,
+    CLOSE_MISSED,
     PURGE_ACCOUNT,
     PURGE_KEY,
     REGRID_MARKET,
@@ -221,6 +222,9 @@ def may_close(state: State, job: BackgroundJob, market: Market) -> bool:
         assert account is not None
         position = account.positions.get(market.number)
         return position is not None and position.has_dead(state.stamp_ns)
+    if kind == CLOSE_MISSED:
+        account = state.account(job.account)
+        return account is not None and market.number in account.positions
     if kind == PURGE_KEY or kind == CANCEL_PAUSED or kind == STOP_VENUE:
         return True
     if kind == CANCEL_POSITION or kind == CANCEL_AT_GAME_START or kind == REGRID_MARKET:

@@ -20,6 +20,7 @@ from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
 from quorumbook.node.engine.state.terms_and_keys import set_event_key, terms_of
 
+LAST_MARKET: Final[i64] = terms.FIRST_PARLAY - 1
 LAST_NUMBER: Final[i64] = layout.EVENT_ENTRY - 1
 """Of a market or an event: an agent's list tells them apart by the next bit."""
 
@@ -79,7 +80,7 @@ def create_market(state: State, frame: bytes, offset: i64, result: CommandResult
         if not event.is_exclusive and has_most_events(state):
             return Code.TOO_MANY_EVENTS
     most: i64 = state.limits[limits.MARKETS]
-    if len(state.archive.current_markets) >= most or state.treasury.markets == LAST_NUMBER:
+    if len(state.archive.current_markets) >= most or state.treasury.markets == LAST_MARKET:
         return Code.TOO_MANY_MARKETS
     most_here: i64 = state.limits[limits.MARKETS_PER_EVENT]
     if len(event.markets) >= most_here:

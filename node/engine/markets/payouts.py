@@ -26,7 +26,7 @@ def redeem(state: State, frame: bytes, offset: i64, result: CommandResult) -> Co
     if account is None:
         return Code.UNKNOWN_ACCOUNT
     number = (ids >> 32) & 0xFFFFFFFF
-    market = state.market(number)
+    market = state.market_or_parlay(number)
     if market is None:
         return state.no_market(number, Code.NOTHING_TO_REDEEM)
     if not market.is_settled:

@@ -60,6 +60,8 @@ def amend(
         return not_in_book(state, frame, offset, result)
     if not may_change(state, request.entered_by, order):
         return Code.AGENT_NOT_ITS_ORDER
+    if order.position.market.is_parlay:
+        return Code.MARKET_NOT_OPEN
     price = read_i64_le(frame, offset + layout.AMEND_PRICE) & 0xFFFFFFFF
     request.follow(order)
     request.change(price, read_i64_le(frame, offset + layout.AMEND_LOTS))

@@ -90,7 +90,8 @@ def reduce(state: State, key: Key, frame: bytes, offset: i64, result: CommandRes
         result.value = order.id
         close(state, order, terms.CLOSE_BY_REDUCE)
         return Code.OK
-    if order.lots - lots < order.position.market.rules.min_lots:
+    market = order.position.market
+    if order.lots - lots < market.rules.min_lots or market.is_parlay:
         return Code.SIZE_BELOW_MINIMUM
     if is_one_too_many(state, order, order.price, order.leaves - lots):
         return Code.TOO_MANY_OPEN_ORDERS

@@ -84,7 +84,7 @@ def cancel_resting(
     if has_others and is_limited_to_own(state, key):
         return cancel_own_orders(state, key, account, market, event, side, result)
     if market != 0:
-        return cancel_in_market(state, account, state.market(market), side, result)
+        return cancel_in_market(state, account, state.market_or_parlay(market), side, result)
     if event != 0:
         return cancel_in_event(state, account, state.event(event), side, result)
     return cancel_everywhere(state, account, side, result)
@@ -93,7 +93,7 @@ def cancel_resting(
 def check_scope(state: State, account: Account, market_number: i64, event_number: i64) -> Code:
     """Check that the scope exists or is archived, and that no halt covers it."""
     if market_number != 0:
-        market = state.market(market_number)
+        market = state.market_or_parlay(market_number)
         if market is None:
             return state.no_market(market_number, Code.OK)
         return check_pause(state, account, market, terms.PAUSE_HALTED)

@@ -164,6 +164,9 @@ def end_wait(state: State, waiting: WaitingOrder, reason: i64) -> None:
         reason = terms.CLOSE_BY_IMMEDIATE if is_killed else trade(state, order)
     if reason == 0:
         reason = why_not_rest(state, waiting)
+    elif state.rules_version >= 7 and reason in (terms.CLOSE_BY_IMMEDIATE, terms.CLOSE_BY_SPENDING):
+        # A client that sends remainders again must learn that its owner has cancelled.
+        reason = why_cancelled(state, waiting) or reason
     filled = order.lots - order.leaves
     if order.leaves == 0:
         reason = 0
@@ -204,13 +207,20 @@ def fills_completely(state: State, waiting: WaitingOrder) -> bool:
     return has_same_fees and can_spend(state, request, order.account, market)
 
 
+def why_cancelled(state: State, waiting: WaitingOrder) -> i64:
+    """Return why an order's remainder was cancelled during its wait, or 0."""
+    if waiting.reason != 0:
+        return waiting.reason
+    order = waiting.order
+    return order.close_reason(state.stamp_ns) if order.is_inactive(state.stamp_ns) else 0
+
+
 def why_not_rest(state: State, waiting: WaitingOrder) -> i64:
     """Return why the remainder cannot rest, such as a cancel during its wait; 0 if it can."""
     order = waiting.order
-    if waiting.reason != 0:
-        return waiting.reason
-    if order.is_inactive(state.stamp_ns):
-        return order.close_reason(state.stamp_ns)
+    reason = why_cancelled(state, waiting)
+    if reason != 0:
+        return reason
     if is_one_too_many(state, order, order.price, order.leaves):
         return terms.CLOSE_BY_GRID
     return 0 if order.position.market.is_on_grid(order.price) else terms.CLOSE_BY_GRID

@@ -43,6 +43,8 @@ def replace(
         return not_in_book(state, frame, offset, result)
     if not may_change(state, request.entered_by, old):
         return Code.AGENT_NOT_ITS_ORDER
+    if old.position.market.is_parlay:
+        return Code.MARKET_NOT_OPEN
     price = read_i64_le(frame, offset + layout.REPLACE_PRICE) & 0xFFFFFFFF
     request.follow(old)
     request.change(price, read_i64_le(frame, offset + layout.REPLACE_LOTS))

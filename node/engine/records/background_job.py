@@ -18,7 +18,7 @@ CANCEL_POSITION: Final = 2
 CLOSE_MARKET: Final = 3
 """Cancel all orders of the market."""
 REDEEM_MARKET: Final = 4
-"""Pay out the positions of the market and delete them."""
+"""Pay out the positions of the market and delete them, then give parlays its result."""
 CANCEL_AT_GAME_START: Final = 5
 """Cancel the orders that were open when the market's game started.
 
@@ -50,6 +50,12 @@ The cursor is the last finished market.
 """
 REVOKE_GRANTED: Final = 20
 """Revoke the keys that operators have granted for accounts. The cursor is the last key visited."""
+CLOSE_MISSED: Final = 21
+"""Close the account's orders whose heartbeat was missed.
+
+The cursor is the number of positions left to visit. `market` is the id of the next order in the
+last of them, negated for an ask, or 0 for the first.
+"""
 
 
 class BackgroundJob(Record):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 
+from quorumbook.node.domain.records import HEARTBEAT
 from quorumbook.node.engine.records.fields import write_pair
 from quorumbook.node.engine.records.pages import Page, Record
 from quorumbook.node.engine.records.token_bucket import TokenBucket
@@ -60,6 +61,47 @@ def smaller(one: i64, other: i64) -> i64:
     return one if other == 0 else min(one, other)
 
 
+class Heartbeat:
+    """The deadline for the orders of one key and tag."""
+
+    def __init__(self, number: i64) -> None:
+        """Create the record of `tag << 32 | key`, without a deadline."""
+        self.number: i64 = number
+        self.due_ns: i64 = 0
+        # After a missed deadline: orders with smaller priorities wait for this job to close them.
+        self.watermark: i64 = 0
+        self.job: i64 = 0
+
+
+class Heartbeats(Page):
+    """The heartbeats of one account, oldest first."""
+
+    def __init__(self, account: i64) -> None:
+        """Start with none."""
+        super().__init__(HEARTBEAT, account)
+        self.by_number: dict[int, Heartbeat] = {}
+
+    def cancels(self, number: i64, priority: i64, stamp_ns: i64) -> bool:
+        """Return whether a heartbeat has cancelled its order. Its timer may be late."""
+        beat = self.by_number.get(number)
+        return beat is not None and (priority < beat.watermark or 0 < beat.due_ns <= stamp_ns)
+
+    def drop_if_unused(self, beat: Heartbeat) -> None:
+        """Delete a heartbeat that has no deadline and no orders to close."""
+        if beat.due_ns == 0 and beat.job == 0:
+            del self.by_number[beat.number]
+
+    def encode(self) -> bytes:
+        """Return the records."""
+        out = BytesWriter()
+        for beat in self.by_number.values():
+            write_i64_le(out, beat.number)
+            write_i64_le(out, beat.due_ns)
+            write_i64_le(out, beat.watermark)
+            write_i64_le(out, beat.job)
+        return out.getvalue()
+
+
 class Restrictions(Record):
     """Pending cancels, rate limit and dead man's switch of one account or key.
 
@@ -79,13 +121,17 @@ class Restrictions(Record):
         # When the account's dead man's switch fires, 0 for never. Derived from its timer, which may
         # run late if very many are due at once.
         self.switch_due_ns: i64 = 0
+        # Of an account, once it has had one.
+        self.heartbeats: Heartbeats | None = None
+        # Of an owner: what its rate limit is multiplied by.
+        self.rate_factor: i64 = 1
         self.page: Page | None = None
 
     def encode(self, out: BytesWriter) -> None:
         """Append the record's bytes."""
         write_i64_le(out, self.number)
         write_i64_le(out, self.watermark)
-        write_pair(out, self.reason, 0)
+        write_pair(out, self.reason, self.rate_factor - 1)
         self.rate_bucket.encode(out)
         self.quota_bucket.encode(out)
 

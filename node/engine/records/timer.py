@@ -126,10 +126,14 @@ ARCHIVING: Final = 14
 """The markets of a pool that is paid out are archived. The subject is the first of them."""
 ARCHIVE_SEARCH: Final = 15
 """The search for markets that were paid out under older rules continues with this market."""
+PARLAY_OFFER_END: Final = 16
+"""The house has not answered a parlay's bid or sale in time."""
 DEAD_MANS_SWITCH: Final = 20
 """The dead man's switch of an account fires, because its client has not renewed it."""
 KEY_EXPIRY: Final = 21
 """A key that a wallet has registered ends."""
+HEARTBEAT_CHECK: Final = 22
+"""The earliest heartbeat of an account is missed, unless it was repeated since."""
 BATCH_SEAL: Final = 30
 """The next batch is sealed."""
 

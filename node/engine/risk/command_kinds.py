@@ -37,8 +37,10 @@ def is_rate_limit_exempt(kind: i64) -> bool:
     """Return whether a command is accepted above the rate limit.
 
     That is true of cancels and renewals of the dead man's switch. Without a renewal, all orders of
-    the client would be cancelled.
+    the client would be cancelled. It is also true of the house's answers, which bettors cause.
     """
+    if kind >= layout.PARLAY_ACCEPT:
+        return kind <= layout.PARLAY_DECLINE or kind == layout.KEEP_ALIVE
     return is_cancel(kind) or kind == layout.DEADLINE_SET
 
 
@@ -59,7 +61,9 @@ def is_owner_privilege(kind: i64) -> bool:
         return True
     if kind == layout.AGENT_REVOKE or kind == layout.DEADLINE_SET or limits_approval(kind):
         return True
-    return kind == layout.WITHDRAW_REQUEST or kind == layout.AGENT_SET
+    return (
+        kind == layout.WITHDRAW_REQUEST or kind == layout.AGENT_SET or kind == layout.PARLAY_DECLINE
+    )
 
 
 def may_add_risk(kind: i64) -> bool:
@@ -67,6 +71,8 @@ def may_add_risk(kind: i64) -> bool:
     if layout.SUBACCOUNT_OPEN <= kind <= layout.ON_DISCONNECT:
         return kind == layout.CONVERT
     if only_takes_out(kind) or kind == layout.ORDER_GROUP_TRIGGER or limits_approval(kind):
+        return False
+    if kind == layout.KEEP_ALIVE or kind == layout.PARLAY_DECLINE:
         return False
     return kind != layout.MERGE_SETS and kind != layout.REDEEM
 
@@ -81,4 +87,7 @@ def is_forbidden_for_agents(kind: i64) -> bool:
         return True
     if kind == layout.STOP_LIFT or kind == layout.ORDER_GROUP_RESET:
         return True
-    return layout.SUBACCOUNT_OPEN <= kind <= layout.WITHDRAW_REQUEST or kind > layout.ON_DISCONNECT
+    if kind > layout.ON_DISCONNECT:
+        is_bet = kind == layout.PARLAY_PLACE or kind == layout.PARLAY_CASH_OUT
+        return not is_bet and kind != layout.KEEP_ALIVE
+    return layout.SUBACCOUNT_OPEN <= kind <= layout.WITHDRAW_REQUEST

@@ -8,21 +8,19 @@ from quorumbook.node.domain import rights, terms
 from quorumbook.node.engine.records.account import PASSED_PER_ITEM, Account
 from quorumbook.node.engine.records.background_job import PURGE_ACCOUNT, PURGE_KEY, BackgroundJob
 from quorumbook.node.engine.records.position import Position
-from quorumbook.node.engine.records.session import Key, Session
+from quorumbook.node.engine.records.restrictions import Restrictions
+from quorumbook.node.engine.records.session import Handover, Key, Session
 from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.order_removal import close
 from quorumbook.node.engine.state.state import State
 
 
-def purge_account(state: State, account: Account, reason: i64) -> BackgroundJob:
+def purge_account(state: State, account: Account, reason: i64, below: i64 = 0) -> BackgroundJob:
     """Mark the account's orders as pending cancels; return the job that closes them.
 
     A queued job that has not begun covers these orders too.
     """
-    restrictions = state.restrictions_of_account(account)
-    state.touch(restrictions.page)
-    restrictions.watermark = state.next_watermark()
-    restrictions.reason = reason
+    mark_cancelled(state, state.restrictions_of_account(account), reason, below)
     job = state.jobs.waiting(account.purge_job)
     if job is None:
         job = state.jobs.add(PURGE_ACCOUNT, account.number, 0)
@@ -32,13 +30,27 @@ def purge_account(state: State, account: Account, reason: i64) -> BackgroundJob:
     return job
 
 
-def purge_key(state: State, key: Key, reason: i64) -> BackgroundJob:
+def purge_key(state: State, key: Key, reason: i64, below: i64 = 0) -> BackgroundJob:
     """Mark the orders that the key has placed, for any account, as pending cancels."""
-    restrictions = state.restrictions_of_key(key)
-    state.touch(restrictions.page)
-    restrictions.watermark = state.next_watermark()
-    restrictions.reason = reason
+    mark_cancelled(state, state.restrictions_of_key(key), reason, below)
     return state.jobs.add(PURGE_KEY, key.number, 0)
+
+
+def mark_cancelled(state: State, restrictions: Restrictions, reason: i64, below: i64) -> None:
+    """Raise a watermark to `below`, or with 0 above all orders."""
+    watermark = state.next_watermark() if below == 0 else below
+    if watermark >= restrictions.watermark:
+        state.touch(restrictions.page)
+        restrictions.watermark = watermark
+        restrictions.reason = reason
+
+
+def handed_over(state: State, session: Session) -> i64:
+    """Return the id from which a newer session covers the orders in place of this one, or 0."""
+    handover = state.registers.handovers.get(session.number)
+    if isinstance(handover, Handover) and handover.sequence == session.next_sequence:
+        return handover.watermark
+    return 0
 
 
 def purge_session(state: State, session: Session) -> None:
@@ -54,9 +66,9 @@ def purge_session(state: State, session: Session) -> None:
         account = state.account(key.account)
         assert account is not None
         if account.has_orders:
-            purge_account(state, account, terms.CLOSE_BY_DISCONNECT)
+            purge_account(state, account, terms.CLOSE_BY_DISCONNECT, handed_over(state, session))
     elif scope != 0 and (key.has_orders or key.approval_count > 0):
-        purge_key(state, key, terms.CLOSE_BY_DISCONNECT)
+        purge_key(state, key, terms.CLOSE_BY_DISCONNECT, handed_over(state, session))
 
 
 def close_purged(state: State, position: Position, until: i64, budget: i64) -> i64:

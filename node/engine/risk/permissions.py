@@ -74,8 +74,9 @@ def preview_permission(state: State, key: Key, account: Account | None) -> Code:
             return Code.AGENT_RATE_EXCEEDED
     paced = state.limits[limits.RATE_REFILL] != 0 and is_rate_limited(key, layout.PLACE)
     restrictions = None if account is None else payer_of(state, account).restrictions
+    factor: i64 = 1 if restrictions is None else restrictions.rate_factor
     if paced and is_over_rate_limit(
-        state, restrictions, account_rate_limit(state), cost_of(state, layout.PLACE)
+        state, restrictions, account_rate_limit(state, factor), cost_of(state, layout.PLACE)
     ):
         return Code.RATE_EXCEEDED
     if key.is_stopped():
@@ -91,7 +92,7 @@ def admit_agent(state: State, key: Key, kind: i64, items: i64, result: CommandRe
         return Code.AGENT_EXPIRED
     if is_forbidden_for_agents(kind):
         return Code.AGENT_ACTION_NOT_ALLOWED
-    if is_cancel(kind) or is_emergency_command(kind):
+    if is_cancel(kind) or is_emergency_command(kind) or kind == layout.KEEP_ALIVE:
         return Code.OK
     cost = items * TOKEN
     rate_limit = agent_rate_limit(agent)

@@ -95,7 +95,7 @@ def check_replacing_order(
     """
     if account.trading_limits is not None or market.trading_limits is not None:
         held = net_position(request, account, market) - freed_lots
-        code = check_limits(request, account.trading_limits, market.trading_limits, held, lots)
+        code = check_limits(request, account, market, held + lots)
         if code is not Code.OK:
             return code
     entered_by = request.entered_by
@@ -121,7 +121,7 @@ def check_position_increase(key: Key, account: Account, market: Market, lots: i6
     reached = lots + net_of(account.positions.get(market.number), True)
     if is_reduce_only(account) and reached > 0:
         return Code.REDUCE_ONLY
-    if is_too_much(own, reached) or is_too_much(market.trading_limits, reached):
+    if exceeds_position(account, market, True, reached):
         return Code.POSITION_LIMIT_EXCEEDED
     return Code.OK
 
@@ -136,7 +136,7 @@ def check_position_decrease(key: Key, account: Account, market: Market, lots: i6
     reached = lots + net_of(account.positions.get(market.number), False)
     if is_reduce_only(account) and reached > 0:
         return Code.REDUCE_ONLY
-    if is_too_much(own, reached) or is_too_much(market.trading_limits, reached):
+    if exceeds_position(account, market, False, reached):
         return Code.POSITION_LIMIT_EXCEEDED
     return Code.OK
 
@@ -204,26 +204,30 @@ def room_in_limits(request: OrderRequest, account: Account, market: Market, most
             if bounds.order_lots != NO_LIMIT:
                 most = min(most, bounds.order_lots)
             if bounds.position_lots != NO_LIMIT:
-                most = min(most, bounds.position_lots - held)
+                in_parlays = account.lots_in_parlays(market.number, request.is_bid)
+                most = min(most, bounds.position_lots - held - in_parlays)
     return max(1, most)
 
 
-def check_limits(
-    request: OrderRequest,
-    own: TradingLimits | None,
-    theirs: TradingLimits | None,
-    held: i64,
-    lots: i64,
-) -> Code:
+def check_limits(request: OrderRequest, account: Account, market: Market, reached: i64) -> Code:
     """Check an order against the trading limits of its account and of its market."""
-    reached = held + lots
-    if own is not None and own.reduce_only != 0 and reached > 0:
+    if is_reduce_only(account) and reached > 0:
         return Code.REDUCE_ONLY
-    if is_too_large(own, request) or is_too_large(theirs, request):
+    if is_too_large(account.trading_limits, request) or is_too_large(
+        market.trading_limits, request
+    ):
         return Code.ORDER_TOO_LARGE
-    if is_too_much(own, reached) or is_too_much(theirs, reached):
+    if exceeds_position(account, market, request.is_bid, reached):
         return Code.POSITION_LIMIT_EXCEEDED
     return Code.OK
+
+
+def exceeds_position(account: Account, market: Market, is_yes: bool, reached: i64) -> bool:
+    """Return whether a position, with the account's parlays on its side, is above a limit."""
+    reached += account.lots_in_parlays(market.number, is_yes)
+    return is_too_much(account.trading_limits, reached) or is_too_much(
+        market.trading_limits, reached
+    )
 
 
 def net_position(request: OrderRequest, account: Account, market: Market) -> i64:
@@ -307,7 +311,7 @@ def allows_market(agent: Agent, market: Market) -> bool:
     while entry < ENTRIES:
         what = agent.allowed[entry]
         if what == market.number or what == market.event.number | EVENT_ENTRY:
-            return True
+            return not market.is_parlay  # Its legs could be in any market.
         listed = listed or what != 0
         entry += 1
     return not listed

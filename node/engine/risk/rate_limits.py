@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
@@ -21,6 +23,9 @@ from quorumbook.node.engine.risk.command_kinds import (
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
 
+MOST_BURST: Final = 1_000_000_000
+"""In billionths of a token, this still fits into 64 bits."""
+
 
 def is_over_rate_limit(
     state: State, restrictions: Restrictions | None, rate_limit: RateLimit, cost: i64
@@ -38,10 +43,10 @@ def is_over_rate_limit(
 def is_rate_limited(key: Key, kind: i64) -> bool:
     """Return whether a command costs tokens.
 
-    Commands of operators and emergency commands are free. So are cancels by an agent or by a
-    blocked key, and commands without effect, because the tokens are the owner's.
+    Commands of operators, emergency commands and heartbeats are free. So are cancels by an agent
+    or by a blocked key, and commands without effect, because the tokens are the owner's.
     """
-    if key.role == terms.OPERATOR or is_emergency_command(kind):
+    if key.role == terms.OPERATOR or is_emergency_command(kind) or kind == layout.KEEP_ALIVE:
         return False
     if key.is_stopped() and is_blocked_by_kill_switch(key, kind):
         return False
@@ -58,9 +63,9 @@ def apply_rate_limit(
     account = state.account(number)
     if account is None:
         return Code.OK
-    rate_limit = account_rate_limit(state)
     cost = items * cost_of(state, kind)
     restrictions = state.restrictions_of_account(payer_of(state, account))
+    rate_limit = account_rate_limit(state, restrictions.rate_factor)
     if is_rate_limit_exempt(kind):
         room = max(rate_limit.burst, cost) - restrictions.rate_bucket.used_at(
             state.stamp_ns, rate_limit
@@ -82,8 +87,8 @@ def payer_of(state: State, account: Account) -> Account:
     return account if owner is None or state.rules_version < 6 else owner
 
 
-def account_rate_limit(state: State) -> RateLimit:
-    """Return the rate limit of accounts.
+def account_rate_limit(state: State, factor: i64) -> RateLimit:
+    """Return the rate limit of an owner with this factor.
 
     Its most expensive command is a quote, or what the limits say.
     """
@@ -91,8 +96,8 @@ def account_rate_limit(state: State) -> RateLimit:
     quote = layout.QUOTE_LEGS * costs[limits.RATE_COST_PLACE]
     # Two at a time: for three, compiled code creates objects.
     one = max(costs[limits.RATE_COST_AMEND], costs[limits.RATE_COST_CANCEL])
-    burst = costs[limits.RATE_BURST] * TOKEN
-    return RateLimit(costs[limits.RATE_REFILL], burst, max(quote, one) * TOKEN)
+    burst = min(costs[limits.RATE_BURST] * factor, MOST_BURST) * TOKEN
+    return RateLimit(costs[limits.RATE_REFILL] * factor, burst, max(quote, one) * TOKEN)
 
 
 def agent_rate_limit(agent: Agent) -> RateLimit:

@@ -12,8 +12,9 @@ from typing import Final
 from mypy_extensions import i64
 
 from quorumbook.node.domain.limits import FILLS_PER_ORDER
-from quorumbook.node.engine.records.account import Account, owner_of, subaccounts_of
+from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.order import Order, is_tiny
+from quorumbook.node.engine.records.position import find_tiny_orders
 from quorumbook.node.engine.state.state import State
 
 FILLS_PER_TINY_ORDER: Final = 10
@@ -27,18 +28,11 @@ def tiny_orders_left(state: State, account: Account, market: i64, is_bid: bool) 
     fills: i64 = state.limits[FILLS_PER_ORDER]
     if state.rules_version < 6:
         return fills + FILLS_PER_TINY_ORDER  # More than one command can add.
-    owner = owner_of(account) or account
-    left = max(1, fills // FILLS_PER_TINY_ORDER) - _count(owner, market, is_bid)  # Rounds down.
-    for subaccount in subaccounts_of(owner):
-        left -= _count(subaccount, market, is_bid)
-    return left
-
-
-def _count(account: Account, market: i64, is_bid: bool) -> i64:
-    position = account.find_position(market)
-    if position is None:
-        return 0
-    return i64(position.tiny_bids if is_bid else position.tiny_asks)
+    most = max(1, fills // FILLS_PER_TINY_ORDER)  # Rounds down.
+    tiny = find_tiny_orders(account, market)
+    if tiny is None:
+        return most
+    return most - (tiny.bids if is_bid else tiny.asks)
 
 
 def is_one_too_many(state: State, order: Order, price: i64, leaves: i64) -> bool:

@@ -170,7 +170,7 @@ def begin_pools_first(state: State, vault: Vault) -> None:
     """
     for first in vault.beginning:
         vault.gas -= POOL_GAS * (len(first.pool()) + 1)
-    payload = pools_only(vault.beginning, state.stamp_ns)
+    payload = pools_only(vault.beginning, state)
     mark_begun(state, vault)
     add_batch(state, vault, payload)
 
@@ -196,7 +196,7 @@ def build_payload(state: State, vault: Vault, *, pays: bool) -> bytes:
     postponed = vault.postponed
     holders = collect_cash_changes(state, vault)
     changes = by_market(holders)
-    write_pools(out, vault.beginning, state.stamp_ns)
+    write_pools(out, vault.beginning, state)
     locked = write_positions(out, changes)
     write_prices(out, vault.priced)
     write_payouts(out, changes)

@@ -15,6 +15,7 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.vault_account import PAID, PositionChange, VaultAccount
 from quorumbook.node.engine.state.invariants import require
+from quorumbook.node.engine.state.state import State
 
 BYTES_OF_COUNT: Final = 2
 BYTES_OF_DATE: Final = 9
@@ -72,15 +73,29 @@ def write_count(out: BytesWriter, count: i64) -> None:
     write_i16_be(out, i16(count))
 
 
-def write_pools(out: BytesWriter, firsts: list[Market], stamp_ns: i64) -> None:
+def write_pools(out: BytesWriter, firsts: list[Market], state: State) -> None:
     """Append the pools that begin, each named by its first market."""
     write_count(out, len(firsts))
     for first in sorted(firsts, key=number_of):
         markets = first.pool()
-        write_date(out, markets, stamp_ns)
+        write_date(out, legs_of(state, first) if first.is_parlay else markets, state.stamp_ns)
         write_count(out, len(markets))
         for market in markets:
             write_i32_be(out, i32(market.number))
+
+
+def legs_of(state: State, market: Market) -> list[Market]:
+    """Return the legs that give a parlay its date; none if one of them may trade for ever."""
+    parlay = state.parlays.get(market.number)
+    assert parlay is not None
+    legs: list[Market] = []
+    for place in parlay.open_legs():
+        leg = state.market(parlay.leg_market(place))
+        if leg is not None and leg.is_alive:
+            if leg.times is None or leg.times.closes_at == 0:
+                return []
+            legs.append(leg)
+    return legs
 
 
 def write_date(out: BytesWriter, markets: list[Market], stamp_ns: i64) -> None:
@@ -202,10 +217,10 @@ def is_pool_open(first: Market) -> bool:
     return any(market.is_alive for market in first.pool())
 
 
-def pools_only(firsts: list[Market], stamp_ns: i64) -> bytes:
+def pools_only(firsts: list[Market], state: State) -> bytes:
     """Return the payload of a batch that only begins pools."""
     out = BytesWriter()
-    write_pools(out, firsts, stamp_ns)
+    write_pools(out, firsts, state)
     for _ in range(5):
         write_count(out, 0)
     return out.getvalue()

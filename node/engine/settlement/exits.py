@@ -131,7 +131,7 @@ def process_exit(state: State, job: BackgroundJob, budget: i64) -> i64:
 def gather(state: State, position: Position, owner: Account) -> None:
     """Move the free shares of a position to the owner's parent account, and merge its pairs."""
     market = position.market
-    if market.is_settled:
+    if market.is_settled or market.is_parlay:  # No owner has both sides of a parlay.
         return
     yes = position.yes_free
     no = position.no_free

@@ -16,8 +16,9 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE, DIGEST_SIZE, PUBLIC_KEY_SIZE
 from quorumbook.node.domain.units import MAX_SUPPLY
 from quorumbook.node.engine.accounts import keys
+from quorumbook.node.engine.accounts.accounts import add_account
 from quorumbook.node.engine.accounts.wallet_keys import delete_ended, has_ended
-from quorumbook.node.engine.records.account import Account, owner_of
+from quorumbook.node.engine.records.account import owner_of
 from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.replica_report import (
     ReplicaReport,
@@ -218,11 +219,7 @@ def open_vault_account(state: State, vault: Vault, owner: bytes) -> VaultAccount
     """
     account = state.accounts_by_address.get(owner)
     if account is None or owner_of(account) is not None:
-        state.touch(state.treasury_page)
-        state.treasury.accounts += 1
-        account = Account(state.treasury.accounts, terms.NET, owner)
-        state.add_account(account)
-        state.writer.account_opened(account)
+        account = add_account(state, terms.NET, owner)
     state.touch(vault.page)
     vault_account = VaultAccount(len(vault.accounts), account, owner, vault.next_slot_group())
     vault.add_vault_account(vault_account)

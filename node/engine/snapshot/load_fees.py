@@ -31,7 +31,7 @@ class Agreements:
 
     def load_rules(self, value: bytes, offset: i64) -> None:
         """Load a RULES record. Its schedule was loaded before."""
-        market = self.state.market(i32_at(value, offset + records.RULES_MARKET))
+        market = self.state.market_or_parlay(i32_at(value, offset + records.RULES_MARKET))
         schedule = self.state.schedule(i32_at(value, offset + records.RULES_SCHEDULE))
         if market is None or schedule is None:
             raise SnapshotError("the market or the fee schedule of a market's rules is missing")

@@ -37,7 +37,7 @@ def load_life(state: State, kind: i64, value: bytes, offset: i64) -> None:
 
 def market_of(state: State, number: i64) -> Market:
     """Return the market that a record is about."""
-    market = state.market(number)
+    market = state.market_or_parlay(number)
     if market is None:
         raise SnapshotError("a record's market is missing")
     return market

@@ -6,12 +6,13 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import records, terms
+from quorumbook.node.engine.accounts.heartbeats import heartbeats_of
 from quorumbook.node.engine.records.account import SubaccountLink
 from quorumbook.node.engine.records.agent import ENTRIES, Agent, Approval
 from quorumbook.node.engine.records.client_order_ids import RecentIds
 from quorumbook.node.engine.records.fields import i32_at, scope_of, subject_of
 from quorumbook.node.engine.records.order import Order
-from quorumbook.node.engine.records.restrictions import KillSwitch, TradingLimits
+from quorumbook.node.engine.records.restrictions import Heartbeat, KillSwitch, TradingLimits
 from quorumbook.node.engine.records.withdrawal import Withdrawal
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.state.ledger import change_exposure, change_open
@@ -83,6 +84,9 @@ def load_account_restrictions(state: State, value: bytes, offset: i64) -> None:
         restrictions = state.restrictions_of_key(key)
     restrictions.watermark = read_i64_le(value, offset + records.CONDUCT_WATERMARK)
     restrictions.reason = i32_at(value, offset + records.CONDUCT_REASON)
+    restrictions.rate_factor = 1 + i32_at(value, offset + records.CONDUCT_EXTRA_RATE)
+    if restrictions.rate_factor > 1:
+        state.registers.rate_factors[subject] = restrictions.rate_factor
     restrictions.rate_bucket.owed = read_i64_le(value, offset + records.CONDUCT_OWED)
     restrictions.rate_bucket.since_ns = read_i64_le(value, offset + records.CONDUCT_OWED_SINCE)
     restrictions.quota_bucket.owed = read_i64_le(value, offset + records.CONDUCT_DRAWN)
@@ -186,6 +190,21 @@ def load_recent_ids(state: State, number: i64, value: bytes) -> None:
     while offset < len(value):
         recent.keep(read_i64_le(value, offset))
         offset += records.RECENT_IDS_SIZE
+
+
+def load_heartbeats(state: State, number: i64, value: bytes) -> None:
+    """Load an account's page of HEARTBEAT records."""
+    account = state.account(number)
+    if account is None:
+        raise SnapshotError("a heartbeat's account is missing")
+    heartbeats = heartbeats_of(state, account)
+    state.pages.touch(heartbeats)
+    for offset in range(0, len(value), records.HEARTBEAT_SIZE):
+        beat = Heartbeat(read_i64_le(value, offset + records.HEARTBEAT_NUMBER))
+        beat.due_ns = read_i64_le(value, offset + records.HEARTBEAT_DUE)
+        beat.watermark = read_i64_le(value, offset + records.HEARTBEAT_WATERMARK)
+        beat.job = read_i64_le(value, offset + records.HEARTBEAT_JOB)
+        heartbeats.by_number[beat.number] = beat
 
 
 def seat_order(state: State, order: Order, key_number: i64) -> bool:

@@ -8,7 +8,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain import identifiers, limits, records, terms
 from quorumbook.node.engine.accounts.sessions import add_session, reply_page
 from quorumbook.node.engine.records.fields import i32_at
-from quorumbook.node.engine.records.session import Key, Session
+from quorumbook.node.engine.records.session import Handover, Key, Session
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.state.state import State
 
@@ -70,3 +70,13 @@ def load_replies(state: State, number: i64, value: bytes) -> None:
     while offset < len(value):
         page.words[offset >> 3] = read_i64_le(value, offset)
         offset += 8
+
+
+def load_handover(state: State, value: bytes, offset: i64) -> None:
+    """Load a HANDOVER record."""
+    handover = Handover(
+        read_i64_le(value, offset + records.HANDOVER_SESSION),
+        read_i64_le(value, offset + records.HANDOVER_SEQUENCE),
+        read_i64_le(value, offset + records.HANDOVER_WATERMARK),
+    )
+    state.registers.handovers.put(handover.session, handover)

@@ -95,7 +95,7 @@ def load_vault_account(state: State, vault: Vault, value: bytes, offset: i64) ->
 def load_position_change(state: State, vault: Vault, value: bytes, offset: i64) -> None:
     """Load a LANE record; positions find it when they change."""
     vault_account = vault.vault_account(i32_at(value, offset + vault_records.LANE_HOLDER))
-    market = state.market(i32_at(value, offset + vault_records.LANE_MARKET))
+    market = state.market_or_parlay(i32_at(value, offset + vault_records.LANE_MARKET))
     if vault_account is None or market is None:
         raise SnapshotError("a lane's holder or market is missing")
     position_change = PositionChange(
@@ -119,7 +119,7 @@ def load_position_change(state: State, vault: Vault, value: bytes, offset: i64) 
 
 def load_pooled(state: State, vault: Vault, value: bytes, offset: i64) -> None:
     """Load a POOL record."""
-    market = state.market(i32_at(value, offset + vault_records.POOL_MARKET))
+    market = state.market_or_parlay(i32_at(value, offset + vault_records.POOL_MARKET))
     if market is None:
         raise SnapshotError("a pooled market is missing")
     pool = i32_at(value, offset + vault_records.POOL_POOL)

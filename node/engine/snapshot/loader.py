@@ -10,6 +10,7 @@ from mypy_extensions import i32, i64
 
 from quorumbook.node.domain import identifiers, limits, records, vault_records
 from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.domain.units import MAX_PRICE, MIN_PRICE
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.engine.records.background_job import (
@@ -22,8 +23,10 @@ from quorumbook.node.engine.records.fields import i16_at, i32_at
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.market_rules import MarketRules
 from quorumbook.node.engine.records.order import Order
+from quorumbook.node.engine.records.order_book import OrderBook
 from quorumbook.node.engine.records.order_group import Membership, read_group
 from quorumbook.node.engine.records.pages import CLEAN
+from quorumbook.node.engine.records.parlay import new_parlay_market
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.timer import DEAD_MANS_SWITCH, Timer
 from quorumbook.node.engine.snapshot.format import RECORD_SIZES, NewerRulesError, SnapshotError
@@ -32,14 +35,21 @@ from quorumbook.node.engine.snapshot.load_archive import load_archive
 from quorumbook.node.engine.snapshot.load_delays import load_arrival, load_delay, load_waiting_order
 from quorumbook.node.engine.snapshot.load_fees import Agreements
 from quorumbook.node.engine.snapshot.load_markets import load_life
+from quorumbook.node.engine.snapshot.load_parlays import load_house, load_parlay
 from quorumbook.node.engine.snapshot.load_protection import load_protection
 from quorumbook.node.engine.snapshot.load_restrictions import (
     load_account_settings,
+    load_heartbeats,
     load_recent_ids,
     seat_keys,
     seat_order,
 )
-from quorumbook.node.engine.snapshot.load_sessions import load_key, load_replies, load_session
+from quorumbook.node.engine.snapshot.load_sessions import (
+    load_handover,
+    load_key,
+    load_replies,
+    load_session,
+)
 from quorumbook.node.engine.snapshot.load_vault import (
     is_whole,
     load_payload,
@@ -83,6 +93,9 @@ class Loader:
         if kind == records.RECENT_IDS:
             load_recent_ids(self.state, number, value)
             return
+        if kind == records.HEARTBEAT:
+            load_heartbeats(self.state, number, value)
+            return
         if kind == vault_records.PAYLOAD:
             load_payload(self.state, number, value)
             return
@@ -111,6 +124,12 @@ class Loader:
             load_delay(self.state, kind, value, offset)
         elif kind == records.ARRIVAL or kind == records.ALLOCATION:
             load_arrival(self.state, kind, value, offset)
+        elif kind == records.PARLAY:
+            load_parlay(self.state, value, offset)
+        elif kind == records.HOUSE:
+            load_house(self.state, value)
+        elif kind == records.HANDOVER:
+            load_handover(self.state, value, offset)
         elif kind == records.LATE_LIMIT:
             self.state.registers.late_limit.set(read_i64_le(value, offset))
         elif kind == records.PROTECTION or kind == records.VOTE or kind == records.SIGNING:
@@ -224,13 +243,17 @@ class Loader:
             raise SnapshotError(PAGES_MISSING)
         self.state.add_event(event)
 
-    def load_market(self, value: bytes, offset: i64) -> None:
-        """Load a MARKET record; its book fills when orders are loaded."""
+    def add_market(self, value: bytes, offset: i64) -> Market:
+        """Create and index the market of a MARKET record."""
+        number = i32_at(value, offset + records.MARKET_NUMBER)
+        if number >= FIRST_PARLAY:
+            market = new_parlay_market(number, no_fees())
+            self.state.add_parlay_market(market)
+            return market
         event = self.state.event(i32_at(value, offset + records.MARKET_EVENT))
         if event is None:
             raise SnapshotError("a market's event is missing")
         start = offset + records.MARKET_NAME
-        number = i32_at(value, offset + records.MARKET_NUMBER)
         if not 0 < number < len(self.state.markets):
             raise SnapshotError(PAGES_MISSING)
         market = Market(
@@ -240,6 +263,12 @@ class Loader:
             MarketRules(number, no_fees()),
             value[start : start + identifiers.NAME_SIZE],
         )
+        self.state.add_market(market)
+        return market
+
+    def load_market(self, value: bytes, offset: i64) -> None:
+        """Load a MARKET record; its book fills when orders are loaded."""
+        market = self.add_market(value, offset)
         market.state = i32_at(value, offset + records.MARKET_STATE)
         market.price = i32_at(value, offset + records.MARKET_PRICE)
         market.jobs = i32_at(value, offset + records.MARKET_SWEEPS)
@@ -255,7 +284,6 @@ class Loader:
         market.last_lots = read_i64_le(value, offset + records.MARKET_LAST_LOTS)
         market.last_fill = read_i64_le(value, offset + records.MARKET_LAST_FILL)
         market.open_interest = read_i64_le(value, offset + records.MARKET_OPEN_INTEREST)
-        self.state.add_market(market)
 
     def load_account(self, value: bytes, offset: i64) -> None:
         """Load an ACCOUNT record."""
@@ -291,7 +319,7 @@ class Loader:
     def owner(self, value: bytes, offset: i64) -> tuple[Account, Market]:
         """Return the account and market that two neighbouring i32 fields name."""
         account = self.state.account(i32_at(value, offset))
-        market = self.state.market(i32_at(value, offset + 4))
+        market = self.state.market_or_parlay(i32_at(value, offset + 4))
         if account is None or market is None:
             raise SnapshotError("a record's account or market is missing")
         return account, market
@@ -325,6 +353,8 @@ class Loader:
     def load_order(self, value: bytes, offset: i64) -> None:
         """Load an ORDER record; it joins its book with the others, in the order of priority."""
         order = self.read_order(value, offset)
+        if order.position.market.is_parlay:
+            order.position.market.book = OrderBook()
         group = i32_at(value, offset + records.ORDER_GROUP)
         if group != 0:
             self.grouped.append((order, group))
@@ -341,7 +371,7 @@ class Loader:
             read_i64_le(value, offset + records.SWEEP_NUMBER),
             i32_at(value, offset + records.SWEEP_KIND),
             i32_at(value, offset + records.SWEEP_ACCOUNT),
-            i32_at(value, offset + records.SWEEP_MARKET),
+            read_i64_le(value, offset + records.SWEEP_MARKET),
         )
         job.cursor = read_i64_le(value, offset + records.SWEEP_CURSOR)
         job.until = read_i64_le(value, offset + records.SWEEP_UNTIL)
@@ -436,6 +466,8 @@ class Loader:
             len(state.accounts) - 1 == treasury.accounts
             and len(state.archive.current_events) + state.archive.events.count == treasury.events
             and len(state.archive.current_markets) + state.archive.markets.count == treasury.markets
+            and state.market_pages.count - state.parlays.table.count
+            == len(state.archive.current_markets)
             and len(state.schedules) - 1 == treasury.schedules
             and self.sweep_count == state.jobs.tail - state.jobs.head
             and None not in state.jobs.all()

@@ -6,6 +6,7 @@ from abc import ABC, abstractmethod
 from typing import TYPE_CHECKING, Final, Protocol
 
 from quorumbook.node.protocol.event_routes import route_key
+from quorumbook.node.protocol.refusals import STREAM_UNKNOWN
 
 if TYPE_CHECKING:
     from asyncio import AbstractEventLoop
@@ -102,6 +103,12 @@ class InitialBook(ABC):
             return
         if not self._connection.writable:
             self._connection.on_writable[self] = lambda: self._feeds.wait_for_turn(self)
+            return
+        wanted = self._wanted
+        if (
+            self._feeds.view.stream_sequence(wanted.feed, wanted.stream) is None
+        ):  # A deleted parlay.
+            self._feeds.give_up(self._connection, wanted, self._key, STREAM_UNKNOWN, wanted.stream)
             return
         size = self._send()
         self.go_live()

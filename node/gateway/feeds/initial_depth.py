@@ -25,7 +25,7 @@ class InitialDepth(InitialBook):
     def _send(self) -> int:
         wanted, view = self._wanted, self._feeds.view
         depth = view.depth(wanted.stream)
-        # `subscribe` has checked that the market exists, and markets are never deleted.
+        # `write` has checked that the market exists.
         assert depth is not None
         self._feeds.announce(self._connection, wanted, view.log_index, depth.stream_sequence)
         size = LEVELS_PER_FRAME * LEVEL_SIZE

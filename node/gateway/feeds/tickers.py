@@ -6,7 +6,10 @@ number. So one that does not read costs no memory beside what its socket holds.
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import TYPE_CHECKING, Final
+
+from quorumbook.node.domain.terms import FIRST_PARLAY
 
 if TYPE_CHECKING:
     from asyncio import AbstractEventLoop, TimerHandle
@@ -52,6 +55,8 @@ class Tickers:
         self._newest = 0
         self._has_all = False
         self._purge_at = CHANGES_BETWEEN_PURGES
+        # The followers of each parlay. Followers of all markets get no tickers of parlays.
+        self._parlays: Counter[int] = Counter()
 
     def follow(self, connection: ClientConnection, market: int) -> None:
         """Send the market's ticker, or those of all that are not archived, now and on changes."""
@@ -60,6 +65,8 @@ class Tickers:
             follower = _Follower(self._newest)
             self._followers[connection] = follower
         follower.markets[market] = None
+        if market >= FIRST_PARLAY:
+            self._parlays[market] += 1
         if market != ALL:
             connection.send(self._view.ticker(market))
             return
@@ -74,6 +81,11 @@ class Tickers:
         """Stop sending these tickers."""
         follower = self._followers[connection]
         del follower.markets[market]
+        if market >= FIRST_PARLAY:
+            self._parlays[market] -= 1
+            if not self._parlays[market]:
+                del self._parlays[market]
+                self._changes.pop(market, None)
         if not follower.markets:
             del self._followers[connection]
 
@@ -94,6 +106,8 @@ class Tickers:
     def add_changes(self, changed: list[int]) -> None:
         """Record which markets had events in the group that was just applied."""
         for market in changed:
+            if market >= FIRST_PARLAY and market not in self._parlays:
+                continue
             self._newest += 1
             self._changes.pop(market, None)
             self._changes[market] = self._newest
@@ -173,7 +187,8 @@ class Tickers:
         for market, change in reversed(changes.items()):
             if change <= follower.seen:
                 break
-            found.append(market)
+            if market < FIRST_PARLAY or market in follower.markets:
+                found.append(market)
         return found[::-1]
 
 

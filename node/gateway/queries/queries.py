@@ -47,6 +47,9 @@ _OWN: Final = frozenset(
         messages.PAUSES,
         messages.STOPS,
         messages.APPROVALS,
+        messages.PARLAYS,
+        messages.PARLAY,
+        messages.RATE_LIMITS,
         *OF_OWNERS,
     }
 )
@@ -54,11 +57,13 @@ _OWN: Final = frozenset(
 _SEARCHES: Final = frozenset(
     {
         *(messages.OPEN_ORDERS, messages.ORDER_GROUPS, messages.PAUSES, messages.STOPS),
-        *(messages.PREVIEWS, messages.CLEARING, messages.MARKETS),
+        *(messages.PREVIEWS, messages.CLEARING, messages.MARKETS, messages.PARLAYS),
     }
 )
 """Subjects whose answer may look at more records than it returns."""
-_OF_STOPPERS: Final = frozenset({messages.STOPS, messages.PAUSES, messages.BOUNDS, messages.KEYS})
+_OF_STOPPERS: Final = frozenset(
+    {messages.STOPS, messages.PAUSES, messages.BOUNDS, messages.RATE_LIMITS, messages.KEYS}
+)
 """What is restricted, and the numbers of the keys that could be."""
 _OF_REPLICAS: Final = SUBJECTS - {messages.VAULT, messages.BATCHES}
 """Queries of settlers. They reveal whose money has moved."""

@@ -36,7 +36,10 @@ from quorumbook.node.gateway.queries.market_reads import find_markets
 from quorumbook.node.gateway.queries.newest_orders import find_newest_orders
 from quorumbook.node.gateway.queries.owner_reads import SUBJECTS as OF_OWNERS
 from quorumbook.node.gateway.queries.owner_reads import find_by_address, find_of_owner
+from quorumbook.node.gateway.queries.parlay_reads import SUBJECTS as OF_PARLAYS
+from quorumbook.node.gateway.queries.parlay_reads import find_of_parlays
 from quorumbook.node.gateway.queries.protection_reads import find_of_protection
+from quorumbook.node.gateway.queries.rate_reads import find_rate_limits
 from quorumbook.node.gateway.queries.restriction_reads import pauses_after, stops_after
 from quorumbook.node.gateway.queries.vault_reads import SUBJECTS, find_of_vault
 from quorumbook.node.protocol import messages
@@ -152,6 +155,10 @@ class VenueReads:
         owner = self._venue.state.owner(key.account)
         return -key.number if owner is None else owner.number
 
+    def rate_factor(self, owner: int) -> int:
+        """Return what the operators have multiplied an owner's rate by."""
+        return self._venue.state.registers.rate_factors.get(owner, 1)
+
     def has_expired(self, key: KeyView) -> bool:
         """Return whether the key belongs to an expired agent."""
         agent = self._agent_of(key)
@@ -169,6 +176,8 @@ class VenueReads:
         writer = self._venue.state.writer
         if feed == messages.VENUE:
             return writer.venue_sequence if stream == 0 else None
+        if stream == 0 and feed == messages.TICKERS:
+            return writer.public_count - writer.parlay_count
         if stream == 0:
             return writer.private_count if feed == messages.EXECUTIONS else writer.public_count
         # A market's tickers are as of its data.
@@ -197,9 +206,10 @@ class VenueReads:
         return self._venue.state.archive.stream_events
 
     def ticker(self, market: int) -> bytes:
-        """Return a TICKER of a market that exists, as of now."""
+        """Return a TICKER of a market as of now; nothing for a deleted parlay."""
         found = self._venue.market(market)
-        assert found is not None
+        if found is None:
+            return b""
         return encode_ticker(self._venue.log_index, self._venue.stamp_ns, ticker_bytes(found))
 
     def order_count(self, market: int) -> int:
@@ -221,9 +231,8 @@ class VenueReads:
 
         None if the subject does not exist.
         """
-        if subject in SUBJECTS:
-            state = self._venue.state
-            return find_of_vault(state, subject, number, identifier, cursor, most_bytes)
+        if finder := _FINDERS.get(subject):
+            return finder(self._venue.state, subject, number, identifier, cursor, most_bytes)
         if subject == messages.CONFIRMATION:
             return QueryResult(messages.CONFIRMATION_SIZE, 1, self.confirmation(), 0)
         if subject in OF_MARKETS:
@@ -231,12 +240,9 @@ class VenueReads:
         if subject == messages.APPROVALS:
             now_ns = max(self._venue.stamp_ns, self._wall_ns())
             return find_approvals(self._venue.state, number, now_ns, cursor, most_bytes)
-        if subject in OF_DELAYS:
-            state = self._venue.state
-            return find_of_delays(state, subject, number, identifier, cursor, most_bytes)
-        if subject in OF_OWNERS:
-            state = self._venue.state
-            return find_of_owner(state, subject, number, identifier, cursor, most_bytes)
+        if subject == messages.RATE_LIMITS:
+            now_ns = max(self._venue.stamp_ns, self._wall_ns())
+            return find_rate_limits(self._venue.state, number, now_ns, cursor, most_bytes)
         if subject in {messages.PROTECTION, messages.SIGNING, messages.VOTES}:
             return find_of_protection(self._venue.state, subject, cursor, most_bytes)
         if subject in _SIZES:
@@ -462,6 +468,12 @@ class VenueReads:
             order = order.newer
 
 
+_FINDERS: Final[dict[int, Callable[..., QueryResult | None]]] = {
+    **dict.fromkeys(SUBJECTS, find_of_vault),
+    **dict.fromkeys(OF_PARLAYS, find_of_parlays),
+    **dict.fromkeys(OF_DELAYS, find_of_delays),
+    **dict.fromkeys(OF_OWNERS, find_of_owner),
+}
 _SIZES: Final = {
     messages.ACCOUNT: records.ACCOUNT_SIZE,
     messages.MARKET: records.MARKET_SIZE,

@@ -27,6 +27,7 @@ _IMPORTS: Final = {
     "quorumbook.client.display": "lots_in_shares money_in_usdc price_in_usdc prints",
     "quorumbook.client.event_types.event_header": "Header",
     "quorumbook.client.names": "repr_with_text text_of",
+    "quorumbook.client.parlay_legs": "ParlayLeg unpack_legs",
     "quorumbook.node.domain": "commands vault_commands",
     "quorumbook.node.domain.codes": "Code",
     "quorumbook.node.domain.limits": "Limit",

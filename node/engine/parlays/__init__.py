@@ -1,0 +1,1 @@
+"""Parlays: bets on several markets at once, against the house."""
