@@ -1,5 +1,11 @@
 """A whole cluster in one process: nodes, clients, settlers and invariants."""
 
+from quorumbook.chaos.workloads.registry import BOOKMAKER
+from quorumbook.node.domain import events
+from quorumbook.node.domain.commands import PARLAY_PLACE
+from quorumbook.node.domain.command_senders import COMMAND_SINCE
+from quorumbook.node.domain.terms import PARLAY_OPEN
+from quorumbook.chaos.checkers.log_event import LogEvent
 from collections.abc import Callable, Iterator
 from functools import partial
 from random import Random
@@ -44,6 +50,7 @@ _CROWD_LONGER_NS = 600_000_000
 """It trades after the faults, too: deposits often arrive only then."""
 MEMBER_OPERATOR = 13
 """The number of the client that changes the members."""
+BOOKMAKER_CLIENT = 14
 READER = 9
 """The number of the client that only reads."""
 REST_SECONDS = 12.0
@@ -207,12 +214,29 @@ class Cluster(World):
                 trader.knowledge.key = known.number
                 trader.open(partial(_begin_trading, trader))
             self._add_reader()
+            has_parlays = self.setting.genesis.rules_version >= COMMAND_SINCE[PARLAY_PLACE]
+            if has_parlays and self.changes is None and not self.closing:
+                self._add_bookmaker()
             if self.wallet is not None:
                 self.wallet.open()
             if self.upgrade is not None:
                 self.upgrade.open()
 
         operator.loop.create_task(set_up())
+
+    def _add_bookmaker(self) -> None:
+        client = self._client(BOOKMAKER_CLIENT, self.setting.operator, BOOKMAKER)
+        client.pace_ms = 20  # A parlay takes several round trips.
+        parlays = client.knowledge.parlays
+
+        def follow(event: LogEvent) -> None:
+            number, order = event.i32(events.PARLAY_CHANGED_PARLAY), event.i64(events.PARLAY_CHANGED_ORDER_ID)
+            parlays[number] = event.i32(events.PARLAY_CHANGED_ACCOUNT), order
+            if event.i32(events.PARLAY_CHANGED_STATE) > PARLAY_OPEN:
+                del parlays[number]
+
+        self._checks.setdefault(events.PARLAY_CHANGED, []).append(follow)
+        client.open(client.trade)
 
     def _open_settlement(self, settlement: Settlement) -> None:
         settlement.open()

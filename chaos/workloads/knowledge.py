@@ -53,6 +53,11 @@ class Knowledge:
     """The client's wall clock: what it takes the log's time to be."""
     cluster_id: bytes = bytes(16)
     """For which attestations are signed."""
+    house: int = 0
+    legs: list[int] = field(default_factory=list)
+    """The open markets that it has created for parlays."""
+    parlays: dict[int, tuple[int, int]] = field(default_factory=dict)
+    """For each parlay that has not ended, its bettor and the order that waits for the house."""
     _learning: dict[int, Callable[[int], None]] = field(default_factory=dict)
 
     def new_client_order_id(self) -> int:

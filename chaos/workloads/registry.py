@@ -3,6 +3,7 @@
 `tests/chaos/test_workloads.py` fails when a command of `quorumbook.node.domain.commands` has none.
 """
 
+from quorumbook.chaos.workloads import parlays
 from functools import partial
 from random import Random
 from typing import Final
@@ -216,6 +217,18 @@ REPLICA: Final = (
 """Only where a vault is bound, which an operator does first of all."""
 
 
+BOOKMAKER: Final = (
+    Workload(commands.HOUSE_SET, 3, parlays.set_house),
+    Workload(commands.MARKET_CREATE, 5, parlays.list_match),
+    Workload(commands.MARKET_CLOSE, 4, parlays.end_match),
+    Workload(commands.PARLAY_PLACE, 10, parlays.place),
+    Workload(commands.PARLAY_CASH_OUT, 3, parlays.cash_out),
+    Workload(commands.PARLAY_ACCEPT, 14, parlays.accept),
+    Workload(commands.PARLAY_DECLINE, 2, parlays.decline),
+    Workload(commands.KEEP_ALIVE, 1, parlays.keep_alive),
+    Workload(commands.RATE_SET, 1, parlays.set_rate),
+)
+"""A second session of the operator, in exchanges that begin with rules that have parlays."""
 PROTECTED_OPERATOR: Final = (
     Workload(commands.CHECKPOINT, 1, _checkpoint),
     Workload(commands.CONFIGURE, 2, _configure),
@@ -231,7 +244,7 @@ PROTECTED_TRADER: Final = (
 
 EVERY: Final = frozenset(
     CommandType(kind).name
-    for kind in (*(one.kind for one in (*TRADER, *OPERATOR, *REPLICA)), commands.RULES_SET)
+    for kind in (*(one.kind for one in (*TRADER, *OPERATOR, *REPLICA, *BOOKMAKER)), commands.RULES_SET)
     if kind not in {commands.PROTECT, commands.ATTEST_WITH_TERMS}
 )
 """The names of all types of commands that a simulation must carry out.

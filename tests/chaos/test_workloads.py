@@ -1,5 +1,6 @@
 """Workloads: every command that a client can send is sent by some simulated client."""
 
+from quorumbook.chaos.workloads.registry import BOOKMAKER
 from random import Random
 
 from quorumbook.chaos.workloads.knowledge import Knowledge
@@ -11,7 +12,7 @@ from quorumbook.node.protocol.command_frames import CommandFrames
 
 def test_every_command_has_a_workload() -> None:
     """Simulated upgrades send RULES_SET, and the operator's setup the terms of withdrawals."""
-    known = {workload.kind for workload in (*TRADER, *OPERATOR, *REPLICA)}
+    known = {workload.kind for workload in (*TRADER, *OPERATOR, *REPLICA, *BOOKMAKER)}
     sent_by_clients = {kind for kind, size in enumerate(CLIENT_COMMAND_SIZES) if size}
 
     in_set_up = {commands.RULES_SET, commands.WITHDRAWAL_TERMS_SET, commands.SIGNATURES_REQUIRE}
@@ -20,7 +21,7 @@ def test_every_command_has_a_workload() -> None:
 
 def test_workload_writes_whole_frames_of_its_command_type() -> None:
     random, known = Random(1), Knowledge(1, 3, 3)
-    for workload in (*TRADER, *OPERATOR, *REPLICA):
+    for workload in (*TRADER, *OPERATOR, *REPLICA, *BOOKMAKER):
         for _ in range(20):
             frames = CommandFrames(1)
             workload.write(frames, random, known)

@@ -1,5 +1,6 @@
 """All invariants of a simulated cluster. A new feature adds its own here."""
 
+from quorumbook.chaos.simulation.invariants.parlays import ParlaysFollowTheirLegs
 from typing import Final
 
 from quorumbook.chaos.simulation.invariants.auctions import AuctionsClear
@@ -72,6 +73,7 @@ INVARIANTS: Final[tuple[type[Invariant], ...]] = (
     PromisesAreKept,
     AuctionsClear,
     ResultsCanBeChallenged,
+    ParlaysFollowTheirLegs,
     StreamsAreGapless,
     ReadsAreLinearizable,
     FeedsAreExact,

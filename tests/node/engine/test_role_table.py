@@ -4,6 +4,8 @@ The table is written out again here. Each command is sent with a body of zeros a
 number, so most fail later for another reason than their sender.
 """
 
+from tests.support.commands.parlays import HouseSet
+from tests.support.engine.venue_driver import address_of
 import pytest
 
 from quorumbook.node.domain import records, role_table
@@ -38,6 +40,13 @@ CANCEL               trader broker operator     | trader broker operator
 CANCEL_ALL           trader broker operator     | trader broker operator
 REDUCE               trader broker operator     | trader broker operator
 ON_DISCONNECT        trader broker operator     | trader broker operator
+KEEP_ALIVE           trader broker operator     | trader
+PARLAY_PLACE         broker operator            |
+PARLAY_CASH_OUT      broker operator            |
+PARLAY_ACCEPT        trader operator            | trader
+PARLAY_DECLINE       trader operator            | trader
+HOUSE_SET            operator                   | votes
+RATE_SET             operator                   | votes
 SUBACCOUNT_OPEN      trader operator            | trader
 TRANSFER             trader operator            | trader
 WITHDRAW_REQUEST     trader operator            | trader
@@ -125,6 +134,7 @@ SET_UP = (
 def venue(request: pytest.FixtureRequest) -> ProtectedVenue:
     made = ProtectedVenue()
     made.execute(c.MarketCreate(1))
+    made.execute(HouseSet(address_of(3)))
     made.execute(a.Stop(0, Scope.MARKET, 1))
     return made.protect() if request.param else made
 

@@ -247,3 +247,30 @@ class KeyRegister(Command):
             self.cluster_id,
             self.signature,
         )
+
+
+@dataclass(frozen=True)
+class KeepAlive(Command):
+    """Keep the sender's orders for a time."""
+
+    kind = 116
+    account: int
+    timeout_ns: int
+    tag: int = 0
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return struct.pack("<iiq", self.account, self.tag, self.timeout_ns)
+
+
+@dataclass(frozen=True)
+class RateSet(Command):
+    """Multiply an owner's rate limit."""
+
+    kind = 117
+    address: bytes
+    factor: int
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return struct.pack("<20si", self.address, self.factor)

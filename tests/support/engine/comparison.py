@@ -1,5 +1,10 @@
 """Sends every command to the engine and the reference model, and checks that they agree."""
 
+from collections import Counter
+from quorumbook.node.engine.records.account import others_of_owner
+from quorumbook.node.engine.records.position import TinyOrders, find_tiny_orders
+from tests.support.reference_model.parlays import ModelParlays
+from tests.support.engine.venue_driver import all_markets
 from dataclasses import astuple
 from itertools import compress, pairwise
 from typing import Any, NamedTuple
@@ -59,7 +64,7 @@ class VenuePair:
         """Start both from one genesis."""
         self.start = start or genesis()
         self.engine = self.driver(self.start)
-        self.model = ModelTakerDelay(self.start.limits, self.start.shard, OPERATOR_KEY)
+        self.model = ModelParlays(self.start.limits, self.start.shard, OPERATOR_KEY)
         self.model.rules = self.model.next_rules = self.start.rules_version
         if self.start.rules_version >= 4:
             self.model.withdrawal_terms = WithdrawalTermsSet(1_000_000, 0, 24)
@@ -178,7 +183,12 @@ class VenuePair:
         engine = self.engine
         treasury = engine.venue.state.treasury
         archive = engine.venue.state.archive
-        assert archive.current_markets == sorted(self.model.markets)
+        assert archive.current_markets == sorted(self.model.markets.keys() - self.model.parlays)
+        for number, expected in self.model.parlays.items():
+            parlay = engine.venue.state.parlays.get(number)
+            assert (parlay is not None) == (number in self.model.markets), number
+            if parlay is not None:
+                assert (parlay.state, parlay.order_id) == (expected.state, expected.order_id)
         assert archive.current_events == sorted(self.model.events)
         assert (treasury.deposits, treasury.fees) == (self.model.deposits, self.model.fees)
         pending = sum(amount + fee for _, amount, fee in self.model.withdrawals.values())
@@ -227,7 +237,7 @@ def check_conserved(engine: VenueDriver) -> None:
     state: Any = engine.venue.state
     accounts = state.accounts[1:]
     cash = sum(account.cash_free + account.cash_locked for account in accounts)
-    held = sum(market.collateral for market in filter(None, state.markets))
+    held = sum(market.collateral for market in all_markets(state))
     held += sum(event.collateral for event in filter(None, state.events))
     assert state.treasury.collateral == held
     treasury = state.treasury
@@ -236,7 +246,7 @@ def check_conserved(engine: VenueDriver) -> None:
         assert min(account.cash_free, account.cash_locked) >= 0
         orders = resting(account)
         assert len(orders) == account.order_count
-        check_derived_counts(account, orders)
+        check_derived_counts(account)
         assert sum(order.is_bid for order in orders) == account.bid_count
         waiting = [one.order for one in state.delays.of_account(account)]
         assert len(waiting) == account.waiting_count
@@ -250,15 +260,17 @@ def check_conserved(engine: VenueDriver) -> None:
         check_shares(event)
 
 
-def check_derived_counts(account: Any, orders: list[Any]) -> None:
-    """Check the counts of tiny orders, and the totals of an owner."""
-    for position in account.position_list:
-        tiny = [
-            one.is_bid
-            for one in orders
-            if one.position is position and is_tiny(one.price, one.leaves, bool(one.membership))
-        ]
-        assert (position.tiny_bids, position.tiny_asks) == (tiny.count(True), tiny.count(False))
+def check_derived_counts(account: Any) -> None:
+    """Check the counts of an owner's tiny orders, and its totals."""
+    tiny = Counter(
+        (one.position.market.number, one.is_bid)
+        for member in (account, *others_of_owner(account))
+        for one in resting(member)
+        if is_tiny(one.price, one.leaves, bool(one.membership))
+    )
+    for market in account.positions:
+        counts = find_tiny_orders(account, market) or TinyOrders()
+        assert (counts.bids, counts.asks) == (tiny[market, True], tiny[market, False])
     link = account.subaccount_link
     if link is not None and link.parent is None:
         family = [account, *link.children]

@@ -3,6 +3,7 @@
 The model settles every sealed batch at once. The two ledgers are compared after every log entry.
 """
 
+from tests.support.engine.venue_driver import all_markets
 from typing import Any
 
 from quorumbook.node.domain.codes import Code
@@ -135,6 +136,7 @@ def check_ledgers(state: Any, vault: VaultModel) -> None:
     assert [holder.owner for holder in bound.accounts[1:]] == vault.owners[
         : len(bound.accounts) - 1
     ]
+    markets = all_markets(state)
     subaccounts = subaccounts_by_owner(state)
     requested: dict[Any, int] = {}
     for request in state.registers.withdrawals.open.values():
@@ -152,7 +154,7 @@ def check_ledgers(state: Any, vault: VaultModel) -> None:
         theirs = sum(account.cash_free + account.cash_locked for account in family)
         theirs += sum(requested.get(account, 0) for account in family)
         ours = holder.cash + (bound.fees if holder.number == 1 else 0)
-        for market in filter(None, state.markets):
+        for market in markets:
             held = [account.positions.get(market.number) for account in family]
             yes = sum(one.yes_free + one.yes_locked for one in held if one is not None)
             no = sum(one.no_free + one.no_locked for one in held if one is not None)

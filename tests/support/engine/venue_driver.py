@@ -378,6 +378,12 @@ class Pages(NamedTuple):
     ledger_digest: bytes
 
 
+def all_markets(state: Any) -> list[Any]:
+    """Return the markets that are not archived, and those of parlays."""
+    pages = (page for part in state.market_pages.parts for page in part.values())
+    return [market for page in pages for market in filter(None, page.records)]
+
+
 def _record_counts(venue: Venue) -> tuple[int, int, int]:
     state = venue.state
     return state.orders.table.count, state.position_pages.count, state.account_pages.count

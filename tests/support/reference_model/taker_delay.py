@@ -231,6 +231,7 @@ class ModelTakerDelay(ModelAllocations):
         else:
             self._trade_with_whole_book(order, market)
         if order.order_id not in self.orders:
+            self._report_cancel(order, wait)
             return
         is_off_grid = not market.has_price(order.price) or self._has_too_many_tiny(order)
         ended = wait.ended + [CloseReason.OFF_GRID] * is_off_grid
@@ -241,6 +242,14 @@ class ModelTakerDelay(ModelAllocations):
         else:
             self.orders_made += 1
             order.place = self.first_id + self.orders_made
+
+    def _report_cancel(self, order: ModelOrder, wait: Wait) -> None:
+        """Since rules 7, a remainder that could not rest anyway names a cancel during its wait."""
+        last = self.facts[-1]
+        is_plain = last.detail in (CloseReason.IMMEDIATE, CloseReason.SPENT)
+        if self.rules >= 7 and wait.ended and last.kind == "closed" and is_plain:
+            self.ended_by[order.order_id] = wait.ended
+            self.facts[-1] = last._replace(detail=wait.ended[0])
 
     def _trade_with_whole_book(self, order: ModelOrder, market: ModelMarket) -> None:
         try:

@@ -1,5 +1,6 @@
 """The sentences of a transcript, and the commands that they mean."""
 
+from typing import Any
 import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -73,6 +74,8 @@ class Names:
     next_client_order_id: int = 100
     key_number: Callable[[bytes], int] = field(default=lambda _: NOBODY)
     """Tells a key's number; the transcript knows its venue."""
+    state: Callable[[], Any] = field(default=lambda: None)
+    """Returns the state of that venue."""
 
     def account(self, name: str) -> int:
         """Return an account's number."""

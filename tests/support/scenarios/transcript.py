@@ -3,6 +3,7 @@
 The syntax is described in tests/node/engine/scenarios/README.md.
 """
 
+from tests.support.scenarios.parlay_statements import describe_parlay
 import re
 from collections.abc import Callable
 from typing import Any
@@ -62,6 +63,7 @@ class Transcript:
     def __init__(self) -> None:
         """Start before the first line. The venue is created on first use."""
         self.names = Names()
+        self.names.state = lambda: self.driver.venue.state
         self.limits: dict[str, int] = {}
         self._driver: BoundVenue | None = None
         self.sessions: dict[str, int] = {}
@@ -84,7 +86,7 @@ class Transcript:
         outcome = self._play(text)
         if self._driver is not None:
             check_conserved(self._driver)
-            for market in self.names.markets.values():
+            for market in filter(self._driver.venue.market, self.names.markets.values()):
                 check_book(self._driver, market)
             self._driver.checkpoint()
         return outcome
@@ -349,6 +351,7 @@ QUESTIONS: list[tuple[re.Pattern[str], Callable[..., str]]] = [
     (re.compile(r"batch (\d+)"), batch_of),
     (re.compile(r"times of (\w+)"), times_of),
     (re.compile(r"terms of (\w+)"), terms_of),
+    (re.compile(r"parlay (\w+)"), lambda transcript, name: describe_parlay(transcript.names, name)),
     (re.compile(r"archive"), archive_of),
     (re.compile(r"number of (event|market) (\w+)"), number_of),
     (re.compile(r"clearing of (\w+)"), clearing_of),

@@ -93,6 +93,7 @@ def test_commands_with_boundary_values_do_not_raise() -> None:
     tour.execute(c.PlaceWithTerms(*buy, 50, TimeInForce.IOC, spend=10**6), by=tour.alice)
     tour.own()
     tour.end()
+    tour.bet()
     engine, choice = tour.pair.engine, random.Random(1)
     venue, saved = Venue(engine.genesis), dict[bytes, bytes]()
     for index, group in engine.log:

@@ -1,5 +1,6 @@
 """One valid command of every kind, so that no rule is compared only by its rejections."""
 
+from tests.support.commands import parlays as bets
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.commands import SESSION_OPEN, SIGNED
 from quorumbook.node.domain.limits import Limit
@@ -131,6 +132,18 @@ class Tour:
         self.execute(a.WithdrawalTermsSet(minimum=2_000, fee=100, per_day=1))
         self.execute(r.RulesSet(5), r.TakerDelaySet(market, SECOND_NS))
 
+    def bet(self) -> None:
+        """Send every command of rules 7."""
+        self.execute(r.RulesSet(7), life.Pause(PauseScope.ACCOUNT, 2), a.RateSet(address_of(1), 5))
+        self.execute(a.KeepAlive(1, 9 * SECOND_NS), by=self.alice)
+        legs = ((self.pair.open_market(1), 5_000), (-self.pair.open_market(1), 5_000))
+        house = self.execute(bets.HouseSet(address_of(2)))
+        self.execute(a.Transfer(2, house, 10**8, 1))
+        parlay = self.execute(bets.ParlayPlace(1, legs, 2_500, 400, 70))
+        self.execute(bets.ParlayAccept(house, parlay, self.pair.model.parlays[parlay].order_id, 1))
+        sale = self.execute(bets.ParlayCashOut(1, parlay, 2_000, 71))
+        self.execute(bets.ParlayDecline(house, parlay, sale))
+
 
 def test_engine_and_reference_model_accept_a_command_of_every_kind() -> None:
     """Vault commands are left out because they have their own model.
@@ -142,6 +155,7 @@ def test_engine_and_reference_model_accept_a_command_of_every_kind() -> None:
     tour.trade()
     tour.own()
     tour.end()
+    tour.bet()
     tour.pair.check()
     others = {c.Redeem.kind, r.Protect.kind, r.SignaturesRequire.kind, r.VotesWithdraw.kind}
     others |= {p.BrokerApprove.kind, p.ApprovalSet.kind, p.ApprovalEnd.kind, p.ApprovalTighten.kind}
