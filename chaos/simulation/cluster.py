@@ -1,11 +1,5 @@
 """A whole cluster in one process: nodes, clients, settlers and invariants."""
 
-from quorumbook.chaos.workloads.registry import BOOKMAKER
-from quorumbook.node.domain import events
-from quorumbook.node.domain.commands import PARLAY_PLACE
-from quorumbook.node.domain.command_senders import COMMAND_SINCE
-from quorumbook.node.domain.terms import PARLAY_OPEN
-from quorumbook.chaos.checkers.log_event import LogEvent
 from collections.abc import Callable, Iterator
 from functools import partial
 from random import Random
@@ -13,6 +7,7 @@ from typing import Protocol
 
 from nacl.signing import SigningKey
 
+from quorumbook.chaos.checkers.log_event import LogEvent
 from quorumbook.chaos.simulation.client_host import ClientHost
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.members.member_operator import MemberOperator
@@ -31,11 +26,14 @@ from quorumbook.chaos.simulation.wallet_host import WalletHost
 from quorumbook.chaos.simulation.world import World
 from quorumbook.chaos.workloads import orders
 from quorumbook.chaos.workloads.knowledge import Knowledge
-from quorumbook.chaos.workloads.registry import OPERATOR, REPLICA, TRADER
+from quorumbook.chaos.workloads.registry import BOOKMAKER, OPERATOR, REPLICA, TRADER
 from quorumbook.chaos.workloads.vaults import SETTLERS, cross
 from quorumbook.chaos.workloads.workload import Workload
 from quorumbook.node.consensus.raft.timing import Timing
-from quorumbook.node.domain.commands import PLACE
+from quorumbook.node.domain import events
+from quorumbook.node.domain.command_senders import COMMAND_SINCE
+from quorumbook.node.domain.commands import PARLAY_PLACE, PLACE
+from quorumbook.node.domain.terms import PARLAY_OPEN
 from quorumbook.node.membership.member_list import Membership
 
 TRADERS = 3
@@ -230,7 +228,10 @@ class Cluster(World):
         parlays = client.knowledge.parlays
 
         def follow(event: LogEvent) -> None:
-            number, order = event.i32(events.PARLAY_CHANGED_PARLAY), event.i64(events.PARLAY_CHANGED_ORDER_ID)
+            number, order = (
+                event.i32(events.PARLAY_CHANGED_PARLAY),
+                event.i64(events.PARLAY_CHANGED_ORDER_ID),
+            )
             parlays[number] = event.i32(events.PARLAY_CHANGED_ACCOUNT), order
             if event.i32(events.PARLAY_CHANGED_STATE) > PARLAY_OPEN:
                 del parlays[number]

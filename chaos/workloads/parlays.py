@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from random import Random
+
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.chaos.workloads.lifecycle import OUTCOMES_EVENT
 from quorumbook.chaos.workloads.vaults import address_of
@@ -45,7 +46,7 @@ def end_match(frames: CommandFrames, random: Random, known: Knowledge) -> None:
     price = random.choice((0, 3_333, 10_000, 10_000))
     frames.lifecycle(commands.MARKET_CLOSE, market, 0)
     known.sequels.append(lambda out: out.lifecycle(commands.MARKET_RESOLVE, market, price))
-    known.sequels.append(lambda out: out.propose(commands.PROPOSE, market, price, bytes(32)))
+    known.sequels.append(lambda out: out.propose(market, price, bytes(32)))
 
 
 def place(frames: CommandFrames, random: Random, known: Knowledge) -> None:
@@ -80,7 +81,7 @@ def _waiting(random: Random, known: Knowledge) -> tuple[int, int]:
 
 def keep_alive(frames: CommandFrames, random: Random, known: Knowledge) -> None:
     """Send a heartbeat so seldom that some are missed."""
-    frames.keep_alive(random.randint(1, known.accounts), 0, 1_000_000_000)
+    frames.keep_alive(random.randint(1, known.accounts), 0, 1_000_000_000, random.randrange(2))
 
 
 def set_rate(frames: CommandFrames, random: Random, known: Knowledge) -> None:

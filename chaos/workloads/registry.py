@@ -3,7 +3,6 @@
 `tests/chaos/test_workloads.py` fails when a command of `quorumbook.node.domain.commands` has none.
 """
 
-from quorumbook.chaos.workloads import parlays
 from functools import partial
 from random import Random
 from typing import Final
@@ -14,6 +13,7 @@ from quorumbook.chaos.workloads import (
     expiries,
     lifecycle,
     orders,
+    parlays,
     takers,
     vaults,
 )
@@ -244,7 +244,10 @@ PROTECTED_TRADER: Final = (
 
 EVERY: Final = frozenset(
     CommandType(kind).name
-    for kind in (*(one.kind for one in (*TRADER, *OPERATOR, *REPLICA, *BOOKMAKER)), commands.RULES_SET)
+    for kind in (
+        *(one.kind for one in (*TRADER, *OPERATOR, *REPLICA, *BOOKMAKER)),
+        commands.RULES_SET,
+    )
     if kind not in {commands.PROTECT, commands.ATTEST_WITH_TERMS}
 )
 """The names of all types of commands that a simulation must carry out.

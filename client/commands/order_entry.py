@@ -404,16 +404,21 @@ class OrderEntry:
         )
 
     async def heartbeat(
-        self, timeout_ns: int, *, tag: int = 0, account: int | None = None
+        self,
+        timeout_ns: int,
+        *,
+        tag: int = 0,
+        unless_running: bool = False,
+        account: int | None = None,
     ) -> Reply:
         """Have this key's orders in the account cancelled, unless you call again within a time.
 
         It needs rules 7, and costs no tokens. A `timeout_ns` of 0 turns it off. A broker's `tag`
         covers only the orders whose `expiry_ns % 1_000_000` is that tag. `result` is the deadline,
-        and `filled` is 1 if the last one was still running.
+        and `filled` is 1 if the last one was still running. `unless_running` leaves such a one.
         """
-        owner = self.sender.owner(account)
-        return await self.sender.execute(lambda frames: frames.keep_alive(owner, tag, timeout_ns))
+        terms = (self.sender.owner(account), tag, timeout_ns, int(unless_running))
+        return await self.sender.execute(lambda frames: frames.keep_alive(*terms))
 
     async def split(
         self,

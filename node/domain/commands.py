@@ -277,7 +277,8 @@ KEEP_ALIVE: Final = 116
 # As in FOR_ACCOUNT: account.
 KEEP_ALIVE_TAG: Final = 20  # i32
 KEEP_ALIVE_TIMEOUT: Final = 24  # i64
-KEEP_ALIVE_SIZE: Final = 32
+KEEP_ALIVE_UNLESS_RUNNING: Final = 32  # i64
+KEEP_ALIVE_SIZE: Final = 40
 
 RATE_SET: Final = 117
 """Multiplies the rate limit of one owner; `result` is the owner's account."""

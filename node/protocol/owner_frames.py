@@ -323,20 +323,23 @@ class OwnerFrames(LifecycleFrames):
             write_i32_le(out, as_i32(entry))
         out.write(bytes(4 * (8 - len(allowed))))
 
-    def keep_alive(self, account: i64, tag: i64, timeout_ns: i64) -> None:
+    def keep_alive(self, account: i64, tag: i64, timeout_ns: i64, unless_running: i64) -> None:
         """Write the command KEEP_ALIVE.
 
         A heartbeat: cancels the sender's own orders in the account, unless it is repeated in time.
 
         - `account`: account that the command is for
-        - `tag`: 0 covers all of the sender's orders. A broker may name 1 to 999,999, for the orders
-          whose expiry ends with these six digits
-        - `timeout_ns`: from the limit `deadline_ms` to one hour; 0 removes the deadline
+        - `tag`: 0 covers all of the sender's orders. A broker may name 1 to 999,999, for its orders
+          in any slot whose expiry ends with these six digits
+        - `timeout_ns`: from the limit `deadline_ms`, or with a tag from one second, to one hour; 0
+          removes the deadline
+        - `unless_running`: 1 leaves a running deadline as it is; otherwise 0
         """
         out = self._begin(commands.KEEP_ALIVE_SIZE, commands.KEEP_ALIVE)
         write_i32_le(out, as_i32(account))
         write_i32_le(out, as_i32(tag))
         write_i64_le(out, timeout_ns)
+        write_i64_le(out, unless_running)
 
     def rate_set(self, address: bytes, factor: i64) -> None:
         """Write the command RATE_SET.

@@ -1,10 +1,9 @@
 """Workloads: every command that a client can send is sent by some simulated client."""
 
-from quorumbook.chaos.workloads.registry import BOOKMAKER
 from random import Random
 
 from quorumbook.chaos.workloads.knowledge import Knowledge
-from quorumbook.chaos.workloads.registry import OPERATOR, REPLICA, TRADER, write_one
+from quorumbook.chaos.workloads.registry import BOOKMAKER, OPERATOR, REPLICA, TRADER, write_one
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES, COMMAND_SIZES
 from quorumbook.node.protocol.command_frames import CommandFrames

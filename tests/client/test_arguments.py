@@ -22,6 +22,7 @@ from quorumbook.client.arguments import rule_of
 from quorumbook.client.commands.accounts import Budget
 from quorumbook.client.commands.administration import TradingLimits
 from quorumbook.client.commands.resolving import Attestation
+from quorumbook.client.parlay_legs import ParlayLeg
 from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.wallet import KeyRegistry
 from quorumbook.node.domain.commands import CHECKPOINT
@@ -32,7 +33,7 @@ from tests.support.node.single_node import CLUSTER_ID, OPERATOR, TRADERS, Single
 
 pytestmark = pytest.mark.integration
 
-PARTS = ("orders", "groups", "accounts", "admin", "resolving", "queries", "vault")
+PARTS = ("orders", "groups", "parlays", "accounts", "admin", "resolving", "queries", "vault")
 FITTING = (
     *((1 << 63) - 1, (1 << 31) - 1, True, "x" * 64, None),
     *(bytes(size) for size in (16, 20, 32, 65)),
@@ -68,6 +69,7 @@ def largest(command: str, name: str, annotation: str) -> object:
         "Budget": Budget(allowed=(1,) * 8),
         "Iterable[QuoteLeg]": [leg] * 8,
         "Iterable[NewOrder]": [NewOrder(market=1, intent=Intent.BUY_YES, price=1, lots=1)],
+        "Iterable[ParlayLeg]": [ParlayLeg(1, is_yes=True, price=1)] * 8,
         "Iterable[int]": [1_023],
         "tuple[int, ...]": (1,) * 8,
     }

@@ -5,12 +5,12 @@ from __future__ import annotations
 from fractions import Fraction
 from math import floor, prod
 from typing import TYPE_CHECKING
+
 from quorumbook.chaos.checkers.log_event import LogEvent
 from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.terms import MOST_PARLAY_LEGS, OPEN, PARLAY_BID, RESOLVED, VOIDED
 from quorumbook.node.domain.units import PRICE_SCALE
-
 
 if TYPE_CHECKING:
     from quorumbook.chaos.simulation.cluster import Cluster

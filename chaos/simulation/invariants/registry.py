@@ -1,6 +1,5 @@
 """All invariants of a simulated cluster. A new feature adds its own here."""
 
-from quorumbook.chaos.simulation.invariants.parlays import ParlaysFollowTheirLegs
 from typing import Final
 
 from quorumbook.chaos.simulation.invariants.auctions import AuctionsClear
@@ -31,6 +30,7 @@ from quorumbook.chaos.simulation.invariants.members import (
     OneVoterAtATime,
     RemovedMeansGone,
 )
+from quorumbook.chaos.simulation.invariants.parlays import ParlaysFollowTheirLegs
 from quorumbook.chaos.simulation.invariants.promises import PromisesAreKept
 from quorumbook.chaos.simulation.invariants.reads import FeedsAreExact, ReadsAreLinearizable
 from quorumbook.chaos.simulation.invariants.results import ResultsCanBeChallenged

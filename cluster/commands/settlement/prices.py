@@ -10,6 +10,7 @@ from quorumbook.cluster.commands.options.values import NUMBER, PRICE
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.long_reads import rebuilding
+from quorumbook.cluster.commands.settlement.parlay_prices import ParlayPrices
 from quorumbook.cluster.commands.settlement.vault_options import (
     Access,
     access_options,
@@ -50,6 +51,7 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
     """Write the prices that the vault lacks to FILE, for every operator to check and sign.
 
     The prices of all resolved markets come from the venue, unless you give them with --price.
+    Those of parlays follow from their legs.
     More than 500 go into further files, such as prices-2.json. Sign and settle each of them.
 
     Example: quorumbook settlement prices prepare prices.json --price 17 1 --price 23 0
@@ -61,8 +63,9 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
     )
 
     known = prices_by_market(named) or read(access.data, _resolved)
+    parlays = ParlayPrices(access.data, known, venue_answers=not named)
     with failures_explained(MessageFileError), access.open_reader() as vault, rebuilding() as show:
-        parts = final_prices.split(final_prices.prepare(vault, known, show))
+        parts = final_prices.split(final_prices.prepare(vault, known, show, parlays.derive))
         further = [file.with_stem(f"{file.stem}-{number + 1}") for number in range(1, len(parts))]
         lines = []
         for path, part in zip([file, *further], parts, strict=True):
@@ -71,6 +74,15 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
     record = msgspec.structs.asdict(parts[0])
     if further:
         record["further_files"] = [str(path) for path in further]
+    if parlays.undecided:
+        record["undecided_parlays"] = parlays.undecided
+        lines.append(f"{len(parlays.undecided):,} parlays wait for a leg: repeat this when it ends")
+    if parlays.unknown:
+        record["unknown_parlays"] = parlays.unknown
+        lines.append(
+            f"neither the venue nor the history has the legs of {len(parlays.unknown):,} parlays: "
+            "--json lists them; give their prices with --price"
+        )
     return Result(record, *lines)
 
 

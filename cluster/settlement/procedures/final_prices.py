@@ -1,6 +1,6 @@
 """Final prices for a frozen vault. It accepts no batches, and would split open markets evenly."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple
 
@@ -58,17 +58,24 @@ class ProposedPrice(NamedTuple):
     ready_at: int
 
 
-def prepare(vault: VaultReader, known: Mapping[int, int], show: Show = show_nothing) -> Prices:
+def prepare(
+    vault: VaultReader,
+    known: Mapping[int, int],
+    show: Show = show_nothing,
+    derive: Callable[[set[int] | None], Mapping[int, int]] = lambda _: {},
+) -> Prices:
     """Return the known prices that the vault lacks, for signing.
 
+    `derive` gets the open markets, or None if the vault has no list of them, and adds prices.
     Raises MessageFileError if it lacks none.
     """
-    prices = sorted(known.items())
-    told = vault.call_each("markets", (market for market, _ in prices))
     in_tree: set[int] = set()  # The vault does not know these markets until they are loaded.
     if vault.contract.has_root:
         state = last_tree(vault, show).tree.state
         in_tree = state.pool_of.keys() - state.prices.keys()
+    known = {**derive(in_tree if vault.contract.has_root else None), **known}
+    prices = sorted(known.items())
+    told = vault.call_each("markets", (market for market, _ in prices))
     lacking = [
         (market, price)
         for (market, price), ((pool, _, _, settled),) in zip(prices, told, strict=True)

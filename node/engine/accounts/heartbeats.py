@@ -22,8 +22,8 @@ from quorumbook.node.engine.records.account import (
     Account,
 )
 from quorumbook.node.engine.records.background_job import CLOSE_MISSED, BackgroundJob
-from quorumbook.node.engine.records.fields import i32_at, number_in
-from quorumbook.node.engine.records.order import Order
+from quorumbook.node.engine.records.fields import i32_at
+from quorumbook.node.engine.records.order import Order, heartbeat_number
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.restrictions import Heartbeat, Heartbeats
 from quorumbook.node.engine.records.session import Key
@@ -41,12 +41,13 @@ def keep_alive(state: State, key: Key, frame: bytes, offset: i64, result: Comman
     account = state.account(i32_at(frame, offset + layout.ACCOUNT))
     tag = i32_at(frame, offset + layout.KEEP_ALIVE_TAG)
     timeout_ns = read_i64_le(frame, offset + layout.KEEP_ALIVE_TIMEOUT)
-    if not is_valid(state, key, tag, timeout_ns):
+    unless_running = read_i64_le(frame, offset + layout.KEEP_ALIVE_UNLESS_RUNNING)
+    if unless_running < 0 or unless_running > 1 or not is_valid(state, key, tag, timeout_ns):
         return Code.DEADLINE_INVALID
     if account is None:
         return Code.UNKNOWN_ACCOUNT
     heartbeats = heartbeats_of(state, account)
-    number = number_in(tag, key.number)
+    number = heartbeat_number(key, tag)
     if number not in heartbeats.by_number and len(heartbeats.by_number) >= MOST_PER_ACCOUNT:
         return Code.TOO_MANY_KEYS
     state.touch(heartbeats)
@@ -54,6 +55,8 @@ def keep_alive(state: State, key: Key, frame: bytes, offset: i64, result: Comman
     if 0 < beat.due_ns <= state.stamp_ns:  # Its timer is late.
         check_heartbeats(state, account.number)
     result.filled = 1 if beat.due_ns != 0 else 0
+    if beat.due_ns != 0 and unless_running != 0:
+        timeout_ns = beat.due_ns - state.stamp_ns
     if timeout_ns == 0:
         beat.due_ns = 0
         heartbeats.drop_if_unused(beat)
@@ -70,6 +73,8 @@ def is_valid(state: State, key: Key, tag: i64, timeout_ns: i64) -> bool:
     if tag < 0 or tag >= layout.ORDER_TAGS or (tag != 0 and not has_tags):
         return False
     least_ns = state.limits[limits.DEADLINE_MS] * NANOSECONDS_PER_MILLISECOND
+    if tag != 0:  # The broker has promised a time to its clients.
+        least_ns = NANOSECONDS_PER_SECOND
     return timeout_ns == 0 or least_ns <= timeout_ns <= LONGEST_TIMEOUT_NS
 
 

@@ -2,33 +2,30 @@
 
 from __future__ import annotations
 
-from tests.support.commands import basic as c
-from tests.support.commands import accounts as a
-from tests.support.commands import orders as o
-from tests.support.commands import rules as r
-from tests.support.commands import lifecycle as life
-from tests.support.commands import parlays as bets
-from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.limits import Limit
-from quorumbook.node.domain.terms import AccountMode, CloseReason, EventKind, Intent, LegResult, MarketState, ParlayState, PauseLevel, PauseScope, Role, Scope, Side, TimeInForce
-from tests.support.engine.venue_driver import SECOND_NS, VenueDriver, address_of, genesis, key_of
-from quorumbook.node.audit.canonical import read_state
-from quorumbook.node.audit.conservation import check_conservation
-import pytest
+import struct
 from random import Random
-from fractions import Fraction
-from math import ceil, floor, prod
-from collections import Counter
-from typing import Any
+
+import pytest
+
 from quorumbook.node.domain import records
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.terms import (
+    Intent,
+    MarketState,
+    Role,
+    Scope,
+    TimeInForce,
+)
 from quorumbook.node.engine.snapshot.checkpoint import split_key
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.venue import restore
-from tests.support.engine.protected_venue import CASH, KEYS, ProtectedVenue
+from tests.support.commands import accounts as a
+from tests.support.commands import basic as c
+from tests.support.commands import lifecycle as life
 from tests.support.commands.approvals import ApprovalSet, InSlot, Terms
-import struct
 from tests.support.engine.comparison import resting
-
+from tests.support.engine.protected_venue import KEYS, ProtectedVenue
+from tests.support.engine.venue_driver import SECOND_NS, VenueDriver, address_of, genesis, key_of
 
 NEVER = 10**18
 
@@ -37,7 +34,9 @@ def trading(rules: int = 7, accounts: int = 2, **limits: int) -> VenueDriver:
     """Return a venue with three markets, whose background jobs have the smallest budget."""
     venue = VenueDriver(genesis(rules_version=rules, sweep_items_per_group=16, **limits), step_ns=1)
     for one in range(1, accounts + 1):
-        venue.apply_commands([c.AccountOpen(address_of(one), key_of(one)), c.Deposit(one, 10**10, one)])
+        venue.apply_commands(
+            [c.AccountOpen(address_of(one), key_of(one)), c.Deposit(one, 10**10, one)]
+        )
     venue.apply_commands([c.EventCreate(), *[c.MarketCreate(1)] * 3, *map(c.MarketOpen, (1, 2, 3))])
     return venue
 
@@ -124,7 +123,9 @@ def test_late_heartbeat_revives_no_order_although_the_timer_is_late_too() -> Non
 def test_auction_waits_for_the_orders_of_a_missed_heartbeat() -> None:
     venue = trading()
     venue.apply_commands([c.MarketHalt(1), life.AuctionCall(1), life.MarketTimes(1, SECOND_NS)])
-    venue.apply_commands([order(1), c.Place(2, 1, Intent.BUY_NO, 6_000, 100, 1), a.KeepAlive(1, SECOND_NS)])
+    venue.apply_commands(
+        [order(1), c.Place(2, 1, Intent.BUY_NO, 6_000, 100, 1), a.KeepAlive(1, SECOND_NS)]
+    )
 
     venue.apply_group(c.group([], 2 * SECOND_NS))
     finish(venue)
@@ -134,7 +135,9 @@ def test_auction_waits_for_the_orders_of_a_missed_heartbeat() -> None:
 
 def test_account_has_a_limited_number_of_heartbeats_and_keeps_none_that_is_over() -> None:
     venue = trading()
-    replies = venue.apply_commands(a.KeepAlive(1, SECOND_NS, tag) for tag in (*range(1_025), 7)).replies
+    replies = venue.apply_commands(
+        a.KeepAlive(1, SECOND_NS, tag) for tag in (*range(1_025), 7)
+    ).replies
     assert [one.code for one in replies[-3:]] == [Code.OK, Code.TOO_MANY_KEYS, Code.OK]
 
     venue.apply_group(c.group([], 2 * SECOND_NS))
@@ -143,7 +146,19 @@ def test_account_has_a_limited_number_of_heartbeats_and_keeps_none_that_is_over(
     assert records.HEARTBEAT not in {split_key(key)[0] for key in venue.checkpoint().values}
 
 
-def test_brokers_heartbeat_covers_only_the_orders_of_its_approval() -> None:
+def test_heartbeat_can_leave_a_running_deadline_and_a_tag_ignores_the_least_deadline() -> None:
+    venue = trading(deadline_ms=60_000)
+    first, second = (venue.execute(a.KeepAlive(1, one * SECOND_NS, 7, 1)) for one in (2, 9))
+
+    assert (first.filled, second.filled, second.result) == (0, 1, first.result)
+    for wrong in (a.KeepAlive(1, 9 * SECOND_NS), a.KeepAlive(1, 9 * SECOND_NS, 7, 2)):
+        assert venue.code_of(wrong) == Code.DEADLINE_INVALID
+
+
+@pytest.mark.parametrize(("tag", "left"), [(0, {1, 11}), (7, {1})])
+def test_brokers_heartbeat_covers_its_slot_or_its_tag_but_no_order_of_the_owner(
+    tag: int, left: set[int]
+) -> None:
     venue = ProtectedVenue().protect()
     owner, broker = venue.open_session(key_of(1)), venue.open_session(KEYS[Role.BROKER])
     for slot in (0, 1):
@@ -151,10 +166,10 @@ def test_brokers_heartbeat_covers_only_the_orders_of_its_approval() -> None:
         venue.execute(InSlot(slot, order(10 + slot, 7)), broker)
     venue.execute(order(1, 7), owner)
 
-    venue.execute(a.KeepAlive(1, SECOND_NS, 7), broker)
+    venue.execute(a.KeepAlive(1, SECOND_NS, tag), broker)
     venue.apply_group(c.group([], 2 * SECOND_NS))
 
-    assert names(venue) == {1, 11}
+    assert names(venue) == left
 
 
 def test_snapshot_with_the_heartbeat_of_no_account_is_refused() -> None:

@@ -2,37 +2,40 @@
 
 from __future__ import annotations
 
-from tests.support.commands import basic as c
-from tests.support.commands import accounts as a
-from tests.support.commands import orders as o
-from tests.support.commands import rules as r
-from tests.support.commands import lifecycle as life
-from tests.support.commands import parlays as bets
-from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.limits import Limit
-from quorumbook.node.domain.terms import AccountMode, CloseReason, EventKind, Intent, LegResult, MarketState, ParlayState, PauseLevel, PauseScope, Role, Scope, Side, TimeInForce
-from tests.support.engine.venue_driver import SECOND_NS, VenueDriver, address_of, genesis, key_of
+import struct
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
 from quorumbook.node.audit.canonical import read_state
 from quorumbook.node.audit.conservation import check_conservation
-import pytest
-from random import Random
-from fractions import Fraction
-from math import ceil, floor, prod
-from collections import Counter
-from typing import Any
+from quorumbook.node.confirmation.late_effects import assess
 from quorumbook.node.domain import records
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.commands import EVENT_ENTRY
+from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.terms import (
+    Intent,
+    LegResult,
+    ParlayState,
+    PauseLevel,
+    PauseScope,
+    Role,
+    Scope,
+)
+from quorumbook.node.engine.parlays.offers import MANY_PARLAYS, MOST_PARLAYS
 from quorumbook.node.engine.snapshot.checkpoint import split_key
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.venue import restore
+from tests.support.commands import accounts as a
+from tests.support.commands import basic as c
+from tests.support.commands import lifecycle as life
+from tests.support.commands import orders as o
+from tests.support.commands import parlays as bets
+from tests.support.commands.approvals import ApprovalSet, Terms
 from tests.support.engine.protected_venue import CASH, KEYS, ProtectedVenue
-from tests.support.commands.approvals import ApprovalSet, InSlot, Terms
-import struct
-from dataclasses import replace
-from quorumbook.cluster.chain.payload import read
-from quorumbook.node.confirmation.late_effects import assess
-from quorumbook.node.domain.commands import EVENT_ENTRY
-from quorumbook.node.engine.parlays.offers import MANY_PARLAYS, MOST_PARLAYS
-
+from tests.support.engine.venue_driver import SECOND_NS, address_of, key_of
 
 USDC = 10**6
 ALICE, HOUSE = 2, 4
@@ -164,7 +167,10 @@ def test_stake_and_cash_out_count_against_a_budget(venue: Exchange) -> None:
     assert venue.code_of(replace(sale, price=2_499), broker) == Code.AGENT_SPEND_EXCEEDED
     venue.execute(sale, broker)
     venue.execute(venue.acceptance(), venue.maker)
-    assert venue.code_of(replace(BID, lots=400, client_order_id=3), broker) == Code.AGENT_SPEND_EXCEEDED
+    assert (
+        venue.code_of(replace(BID, lots=400, client_order_id=3), broker)
+        == Code.AGENT_SPEND_EXCEEDED
+    )
 
 
 @pytest.mark.parametrize("allowed", [(1, 2), (EVENT_ENTRY | 1,), (bets.FIRST,)])
@@ -273,7 +279,9 @@ def test_result_reaches_parlays_in_slices_also_after_a_restore() -> None:
     assert venue.cash(HOUSE) == (CASH + 100 * USDC, 0)
 
 
-def test_late_bid_counts_with_its_payout_and_a_late_fill_with_the_larger_stake(venue: Exchange) -> None:
+def test_late_bid_counts_with_its_payout_and_a_late_fill_with_the_larger_stake(
+    venue: Exchange,
+) -> None:
     venue.execute(BID)
     bid = assess(venue.venue, venue.log[-1][1], {})
     venue.execute(venue.acceptance())
@@ -291,7 +299,8 @@ def changed(venue: Exchange, kind: int, offset: int, value: int) -> list[tuple[b
 
 
 @pytest.mark.parametrize(
-    ("kind", "offset"), [(records.HOUSE, records.HOUSE_ACCOUNT), (records.PARLAY, records.PARLAY_HOUSE)]
+    ("kind", "offset"),
+    [(records.HOUSE, records.HOUSE_ACCOUNT), (records.PARLAY, records.PARLAY_HOUSE)],
 )
 def test_snapshot_with_an_unknown_house_is_refused(venue: Exchange, kind: int, offset: int) -> None:
     venue.execute(BID)

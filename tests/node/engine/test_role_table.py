@@ -4,8 +4,6 @@ The table is written out again here. Each command is sent with a body of zeros a
 number, so most fail later for another reason than their sender.
 """
 
-from tests.support.commands.parlays import HouseSet
-from tests.support.engine.venue_driver import address_of
 import pytest
 
 from quorumbook.node.domain import records, role_table
@@ -19,7 +17,9 @@ from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.commands import rules as r
 from tests.support.commands.lifecycle import Attest
+from tests.support.commands.parlays import HouseSet
 from tests.support.engine.protected_venue import KEYS, ProtectedVenue
+from tests.support.engine.venue_driver import address_of
 
 EXPECTED = """
 PLACE                trader broker operator     | trader

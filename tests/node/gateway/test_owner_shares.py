@@ -35,10 +35,12 @@ class Loop(Clock):
 class Leader:
     """A command queue with pacing. A session's number is given with its commands."""
 
-    def __init__(self, turn_bytes: int = 65_536) -> None:
-        """Start empty."""
+    def __init__(self, turn_bytes: int = 65_536, factor: int = 1) -> None:
+        """Start empty, with a rate factor for Eve."""
         self.loop = Loop()
-        self.pacing = CommandPacing(cast("Any", self.loop), RATE)
+        self.pacing = CommandPacing(
+            cast("Any", self.loop), RATE, lambda owner: factor if owner == EVE else 1
+        )
         self.queue = CommandQueue(turn_bytes, lambda: None, self.pacing)
 
     def send(self, client: int, session: int, count: int) -> Backlog:
@@ -88,6 +90,13 @@ def test_owner_is_paced_only_while_another_one_trades() -> None:
     leader.loop.step()
     assert leader.entry()[1] > 10_000
     assert (leader.queue.count, leader.queue.size, leader.queue.size_of(EVE)) == (0, 0, 0)
+
+
+def test_rate_factor_multiplies_an_owners_pace() -> None:
+    leader = Leader(factor=5)
+    leader.send(EVE, 1, 40_000)
+    leader.trade_for(1)
+    assert 0.8 * 10 * RATE < leader.trade_for(2) < 1.1 * 10 * RATE
 
 
 def test_cancels_of_missing_orders_cost_more_than_real_commands() -> None:

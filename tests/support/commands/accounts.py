@@ -257,10 +257,11 @@ class KeepAlive(Command):
     account: int
     timeout_ns: int
     tag: int = 0
+    unless_running: int = 0
 
     def body(self) -> bytes:
         """Return the frame's bytes after the sequence number."""
-        return struct.pack("<iiq", self.account, self.tag, self.timeout_ns)
+        return struct.pack("<iiqq", self.account, self.tag, self.timeout_ns, self.unless_running)
 
 
 @dataclass(frozen=True)

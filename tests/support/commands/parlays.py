@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import struct
 from dataclasses import dataclass
+
 from tests.support.commands.basic import Command
 
 FIRST = 2**29
@@ -73,7 +74,9 @@ class ParlayDecline(Command):
 
     def body(self) -> bytes:
         """Return the frame's bytes after the sequence number."""
-        return struct.pack("<iiqii", self.account, self.parlay, self.order_id, self.reason, self.leg)
+        return struct.pack(
+            "<iiqii", self.account, self.parlay, self.order_id, self.reason, self.leg
+        )
 
 
 @dataclass(frozen=True)

@@ -1,10 +1,6 @@
 """Sends every command to the engine and the reference model, and checks that they agree."""
 
 from collections import Counter
-from quorumbook.node.engine.records.account import others_of_owner
-from quorumbook.node.engine.records.position import TinyOrders, find_tiny_orders
-from tests.support.reference_model.parlays import ModelParlays
-from tests.support.engine.venue_driver import all_markets
 from dataclasses import astuple
 from itertools import compress, pairwise
 from typing import Any, NamedTuple
@@ -13,7 +9,9 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import AccountMode, CloseReason, MarketState, Role, Side
+from quorumbook.node.engine.records.account import others_of_owner
 from quorumbook.node.engine.records.order import is_tiny
+from quorumbook.node.engine.records.position import TinyOrders, find_tiny_orders
 from tests.support.commands import basic as c
 from tests.support.commands.accounts import WithdrawalTermsSet
 from tests.support.engine.venue_driver import (
@@ -22,13 +20,14 @@ from tests.support.engine.venue_driver import (
     Reply,
     VenueDriver,
     address_of,
+    all_markets,
     genesis,
     key_of,
 )
 from tests.support.reference_model.book import WHOLE, ModelSchedule
 from tests.support.reference_model.keys import ModelKeys
+from tests.support.reference_model.parlays import ModelParlays
 from tests.support.reference_model.records import SETTLED, Fact, Fill, ModelPosition, Outcome
-from tests.support.reference_model.taker_delay import ModelTakerDelay
 
 MASS_REASONS = (
     CloseReason.CANCEL_ALL,

@@ -3,7 +3,6 @@
 The model settles every sealed batch at once. The two ledgers are compared after every log entry.
 """
 
-from tests.support.engine.venue_driver import all_markets
 from typing import Any
 
 from quorumbook.node.domain.codes import Code
@@ -12,7 +11,7 @@ from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.terms import Role
 from tests.support.commands import basic as c
 from tests.support.commands.vault import BatchSign, InboxSeen, VaultBind, VaultSeen
-from tests.support.engine.venue_driver import SECOND_NS, Applied, VenueDriver
+from tests.support.engine.venue_driver import SECOND_NS, Applied, VenueDriver, all_markets
 from tests.support.reference_model.vault_contract import SCALE, Entry, VaultModel
 
 REPLICAS = tuple(b"replica".ljust(31, b".") + bytes([number]) for number in range(3))

@@ -16,8 +16,9 @@ from quorumbook.node.confirmation.confirmations import confirmation_record
 from quorumbook.node.domain.booked import BOOKED_SIZE
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_types import CommandType
-from quorumbook.node.domain.commands import LEG_SIZE, QUOTE_LEG
+from quorumbook.node.domain.commands import LEG_SIZE, PARLAY_PLACE_LEGS, QUOTE_LEG
 from quorumbook.node.domain.events import EventType
+from quorumbook.node.domain.records import PARLAY_LEG_SIZE
 from quorumbook.node.domain.replies import REPLY_CODE
 from quorumbook.node.domain.terms import Intent, Side, TimeInForce
 from quorumbook.node.domain.vault_records import BATCH_SIGNATURES, BATCH_SIZE, SIGNATURE_SIZE
@@ -180,6 +181,8 @@ def frames(transcript: Transcript) -> Iterator[tuple[str, bytes]]:
                 yield name, frame
                 if name == "QUOTE":
                     yield "LEG record", frame[QUOTE_LEG:][:LEG_SIZE]
+                if name == "PARLAY_PLACE":
+                    yield "PARLAY_LEG record", frame[PARLAY_PLACE_LEGS:][:PARLAY_LEG_SIZE]
 
 
 def commands_in(group: bytes) -> Iterator[tuple[str, bytes]]:

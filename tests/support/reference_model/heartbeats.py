@@ -2,24 +2,19 @@
 
 from __future__ import annotations
 
-from tests.support.commands import basic as c
-from tests.support.commands import accounts as a
-from tests.support.commands import orders as o
-from tests.support.commands import rules as r
-from tests.support.commands import lifecycle as life
-from tests.support.commands import parlays as bets
+from collections.abc import Sequence
+from functools import partial
+
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
-from quorumbook.node.domain.terms import AccountMode, CloseReason, EventKind, Intent, LegResult, MarketState, ParlayState, PauseLevel, PauseScope, Role, Scope, Side, TimeInForce
-from collections.abc import Sequence, Callable
-from dataclasses import dataclass, field
-from fractions import Fraction
-from functools import partial
-from math import floor, prod
-from tests.support.reference_model.book import WHOLE, ModelOrder, ModelSchedule
+from tests.support.commands import accounts as a
+from tests.support.commands import basic as c
 from tests.support.reference_model.lifecycle import Due
-from tests.support.reference_model.records import SETTLED, ModelAccount, ModelEvent, ModelMarket, Outcome, RejectedError, require
-from tests.support.reference_model.trading_limits import NOTHING
+from tests.support.reference_model.records import (
+    ModelAccount,
+    Outcome,
+    require,
+)
 from tests.support.reference_model.taker_delay import ModelTakerDelay
 
 
@@ -59,16 +54,22 @@ class ModelHeartbeats(ModelTakerDelay):
 
     def _keepalive(self, command: a.KeepAlive) -> Outcome:
         tags = range(1 if self._account_of(self.sender_key) else 10**6)
-        in_range = self.limits[Limit.DEADLINE_MS] * 10**6 <= command.timeout_ns <= 3_600 * 10**9
+        require(command.unless_running in (0, 1), Code.DEADLINE_INVALID)
+        least_ms = 1_000 if command.tag else self.limits[Limit.DEADLINE_MS]
+        in_range = least_ms * 10**6 <= command.timeout_ns <= 3_600 * 10**9
         require(command.tag in tags and (in_range or not command.timeout_ns), Code.DEADLINE_INVALID)
         named = (self._account(command.account).number, self.sender_key, command.tag)
         was_running = bool(self.heartbeats.get(named))
-        self.heartbeats[named] = command.timeout_ns and self.now_ns + command.timeout_ns
+        if not (was_running and command.unless_running):
+            self.heartbeats[named] = command.timeout_ns and self.now_ns + command.timeout_ns
         return Outcome(Code.OK, self.heartbeats[named], was_running)
 
     def _due(self) -> list[Due]:
         beats = self.heartbeats.items()
-        return [*super()._due(), *((at, 22, one[0], partial(self._miss, *one)) for one, at in beats)]
+        return [
+            *super()._due(),
+            *((at, 22, one[0], partial(self._miss, *one)) for one, at in beats),
+        ]
 
     def _miss(self, account: int, key: int, tag: int) -> None:
         del self.heartbeats[account, key, tag]

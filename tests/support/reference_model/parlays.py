@@ -2,26 +2,44 @@
 
 from __future__ import annotations
 
-from tests.support.commands import basic as c
-from tests.support.commands import accounts as a
-from tests.support.commands import orders as o
-from tests.support.commands import rules as r
-from tests.support.commands import lifecycle as life
-from tests.support.commands import parlays as bets
-from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.limits import Limit
-from quorumbook.node.domain.terms import AccountMode, CloseReason, EventKind, Intent, LegResult, MarketState, ParlayState, PauseLevel, PauseScope, Role, Scope, Side, TimeInForce
-from collections.abc import Sequence, Callable
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from fractions import Fraction
 from functools import partial
 from math import floor, prod
-from tests.support.reference_model.book import WHOLE, ModelOrder, ModelSchedule
-from tests.support.reference_model.lifecycle import Due
-from tests.support.reference_model.records import SETTLED, ModelAccount, ModelEvent, ModelMarket, Outcome, RejectedError, require
-from tests.support.reference_model.trading_limits import NOTHING
-from tests.support.reference_model.heartbeats import ModelHeartbeats
 
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.terms import (
+    AccountMode,
+    CloseReason,
+    EventKind,
+    Intent,
+    MarketState,
+    ParlayState,
+    PauseLevel,
+    Role,
+    Scope,
+    Side,
+    TimeInForce,
+)
+from tests.support.commands import accounts as a
+from tests.support.commands import basic as c
+from tests.support.commands import orders as o
+from tests.support.commands import parlays as bets
+from tests.support.reference_model.book import WHOLE, ModelOrder, ModelSchedule
+from tests.support.reference_model.heartbeats import ModelHeartbeats
+from tests.support.reference_model.lifecycle import Due
+from tests.support.reference_model.records import (
+    SETTLED,
+    ModelAccount,
+    ModelEvent,
+    ModelMarket,
+    Outcome,
+    RejectedError,
+    require,
+)
+from tests.support.reference_model.trading_limits import NOTHING
 
 RUNNING = (ParlayState.BID, ParlayState.OPEN)
 
@@ -77,7 +95,9 @@ class ModelParlays(ModelHeartbeats):
         if named.owner:
             self.house = named.number
         elif self.house not in self._subaccounts_of(named.number):
-            self.house = self._subaccountopen(a.SubaccountOpen(named.number, AccountMode.NET)).result
+            self.house = self._subaccountopen(
+                a.SubaccountOpen(named.number, AccountMode.NET)
+            ).result
         self.house_fees = [ModelSchedule(0, 0), *self.schedules][command.schedule]
         self._enter(self.house_fees)
         self.most_open = command.most_open
@@ -86,7 +106,9 @@ class ModelParlays(ModelHeartbeats):
     def _parlayplace(self, bid: bets.ParlayPlace) -> Outcome:
         account = self._account(bid.account)
         require(self.most_open > 0, Code.NOT_PERMITTED)
-        require(self.accounts[self.house].owner not in (account.owner, bid.account), Code.NOT_PERMITTED)
+        require(
+            self.accounts[self.house].owner not in (account.owner, bid.account), Code.NOT_PERMITTED
+        )
         running = sum(one.state in RUNNING for one in self.parlays.values())
         require(running < self.most_open, Code.TOO_MANY_MARKETS)
         self._check_new_legs(bid)
@@ -127,7 +149,9 @@ class ModelParlays(ModelHeartbeats):
     ) -> None:
         ends_ns = self.now_ns + 5 * 10**9
         terms = (sent.account, parlay.market.number, intent, sent.price, parlay.bid.lots)
-        order = c.PlaceWithTerms(*terms, sent.client_order_id, TimeInForce.GTD, ends_ns, sent.accept_by_ns)
+        order = c.PlaceWithTerms(
+            *terms, sent.client_order_id, TimeInForce.GTD, ends_ns, sent.accept_by_ns
+        )
         parlay.order_id, parlay.offer_ends_ns = self._place_in(parlay, order).result, ends_ns
 
     def _place_in(self, parlay: ModelParlay, order: c.Place) -> Outcome:
@@ -146,7 +170,9 @@ class ModelParlays(ModelHeartbeats):
         for place, (outcome, _) in enumerate(legs, 1):
             self.waits = place
             if outcome not in self.trading.values:
-                self._check_open_leg(order, account, outcome if order.side == Side.BID else -outcome)
+                self._check_open_leg(
+                    order, account, outcome if order.side == Side.BID else -outcome
+                )
         self.waits = 0
         if order.intent == Intent.BUY_YES:
             least = floor(WHOLE * prod(Fraction(price, WHOLE) for _, price in legs))

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from tests.support.commands import basic as c
-from tests.support.commands import accounts as a
-from tests.support.commands import orders as o
-from tests.support.commands import rules as r
-from tests.support.commands import lifecycle as life
-from tests.support.commands import parlays as bets
-from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.limits import Limit
-from quorumbook.node.domain.terms import AccountMode, CloseReason, EventKind, Intent, LegResult, MarketState, ParlayState, PauseLevel, PauseScope, Role, Scope, Side, TimeInForce
 import re
+
+from quorumbook.node.domain.terms import (
+    LegResult,
+    ParlayState,
+)
+from tests.support.commands import accounts as a
+from tests.support.commands import parlays as bets
 from tests.support.scenarios.amounts import LOT_DIGITS, PRICE_DIGITS, TIME_DIGITS, parse, price
 from tests.support.scenarios.statements import NOBODY, Meaning, Names, sentence
 

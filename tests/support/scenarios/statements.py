@@ -1,9 +1,9 @@
 """The sentences of a transcript, and the commands that they mean."""
 
-from typing import Any
 import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from typing import Any
 
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import (

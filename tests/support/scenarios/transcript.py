@@ -3,7 +3,6 @@
 The syntax is described in tests/node/engine/scenarios/README.md.
 """
 
-from tests.support.scenarios.parlay_statements import describe_parlay
 import re
 from collections.abc import Callable
 from typing import Any
@@ -35,6 +34,7 @@ from tests.support.scenarios.lifecycle_questions import (
     times_of,
 )
 from tests.support.scenarios.outcome_text import OutcomeText
+from tests.support.scenarios.parlay_statements import describe_parlay
 from tests.support.scenarios.preview_questions import preview_of
 from tests.support.scenarios.protection_statements import cast_votes, protect
 from tests.support.scenarios.signing_questions import SIGNED, send_signed

@@ -1,6 +1,5 @@
 """One valid command of every kind, so that no rule is compared only by its rejections."""
 
-from tests.support.commands import parlays as bets
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.commands import SESSION_OPEN, SIGNED
 from quorumbook.node.domain.limits import Limit
@@ -20,6 +19,7 @@ from tests.support.commands import approvals as p
 from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.commands import orders as o
+from tests.support.commands import parlays as bets
 from tests.support.commands import rules as r
 from tests.support.engine.comparison import Sender, VenuePair
 from tests.support.engine.venue_driver import SECOND_NS, address_of, genesis

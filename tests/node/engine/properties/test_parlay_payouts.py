@@ -2,28 +2,29 @@
 
 from __future__ import annotations
 
-from tests.support.commands import basic as c
-from tests.support.commands import accounts as a
-from tests.support.commands import orders as o
-from tests.support.commands import rules as r
-from tests.support.commands import lifecycle as life
-from tests.support.commands import parlays as bets
-from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.limits import Limit
-from quorumbook.node.domain.terms import AccountMode, CloseReason, EventKind, Intent, LegResult, MarketState, ParlayState, PauseLevel, PauseScope, Role, Scope, Side, TimeInForce
-from tests.support.engine.venue_driver import SECOND_NS, VenueDriver, address_of, genesis, key_of
-from quorumbook.node.audit.canonical import read_state
-from quorumbook.node.audit.conservation import check_conservation
-import pytest
-from random import Random
+from collections import Counter
 from fractions import Fraction
 from math import ceil, floor, prod
-from collections import Counter
+from random import Random
 from typing import Any
-from itertools import count
-from quorumbook.node.engine.venue import restore
-from tests.support.engine.venue_driver import Applied
 
+import pytest
+
+from quorumbook.node.audit.canonical import read_state
+from quorumbook.node.audit.conservation import check_conservation
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.engine.venue import restore
+from tests.support.commands import basic as c
+from tests.support.commands import lifecycle as life
+from tests.support.commands import parlays as bets
+from tests.support.engine.venue_driver import (
+    SECOND_NS,
+    Applied,
+    VenueDriver,
+    address_of,
+    genesis,
+    key_of,
+)
 
 BETTORS = range(2, 12)
 CASH = 10**15
@@ -72,7 +73,10 @@ class KilledVenue(VenueDriver):
 def draw_bid(random: Random, results: dict[int, int], name: int) -> bets.ParlayPlace:
     """Most legs are on the right side, or hardly any long parlay would win."""
     legs = tuple(
-        (one if (results[one] > 0) == (random.random() < 0.9) else -one, random.randint(2_000, 9_999))
+        (
+            one if (results[one] > 0) == (random.random() < 0.9) else -one,
+            random.randint(2_000, 9_999),
+        )
         for one in random.sample(sorted(results), random.randint(2, 8))
     )
     price = ceil(10_000 * prod(Fraction(paid, 10_000) for _, paid in legs))

@@ -2,28 +2,31 @@
 
 from __future__ import annotations
 
-from tests.support.commands import basic as c
-from tests.support.commands import accounts as a
-from tests.support.commands import orders as o
-from tests.support.commands import rules as r
-from tests.support.commands import lifecycle as life
-from tests.support.commands import parlays as bets
-from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.limits import Limit
-from quorumbook.node.domain.terms import AccountMode, CloseReason, EventKind, Intent, LegResult, MarketState, ParlayState, PauseLevel, PauseScope, Role, Scope, Side, TimeInForce
-from tests.support.engine.venue_driver import SECOND_NS, VenueDriver, address_of, genesis, key_of
-from quorumbook.node.audit.canonical import read_state
-from quorumbook.node.audit.conservation import check_conservation
-import pytest
-from random import Random
 from fractions import Fraction
-from math import ceil, floor, prod
-from collections import Counter
-from typing import Any
 from itertools import count
+from math import ceil, prod
+from random import Random
+
 from hypothesis import given
 from hypothesis import strategies as st
+
+from quorumbook.node.audit.canonical import read_state
+from quorumbook.node.audit.conservation import check_conservation
+from quorumbook.node.domain.terms import (
+    AccountMode,
+    Intent,
+    PauseLevel,
+    PauseScope,
+    Scope,
+    TimeInForce,
+)
+from tests.support.commands import accounts as a
+from tests.support.commands import basic as c
+from tests.support.commands import lifecycle as life
+from tests.support.commands import parlays as bets
+from tests.support.commands import rules as r
 from tests.support.engine.comparison import VenuePair
+from tests.support.engine.venue_driver import SECOND_NS, address_of, genesis
 
 
 class Bettors:
@@ -58,7 +61,9 @@ class Bettors:
             (self.market() * choice((1, -1)), self.random.randint(3_000, 10_050))
             for _ in range(choice((1, 2, 2, 2, 2, 2, 3, 3, 4)))
         )
-        price = ceil(10_000 * prod(Fraction(one, 10_000) for _, one in legs)) + choice((0, 0, 0, 9, -2))
+        price = ceil(10_000 * prod(Fraction(one, 10_000) for _, one in legs)) + choice(
+            (0, 0, 0, 9, -2)
+        )
         lots = 10**6 // price + choice((0, 1, 1, 50, 300))
         bid = bets.ParlayPlace(choice((1, 2) * 9 + (3,)), legs, price, lots, next(self.names))
         self.answer(self.pair.try_execute(bid).result)
@@ -67,7 +72,9 @@ class Bettors:
         if parlays := list(self.pair.model.parlays.items()):
             number, parlay = self.random.choice(parlays)
             price = self.random.randint(0, 10_000)
-            self.pair.try_execute(bets.ParlayCashOut(parlay.bid.account, number, price, next(self.names)))
+            self.pair.try_execute(
+                bets.ParlayCashOut(parlay.bid.account, number, price, next(self.names))
+            )
             self.answer(number)
 
     def answer(self, number: int) -> None:
@@ -86,13 +93,17 @@ class Bettors:
         order = c.PlaceWithTerms(*terms, TimeInForce.GTD, 10**18 + tag)
         by = choice((sender, None))
         self.pair.try_execute(order, by)
-        self.pair.try_execute(a.KeepAlive(sender.account, choice((0, 2, 9)) * SECOND_NS, tag), by)
+        self.pair.try_execute(
+            a.KeepAlive(sender.account, choice((0, 2, 9)) * SECOND_NS, tag, choice((0, 0, 1))), by
+        )
 
     def restrict(self) -> None:
         choice, market = self.random.choice, self.market()
         account = choice((1, 2, self.house))
         stop = choice(((Scope.MARKET, market), (Scope.ACCOUNT, account), (Scope.VENUE, 0)))
-        pause = choice(((PauseScope.MARKET, market), (PauseScope.ACCOUNT, account), (PauseScope.EVENT, 1)))
+        pause = choice(
+            ((PauseScope.MARKET, market), (PauseScope.ACCOUNT, account), (PauseScope.EVENT, 1))
+        )
         choices: list[tuple[c.Command, ...]] = [
             (a.Stop(0, *stop), a.StopLift(0, *stop)),
             (life.Pause(*pause, choice(list(PauseLevel))), life.Pause(*pause)),

@@ -1,0 +1,37 @@
+"""Parlays under faults."""
+
+from __future__ import annotations
+
+import os
+from collections import Counter
+
+import pytest
+
+from quorumbook.chaos.checkers.log_event import LogEvent
+from quorumbook.chaos.simulation import setting
+from quorumbook.chaos.simulation.invariants.invariant import on_event
+from quorumbook.chaos.simulation.invariants.parlays import ParlaysFollowTheirLegs
+from quorumbook.chaos.simulation.seed_run import Case, run_case
+from quorumbook.node.domain import events
+from quorumbook.node.domain.terms import ParlayState
+from tests.chaos.simulation.test_simulation import silent
+
+pytestmark = pytest.mark.slow
+__all__ = ["silent"]
+
+
+def test_parlays_end_in_every_way_and_all_invariants_hold(monkeypatch: pytest.MonkeyPatch) -> None:
+    seen: Counter[int] = Counter()
+    changed = ParlaysFollowTheirLegs.changed
+
+    @on_event(events.PARLAY_CHANGED)
+    def counted(invariant: ParlaysFollowTheirLegs, event: LogEvent) -> None:
+        seen[event.i32(events.PARLAY_CHANGED_STATE)] += 1
+        changed(invariant, event)
+
+    monkeypatch.setattr(ParlaysFollowTheirLegs, "changed", counted)
+    monkeypatch.setattr(setting, "RULES_VERSION", 7)
+    for seed in range(int(os.environ.get("CHAOS_SEEDS", "12"))):
+        result = run_case(Case(seed, seconds=4))
+        assert result.held, (seed, result.invariant, result.what)
+    assert seen.keys() == set(ParlayState), seen
