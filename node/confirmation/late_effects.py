@@ -12,6 +12,7 @@ from quorumbook.node.domain import commands, events, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_types import CommandType
 from quorumbook.node.domain.groups import GROUP_HEADER_SIZE
+from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.orders.cancel import find_order
 from quorumbook.node.engine.records.market import Market
@@ -97,8 +98,11 @@ def auctions_of(venue: Venue) -> list[Market]:
 
 
 def changes_a_market(venue: Venue) -> bool:
-    """Return whether the last entry has changed the state of a market."""
-    return any(_kind(event) == events.MARKET_STATE for event in _events(venue.events))
+    """Return whether the last entry has changed the state of a market other than a parlay."""
+    return any(
+        _kind(event) == events.MARKET_STATE and field_i32(event, events.EVENT_STREAM) < FIRST_PARLAY
+        for event in _events(venue.events)
+    )
 
 
 def assess(

@@ -622,7 +622,8 @@ HANDOVER: Final = 65
 HANDOVER_SESSION: Final = 0  # i64
 HANDOVER_SEQUENCE: Final = 8  # i64
 HANDOVER_WATERMARK: Final = 16  # i64
-HANDOVER_SIZE: Final = 24
+HANDOVER_UNTIL: Final = 24  # i64
+HANDOVER_SIZE: Final = 32
 
 FILLS_PER_PREVIEW: Final = 4_000
 """The most fills that one answer lists. The sums count the others, too."""

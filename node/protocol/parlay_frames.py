@@ -28,7 +28,7 @@ class ParlayFrames(AdminFrames):
         number.
 
         - `account`: account that the command is for
-        - `price`: price of the parlay: at least the product of its legs' prices
+        - `price`: price of the parlay: at least the product of its legs' prices, rounded down
         - `client_order_id`: as in PLACE
         - `lots`: size of the bid; price x lots must be at least 1 USDC
         - `accept_by_ns`: as in PLACE_WITH_TERMS

@@ -63,7 +63,7 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
     )
 
     known = prices_by_market(named) or read(access.data, _resolved)
-    parlays = ParlayPrices(access.data, known, venue_answers=not named)
+    parlays = ParlayPrices(access.data, known)
     with failures_explained(MessageFileError), access.open_reader() as vault, rebuilding() as show:
         parts = final_prices.split(final_prices.prepare(vault, known, show, parlays.derive))
         further = [file.with_stem(f"{file.stem}-{number + 1}") for number in range(1, len(parts))]
@@ -74,16 +74,7 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
     record = msgspec.structs.asdict(parts[0])
     if further:
         record["further_files"] = [str(path) for path in further]
-    if parlays.undecided:
-        record["undecided_parlays"] = parlays.undecided
-        lines.append(f"{len(parlays.undecided):,} parlays wait for a leg: repeat this when it ends")
-    if parlays.unknown:
-        record["unknown_parlays"] = parlays.unknown
-        lines.append(
-            f"neither the venue nor the history has the legs of {len(parlays.unknown):,} parlays: "
-            "--json lists them; give their prices with --price"
-        )
-    return Result(record, *lines)
+    return Result(record | parlays.left, *lines)
 
 
 @prices.command("sign", short_help="sign prices")

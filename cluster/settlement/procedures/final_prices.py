@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from quorumbook.cluster.chain.payload import read_prices, write_prices
 from quorumbook.cluster.chain.typed_data import prices_digest, prices_digest_v2
-from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
 from quorumbook.cluster.chain.vault_interface import vault_interface
 from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
@@ -21,6 +21,7 @@ from quorumbook.cluster.settlement.procedures.multisig_message import (
 )
 from quorumbook.cluster.settlement.published.batches import Show, show_nothing
 from quorumbook.contracts import deploy
+from quorumbook.node.domain.terms import FIRST_PARLAY
 
 _DAYS: Final = 14
 _SECONDS_PER_DAY: Final = 86_400
@@ -66,14 +67,14 @@ def prepare(
 ) -> Prices:
     """Return the known prices that the vault lacks, for signing.
 
-    `derive` gets the open markets, or None if the vault has no list of them, and adds prices.
+    `derive` gets the open parlays, or None if they cannot be listed, and adds prices.
     Raises MessageFileError if it lacks none.
     """
     in_tree: set[int] = set()  # The vault does not know these markets until they are loaded.
     if vault.contract.has_root:
         state = last_tree(vault, show).tree.state
         in_tree = state.pool_of.keys() - state.prices.keys()
-    known = {**derive(in_tree if vault.contract.has_root else None), **known}
+    known = {**derive(_open_parlays(vault, in_tree)), **known}
     prices = sorted(known.items())
     told = vault.call_each("markets", (market for market, _ in prices))
     lacking = [
@@ -87,6 +88,19 @@ def prepare(
         )
     deadline = vault.now() + _DAYS * _SECONDS_PER_DAY if vault.contract.delays_prices else 0
     return Prices(vault.chain_id, vault.vault, tuple(lacking), deadline)
+
+
+def _open_parlays(vault: VaultReader, in_tree: set[int]) -> set[int] | None:
+    begun = in_tree
+    if not vault.contract.has_root:
+        try:
+            events = vault.read_history(lambda chain: chain.events_since("PoolBegun", 0), 0)
+        except ChainError:
+            return None  # The other prices need no provider with old events.
+        begun = {int.from_bytes(one.topics[1], "big") for one in events}
+    parlays = [one for one in begun if one >= FIRST_PARLAY]
+    told = vault.call_each("markets", parlays)
+    return {one for one, ((*_, settled),) in zip(parlays, told, strict=True) if not settled}
 
 
 def split(prices: Prices) -> list[Prices]:

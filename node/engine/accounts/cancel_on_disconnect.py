@@ -16,13 +16,15 @@ from quorumbook.node.engine.records.timer import DEAD_MANS_SWITCH
 from quorumbook.node.engine.risk.order_purge import (
     fire_dead_mans_switch,
     handed_over,
+    others_with_scope,
     purge_session,
 )
 from quorumbook.node.engine.state.command_result import CommandResult
-from quorumbook.node.engine.state.owner_agents import sessions_of
 from quorumbook.node.engine.state.state import State
 
 NANOSECONDS_PER_MILLISECOND: Final = 1_000_000
+NOTICE_MS: Final = 20_000
+"""Enough to notice a dead connection, also with an election. A session that lasts longer lives."""
 
 
 def set_dead_mans_switch(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
@@ -78,13 +80,13 @@ def take_over(state: State, session: Session) -> None:
 
     So a bot that restarts keeps its new orders when its old session is found to be gone.
     """
-    scope = session.on_disconnect
-    keys = [session.key] if scope == terms.SCOPE_KEY else state.keys_of(session.key.account)
-    for other in sessions_of(keys):
+    grace_ms: i64 = state.limits[limits.DISCONNECT_MS]
+    until_ns = state.stamp_ns + (2 * grace_ms + NOTICE_MS) * NANOSECONDS_PER_MILLISECOND
+    for other in others_with_scope(state, session):
         state.work_done += 1
-        if other is not session and other.on_disconnect == scope and handed_over(state, other) == 0:
+        if handed_over(state, other) == 0:
             drop_handover(state, other)
-            handover = Handover(other.number, other.next_sequence, state.next_watermark())
+            handover = Handover(other.number, other.next_sequence, state.next_watermark(), until_ns)
             state.registers.handovers.put(other.number, handover)
 
 

@@ -34,6 +34,7 @@ from quorumbook.node.engine.state.state import State
 
 LONGEST_TIMEOUT_NS: Final[i64] = 3_600 * NANOSECONDS_PER_SECOND
 MOST_PER_ACCOUNT: Final = 1_024
+MOST_PER_KEY: Final = 256
 
 
 def keep_alive(state: State, key: Key, frame: bytes, offset: i64, result: CommandResult) -> Code:
@@ -48,7 +49,7 @@ def keep_alive(state: State, key: Key, frame: bytes, offset: i64, result: Comman
         return Code.UNKNOWN_ACCOUNT
     heartbeats = heartbeats_of(state, account)
     number = heartbeat_number(key, tag)
-    if number not in heartbeats.by_number and len(heartbeats.by_number) >= MOST_PER_ACCOUNT:
+    if number not in heartbeats.by_number and not has_room(heartbeats, number):
         return Code.TOO_MANY_KEYS
     state.touch(heartbeats)
     beat = heartbeats.by_number.setdefault(number, Heartbeat(number))
@@ -76,6 +77,15 @@ def is_valid(state: State, key: Key, tag: i64, timeout_ns: i64) -> bool:
     if tag != 0:  # The broker has promised a time to its clients.
         least_ns = NANOSECONDS_PER_SECOND
     return timeout_ns == 0 or least_ns <= timeout_ns <= LONGEST_TIMEOUT_NS
+
+
+def has_room(heartbeats: Heartbeats, number: i64) -> bool:
+    """Return whether a new heartbeat fits. One broker cannot take the places of all others."""
+    of_key: i64 = 0
+    for beat in heartbeats.by_number.values():
+        if beat.number & 0xFFFFFFFF == number & 0xFFFFFFFF:
+            of_key += 1
+    return of_key < MOST_PER_KEY and len(heartbeats.by_number) < MOST_PER_ACCOUNT
 
 
 def heartbeats_of(state: State, account: Account) -> Heartbeats:

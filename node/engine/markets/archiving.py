@@ -22,6 +22,7 @@ from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.restrictions import Pause
 from quorumbook.node.engine.records.timer import ARCHIVE_SEARCH, ARCHIVING, BATCH_SEAL
 from quorumbook.node.engine.risk.trading_pauses import change_level
+from quorumbook.node.engine.settlement.batch_builder import has_changes
 from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.state import State
 from quorumbook.node.engine.state.terms_and_keys import terms_of
@@ -48,8 +49,9 @@ def schedule_archiving(state: State, market: Market) -> None:
     first = pool[0]
     vault = state.vault
     if vault is not None and first.pooled is not None:
-        # Whatever waits for a batch has set its timer.
         is_open = state.timers.get(BATCH_SEAL, 0) is not None
+        if state.rules_version >= 7:  # No timer runs while the last batch is not posted.
+            is_open = is_open or has_changes(state, vault)
         terms_of(state, first).batch = vault.sequence + 1 if is_open else vault.sequence
     state.timers.set(ARCHIVING, first.number, state.stamp_ns + DELAY_NS)
 

@@ -98,10 +98,12 @@ def answer(
         return Code.NOT_PERMITTED
     order_id = read_i64_le(frame, offset + layout.TARGET_ORDER_ID)
     order = state.orders.get(order_id)
-    if order is None or order_id != parlay.order_id or order.is_inactive(state.stamp_ns):
+    if order_id == 0 or order_id != parlay.order_id:
         return Code.UNKNOWN_ORDER
     if kind == layout.PARLAY_DECLINE:
         return decline(state, parlay, order, frame, offset)
+    if order is None or order.is_inactive(state.stamp_ns):
+        return Code.UNKNOWN_ORDER
     intent: i64 = terms.BUY_NO if order.is_buy else terms.SELL_NO
     request = request_for(key, parlay, intent, PRICE_SCALE - order.price)
     request.time_in_force = terms.FOK
@@ -127,7 +129,7 @@ def accept(state: State, parlay: Parlay, request: OrderRequest, result: CommandR
     return Code.OK
 
 
-def decline(state: State, parlay: Parlay, order: Order, frame: bytes, offset: i64) -> Code:
+def decline(state: State, parlay: Parlay, order: Order | None, frame: bytes, offset: i64) -> Code:
     """Tell the bettor why its order is not filled, and let the order expire now."""
     reason = i32_at(frame, offset + layout.PARLAY_DECLINE_REASON)
     leg = i32_at(frame, offset + layout.PARLAY_DECLINE_LEG)
@@ -135,7 +137,8 @@ def decline(state: State, parlay: Parlay, order: Order, frame: bytes, offset: i6
         return Code.MALFORMED
     if leg != 0 and parlay.find_leg(leg) < 0:
         return Code.UNKNOWN_MARKET
-    state.touch_owner(order.position)
-    state.writer.parlay_declined(order, reason, leg)
+    if order is not None:  # A cancelled bid would still count as an open parlay.
+        state.touch_owner(order.position)
+        state.writer.parlay_declined(order, reason, leg)
     expire_offer(state, parlay.market.number)
     return Code.OK

@@ -49,8 +49,20 @@ def handed_over(state: State, session: Session) -> i64:
     """Return the id from which a newer session covers the orders in place of this one, or 0."""
     handover = state.registers.handovers.get(session.number)
     if isinstance(handover, Handover) and handover.sequence == session.next_sequence:
-        return handover.watermark
+        return handover.watermark if state.stamp_ns < handover.until_ns else 0
     return 0
+
+
+def others_with_scope(state: State, session: Session) -> list[Session]:
+    """Return the other connected sessions whose cancel on disconnect covers the same orders."""
+    scope = session.on_disconnect
+    keys = [session.key] if scope == terms.SCOPE_KEY else state.keys_of(session.key.account)
+    return [
+        other
+        for key in keys
+        for other in key.sessions
+        if other is not session and other.on_disconnect == scope and not other.is_disconnected
+    ]
 
 
 def purge_session(state: State, session: Session) -> None:
@@ -61,14 +73,17 @@ def purge_session(state: State, session: Session) -> None:
     """
     key = session.key
     scope = session.on_disconnect
+    below = handed_over(state, session)
+    if below != 0 and len(others_with_scope(state, session)) == 0:
+        below = 0  # Nobody else would cancel the newer orders.
     speaks = key.revoked == 0 and key.rights != rights.READ and not key.is_stopped()
     if scope == terms.SCOPE_ACCOUNT and speaks:
         account = state.account(key.account)
         assert account is not None
         if account.has_orders:
-            purge_account(state, account, terms.CLOSE_BY_DISCONNECT, handed_over(state, session))
+            purge_account(state, account, terms.CLOSE_BY_DISCONNECT, below)
     elif scope != 0 and (key.has_orders or key.approval_count > 0):
-        purge_key(state, key, terms.CLOSE_BY_DISCONNECT, handed_over(state, session))
+        purge_key(state, key, terms.CLOSE_BY_DISCONNECT, below)
 
 
 def close_purged(state: State, position: Position, until: i64, budget: i64) -> i64:

@@ -43,10 +43,12 @@ def is_over_rate_limit(
 def is_rate_limited(key: Key, kind: i64) -> bool:
     """Return whether a command costs tokens.
 
-    Commands of operators, emergency commands and heartbeats are free. So are cancels by an agent
-    or by a blocked key, and commands without effect, because the tokens are the owner's.
+    Commands of operators, emergency commands, heartbeats and the house's answers are free. So are
+    cancels by an agent or a blocked key, and commands without effect: the tokens are the owner's.
     """
-    if key.role == terms.OPERATOR or is_emergency_command(kind) or kind == layout.KEEP_ALIVE:
+    if key.role == terms.OPERATOR or is_emergency_command(kind):
+        return False
+    if kind >= layout.PARLAY_ACCEPT and is_rate_limit_exempt(kind):
         return False
     if key.is_stopped() and is_blocked_by_kill_switch(key, kind):
         return False

@@ -78,5 +78,6 @@ def load_handover(state: State, value: bytes, offset: i64) -> None:
         read_i64_le(value, offset + records.HANDOVER_SESSION),
         read_i64_le(value, offset + records.HANDOVER_SEQUENCE),
         read_i64_le(value, offset + records.HANDOVER_WATERMARK),
+        read_i64_le(value, offset + records.HANDOVER_UNTIL),
     )
     state.registers.handovers.put(handover.session, handover)

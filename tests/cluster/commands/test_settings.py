@@ -169,3 +169,20 @@ def test_halted_market_shows_its_reopening_or_auction_time(
     assert halted["reopens_at_ns"] > 0 == halted["calls_at_ns"]
     assert (waits["reopens_at_ns"], waits["calls_at_ns"]) == (0, LATE_NS)
     assert qb("market", "show", market)["calls_at_ns"] == 0
+
+
+def test_operators_name_a_house_and_raise_an_owners_rate(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
+    qb = make_cluster("cluster")
+    owner = qb("account", "create", "alice")["account"]
+    assert qb("risk", "house") == {"house": None}
+    assert "give ACCOUNT and --most-open" in qb("risk", "house", "alice", code=2)
+    named = qb("risk", "house", "alice", "--most-open", "50")["house"]
+    assert qb("risk", "house", "--most-open", "0")["house"] == named | {"most_open": 0}
+
+    qb("risk", "limits", "account", str(named["account"]), "--rate-factor", "20")
+
+    assert qb("risk", "limits", "account", "alice")["rate_factor"] == 20
+    assert qb("risk", "show")["rate_factors"] == [[owner, 20]]
+    qb("verify")

@@ -133,12 +133,13 @@ def test_auction_waits_for_the_orders_of_a_missed_heartbeat() -> None:
     assert (venue.state_of(1), venue.venue.state.treasury.fills) == (MarketState.OPEN, 0)
 
 
-def test_account_has_a_limited_number_of_heartbeats_and_keeps_none_that_is_over() -> None:
+def test_key_has_a_limited_number_of_heartbeats_and_none_stays_that_is_over() -> None:
     venue = trading()
     replies = venue.apply_commands(
-        a.KeepAlive(1, SECOND_NS, tag) for tag in (*range(1_025), 7)
+        a.KeepAlive(1, SECOND_NS, tag) for tag in (*range(257), 7)
     ).replies
     assert [one.code for one in replies[-3:]] == [Code.OK, Code.TOO_MANY_KEYS, Code.OK]
+    venue.execute(a.KeepAlive(1, SECOND_NS), venue.open_session(key_of(1)))
 
     venue.apply_group(c.group([], 2 * SECOND_NS))
     finish(venue)
@@ -220,6 +221,22 @@ def test_session_that_goes_on_covers_all_orders_again() -> None:
     venue.execute(order(3), old)
 
     lose(venue, old)
+
+    assert names(venue) == set()
+
+
+@pytest.mark.parametrize("is_turned_off", [False, True])
+def test_silent_watcher_covers_all_orders_again_after_a_while_or_when_it_is_alone(
+    *, is_turned_off: bool
+) -> None:
+    venue = trading()
+    watcher, script = (start_bot(venue, Scope.KEY, name) for name in (1, 2))
+    if is_turned_off:
+        venue.execute(a.OnDisconnect(1, 0), script)
+    else:
+        venue.apply_group(c.group([], 31 * SECOND_NS))
+
+    lose(venue, watcher)
 
     assert names(venue) == set()
 

@@ -178,12 +178,13 @@ def test_approval_with_a_list_of_markets_refuses_parlays(venue: Exchange, allowe
     assert venue.code_of(BID, venue.broker(allowed=allowed)) == Code.AGENT_MARKET_NOT_ALLOWED
 
 
-def test_house_can_answer_without_tokens() -> None:
+def test_answers_leave_the_houses_owner_its_tokens() -> None:
     venue = Exchange(rate_refill=1, rate_burst=1)
     for name in range(1, 4):
         venue.buy(replace(BID, client_order_id=name))
 
     assert venue.cash(HOUSE) == (CASH - 90 * USDC, 0)
+    venue.execute(a.Transfer(HOUSE, 3, USDC, 2), venue.maker)
 
 
 @pytest.mark.parametrize("gas", [1, 8_000_000])

@@ -210,11 +210,12 @@ class ModelParlays(ModelHeartbeats):
         require(answer.parlay in self.markets.keys() & self.parlays, Code.UNKNOWN_ORDER)
         parlay = self.parlays[answer.parlay]
         require(parlay.house == answer.account, Code.NOT_PERMITTED)
-        require(answer.order_id == parlay.order_id in self.orders, Code.UNKNOWN_ORDER)
+        require(answer.order_id == parlay.order_id != 0, Code.UNKNOWN_ORDER)
         return parlay
 
     def _parlayaccept(self, answer: bets.ParlayAccept) -> Outcome:
         parlay = self._answered(answer)
+        require(parlay.order_id in self.orders, Code.UNKNOWN_ORDER)
         offer = self.orders[parlay.order_id]
         intent = Intent.BUY_NO if offer.buys else Intent.SELL_NO
         terms = (parlay.house, answer.parlay, intent, WHOLE - offer.price, offer.lots)
