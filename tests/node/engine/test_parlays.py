@@ -203,6 +203,26 @@ def test_paid_parlay_is_deleted_when_its_batch_is_final(gas: int) -> None:
     assert (ours.public_count, ours.parlay_count) == (theirs.public_count, theirs.parlay_count)
 
 
+def test_parlay_waits_for_a_batch_that_cannot_be_closed_yet() -> None:
+    """The batch's timer runs out between the result and the payout, while the chain is slow."""
+    venue = Exchange(version=3, sweep_items_per_group=16)
+    for name in range(1, 5):
+        venue.buy(replace(BID, client_order_id=name))
+    venue.apply_group(c.group([], 100 * SECOND_NS))
+    for account, intent in ((1, Intent.BUY_YES), (ALICE, Intent.BUY_NO)):
+        venue.execute(c.Place(account, 2, intent, 5_000, 400, 9))
+    venue.resolve(0)
+    for seconds in range(200, 900, 100):
+        venue.apply_group(c.group([], seconds * SECOND_NS))
+
+    venue.report()
+    venue.apply_group(c.group([], 999 * SECOND_NS))
+
+    assert venue.restored().venue.state.parlays.table.count == 4
+    venue.flush()
+    assert venue.state.parlays.table.count == 0
+
+
 def test_forced_exits_pay_both_sides_of_a_parlay_once_it_is_decided(venue: Exchange) -> None:
     assert venue.vault is not None
     side = venue.execute(a.SubaccountOpen(ALICE)).result
