@@ -99,7 +99,7 @@ async def test_parlay_is_listed_for_both_sides_until_it_pays(at: Exchange) -> No
     (held,) = await at.alice.queries.parlays()
     assert (held.parlay, held.state, held.legs) == (number, ParlayState.OPEN, LEGS)
     assert await at.maker.queries.parlays(HOUSE) == [held]
-    assert await at.alice.queries.house() == (HOUSE, 0, 10, 1, 1)
+    assert await at.alice.queries.house() == (HOUSE, 1, 10, 1, 1)
     assert [one.number for one in await at.alice.queries.markets()] == [1, 2]
 
     await at.resolve(1, 10_000)

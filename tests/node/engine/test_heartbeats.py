@@ -153,7 +153,7 @@ def test_heartbeat_can_leave_a_running_deadline_and_a_tag_ignores_the_least_dead
 
     assert (first.filled, second.filled, second.result) == (0, 1, first.result)
     for wrong in (a.KeepAlive(1, 9 * SECOND_NS), a.KeepAlive(1, 9 * SECOND_NS, 7, 2)):
-        assert venue.code_of(wrong) == Code.DEADLINE_INVALID
+        assert venue.try_execute(wrong)[0].code == Code.DEADLINE_INVALID
 
 
 @pytest.mark.parametrize(("tag", "left"), [(0, {1, 11}), (7, {1})])

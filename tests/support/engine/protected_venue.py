@@ -28,7 +28,9 @@ class ProtectedVenue(BoundVenue):
     It is protected once `protect` was called.
     """
 
-    def __init__(self, accounts: int = 3, rules: int = NEWEST_RULES, version: int = 2, **limits: int) -> None:
+    def __init__(
+        self, accounts: int = 3, rules: int = NEWEST_RULES, version: int = 2, **limits: int
+    ) -> None:
         """Bind the vault, let the owners deposit and bind their keys, and grant the roles."""
         super().__init__(genesis(rules_version=rules, **limits), step_ns=10**6)
         self.bind(address_of(1), version=version)
