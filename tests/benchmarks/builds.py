@@ -44,6 +44,11 @@ class Build(NamedTuple):
         """The interpreter that imports this build."""
         return self.folder / ".venv" / "bin" / "python"
 
+    def install_for_server(self) -> None:
+        """Add the packages that the programs of a launch need."""
+        if not (self.folder / ".venv" / ".server").exists():
+            subprocess.run(["make", "-C", self.folder, "server"], stdout=sys.stderr, check=True)
+
     def run(self, *words: str | Path) -> str:
         """Return the output of its command line."""
         command = [self.python.with_name("quorumbook"), *words]

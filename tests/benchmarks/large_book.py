@@ -8,9 +8,7 @@ from random import Random
 from typing import Final
 
 import uvloop
-from nacl.signing import SigningKey
 
-from quorumbook.cluster.load.approved_accounts import open_approved_accounts
 from quorumbook.cluster.load.benchmark import MANY_CONNECTIONS
 from quorumbook.cluster.load.bulk_session import BulkSession
 from quorumbook.cluster.load.delivery import Delivery
@@ -19,7 +17,6 @@ from quorumbook.cluster.load.flow_setup import grant_brokers
 from quorumbook.cluster.load.replaying import broker_keys, operator_session
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.processes import await_leader
-from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.commands import RECORD_FRAME
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -34,10 +31,6 @@ EVENT_ARCHIVE_BYTES: Final = 512 << 20
 """An eighth of the default, so that files of past events are deleted within a run."""
 WARM_UP_COMMANDS: Final = 400_000
 """These change nearly every page, so that the first measured snapshot has the full size."""
-WALLETS: Final = 40
-ACCOUNTS_OF_A_WALLET: Final = 5
-"""The kind `real` has fewer accounts, because each wallet needs a transaction on the chain."""
-_WALLET_ACCOUNT_MICRO_USDC: Final = 1_000_000_000
 
 
 class LargeBook:
@@ -51,28 +44,14 @@ class LargeBook:
         self._ids = list(range(ORDERS + 1))
         self._random = Random(1)
 
-    async def fill(self, *, is_real: bool) -> None:
+    async def fill(self) -> None:
         """Open the markets and accounts, and place the orders."""
         async with operator_session(self.deployment) as operator:
             await restart.open_markets(operator, MARKETS)
-            if is_real:
-                self._accounts = await self._accounts_of_wallets()
-            else:
-                await restart.fund_accounts(operator, ACCOUNTS)
-                await grant_brokers(operator, [self._broker])
+            await restart.fund_accounts(operator, ACCOUNTS)
+            await grant_brokers(operator, [self._broker])
         async with self._session() as broker:
             await restart.rest_orders(broker, ORDERS, self._accounts, MARKETS)
-
-    async def _accounts_of_wallets(self) -> list[int]:
-        public_key = bytes(self._broker.verify_key)
-        await asyncio.to_thread(grant_role, self.deployment.root, terms.Role.BROKER, public_key)
-        return await open_approved_accounts(
-            self.deployment,
-            [SigningKey.generate() for _ in range(WALLETS)],
-            [terms.NET] * (ACCOUNTS_OF_A_WALLET - 1),
-            [self._broker],
-            _WALLET_ACCOUNT_MICRO_USDC,
-        )
 
     @asynccontextmanager
     async def _session(self) -> AsyncIterator[BulkSession]:
@@ -127,10 +106,9 @@ def per_second(deliveries: list[Delivery]) -> int:
 
 
 @contextmanager
-def large_book(build: Build, *, is_real: bool = False) -> Iterator[LargeBook]:
+def large_book(build: Build) -> Iterator[LargeBook]:
     """Run and fill a cluster of a build, and delete it afterwards."""
-    options = ("--kind", "real", "--profile", "default") if is_real else ()
-    with build.cluster(*options) as deployment:
+    with build.cluster() as deployment:
         build.ask(deployment.root, "down")
         for member in deployment.members:
             with deployment.config_file(member.number).open("a") as settings:
@@ -138,7 +116,7 @@ def large_book(build: Build, *, is_real: bool = False) -> Iterator[LargeBook]:
         build.ask(deployment.root, "up", "--detach")
         print(f"{build.name}: placing the orders", file=sys.stderr)
         book = LargeBook(deployment)
-        uvloop.run(book.fill(is_real=is_real))
+        uvloop.run(book.fill())
         restart.save_snapshot(deployment)
         book.send(book.encode(WARM_UP_COMMANDS))
         yield book

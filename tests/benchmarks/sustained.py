@@ -8,7 +8,7 @@ replace random ones. The steps are:
 3. Restart: a follower is killed just before the next snapshot, and must catch up.
 
 `RATE` sets the commands a second of step 2, and `SNAPSHOTS` its length. `BUILD=COMMIT` measures
-another build, and `KIND=real` a whole exchange with a vault and signed commands. `AGAINST=COMMIT`
+another build, and `KIND=real` the reference exchange, as real/steps.py says. `AGAINST=COMMIT`
 interleaves the steps of that build and this one. Both then get about the same number of commands,
 at half of the other build's capacity. Processor time is that of the nodes and the load generator,
 and memory that of node 1 with its children. The last line is everything as JSON.
@@ -42,6 +42,7 @@ from tests.benchmarks.large_book import LargeBook, large_book, per_second
 from tests.benchmarks.machine_pauses import watching_pauses
 from tests.benchmarks.process_usage import processor_seconds, watching_memory
 from tests.benchmarks.quiet_disk import await_quiet_disk
+from tests.benchmarks.real.steps import measure as measure_real
 from tests.benchmarks.restart import begin_snapshot
 
 SNAPSHOTS: Final = int(os.environ.get("SNAPSHOTS") or 3)
@@ -205,15 +206,9 @@ def _each_alone(runs: list[Run], step: Callable[[Run], None]) -> None:
 
 def measure(builds: list[Build]) -> list[dict[str, float]]:
     """Return the figures of each build. The first one's capacity sets the rate for all."""
-    kind = os.environ.get("KIND", "").lower()
-    if kind not in {"", "real"} or (kind and len(builds) > 1):
-        sys.exit("KIND can only be `real`, and only without AGAINST")
     gc.disable()  # This process's own pauses would count as gaps.
     with ExitStack() as stack:
-        runs = [
-            Run(build, stack.enter_context(large_book(build, is_real=bool(kind))))
-            for build in builds
-        ]
+        runs = [Run(build, stack.enter_context(large_book(build))) for build in builds]
         _each_alone(runs, Run.measure_capacity)
         rate = int(os.environ.get("RATE") or runs[0].figures["capacity_per_second"] / 2)
         commands = SNAPSHOTS * max(run.interval for run in runs)
@@ -222,8 +217,18 @@ def measure(builds: list[Build]) -> list[dict[str, float]]:
     return [run.figures for run in runs]
 
 
+def _is_real() -> bool:
+    kind = os.environ.get("KIND", "").lower()
+    if kind not in {"", "real"}:
+        sys.exit("KIND can only be `real`")
+    return bool(kind)
+
+
 def compare(other: Build) -> None:
     """Measure another build and this one with interleaved steps, and print the ratios."""
+    if _is_real():
+        measure_real([other, THIS])
+        return
     theirs, ours = measure([other, THIS])
     ratios = {name: ours[name] / value for name, value in theirs.items() if value}
     rows = [
@@ -242,6 +247,9 @@ def main() -> None:
     """Measure one build and print its figures."""
     other = os.environ.get("BUILD")
     build = Build.of(other) if other else THIS
+    if _is_real():
+        measure_real([build])
+        return
     (figures,) = measure([build])
     rows = list(starmap(_row, figures.items()))
     print_table(describe(machine()), ("figure", build.name), rows)

@@ -10,7 +10,6 @@ import gc
 import json
 import os
 import resource
-import subprocess
 import sys
 from collections.abc import Callable, Coroutine
 from typing import Any, Final
@@ -104,8 +103,8 @@ def main(other: Build | None = None) -> int:
         sys.exit(f"no load is called {unknown[0]!r}; there are {', '.join(LOADS)}")
     _, files = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
-    if other and not (other.folder / ".venv" / ".server").exists():
-        subprocess.run(["make", "-C", other.folder, "server"], stdout=sys.stderr, check=True)
+    if other:
+        other.install_for_server()
     builds = [other, THIS] if other else [THIS]
     runs: dict[Build, list[Results]] = {one: [] for one in builds}
     with staged() as stage:

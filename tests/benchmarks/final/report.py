@@ -14,7 +14,7 @@ OVERLOAD: Final = "2,000 bets in three seconds"
 PAYOUT: Final = "a payout to 2,000 pages"
 FILLS: Final = "1,000 fills a second"
 LARGE: Final = "5,000 logged-in pages"
-_FAILURES: Final = ("time-outs", "unknown results")
+_FAILURES: Final = ("time-outs", "unknown results", "rejected", "elections")
 
 
 class Goal(NamedTuple):

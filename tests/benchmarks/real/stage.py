@@ -1,0 +1,141 @@
+"""One build's reference exchange with a million open orders, and the steps that measure it."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any, Final
+
+import uvloop
+
+from quorumbook.client.history import History
+from quorumbook.client.history.database import open_database
+from quorumbook.cluster.load.replaying import operator_session
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.output.console import print_table
+from tests.benchmarks import restart
+from tests.benchmarks.builds import Build
+from tests.benchmarks.crowd.processor_time import seconds_with_children
+from tests.benchmarks.real import makers
+from tests.benchmarks.real.timeline import Figures, Sample, read_metrics, rows_of, sampling
+from tests.support.reference.differences import Differences
+from tests.support.reference.exchange import ReferenceExchange, reference_exchange
+
+ORDERS: Final = int(os.environ.get("ORDERS") or 1_000_000)
+MARKETS: Final = max(100, ORDERS // 100)
+RECORDER_LAG: Final = "recorder's time to catch up, s"
+_DIFFERENCES: Final = Differences(
+    limits={"rate_refill": 1_000_000, "rate_burst": 10**8, "open_orders_per_account": 250_000},
+    slow_elections=False,  # Rarer heartbeats would also make the leader push back earlier.
+)
+
+
+class Stage:
+    """Runs loads on an exchange."""
+
+    def __init__(self, exchange: ReferenceExchange, load: "subprocess.Popen[str]") -> None:
+        self.exchange, self._load = exchange, load
+
+    def ask(self, *words: object) -> Any:
+        """Return the result of a method of `makers.Load`."""
+        assert self._load.stdout is not None
+        print(json.dumps(words), file=self._load.stdin, flush=True)
+        return json.loads(self._load.stdout.readline())
+
+    def requote(self, *terms: int, has_snapshot: bool = False) -> Figures:
+        """Measure `Load.requote`, and wait until the exchange has finished all its work."""
+        leader = leader_of(self.exchange)
+        snapshot = self.begin_snapshot() if has_snapshot else 0
+        with sampling(partial(self._sample, leader)) as samples:
+            figures = self.ask("requote", *terms)
+        began, slowest = figures.pop("began"), figures.pop("slowest")
+        ended = began + figures.pop("seconds")
+        self.await_recorder()
+        figures[RECORDER_LAG] = time.perf_counter() - ended
+        self.await_snapshot(snapshot)
+        if os.environ.get("TIMELINE") and (rows := list(rows_of(samples, began, slowest))):
+            title = f"{terms[0]} commands a second; programs in % of a core"
+            print_table(title, list(rows[0]), [[*map(round, one.values())] for one in rows])
+        first, *_, last = [one for one in samples if began - 0.5 <= one.at <= ended + 0.5]
+        cores = {f"{name}, % of a core": one for name, one in last.cores_since(first).items()}
+        return {**figures, "elections": last.metrics["term"] - first.metrics["term"], **cores}
+
+    def begin_snapshot(self) -> int:
+        """Return its log index."""
+        return int(uvloop.run(self.exchange.vote(lambda admin: admin.checkpoint())).result)
+
+    def await_snapshot(self, index: int) -> None:
+        """Wait until each node has saved it."""
+        nodes = [self.exchange.address("node", one) for one in (1, 2, 3)]
+        while min(read_metrics(one)["checkpoint_index"] for one in nodes) < index:
+            time.sleep(1)
+
+    def await_recorder(self) -> None:
+        """Wait until the history has all commands so far."""
+        needed = self.exchange.read(lambda one: one.queries.status(linearizable=True)).log_index
+        with closing(open_database(self.exchange.database)) as database:
+            history = History(database)
+            self.exchange.wait(lambda: "the recorder" * (history.recorded_index() < needed))
+
+    def signal(self, number: signal.Signals) -> None:
+        """Stop or continue our programs, so that they take no time from another exchange."""
+        for name, processes in self.exchange.process_ids().items():
+            for process in processes if name != "postgresql" else ():
+                os.kill(process, number)
+
+    def _sample(self, leader: int) -> Sample:
+        processes = self.exchange.process_ids() | {"generator": [self._load.pid]}
+        nodes = processes.pop("node")
+        parts = {"leader": [nodes.pop(leader - 1)], "followers": nodes}
+        for name in ("recorder", "postgresql", "settler", "backup", "web", "generator"):
+            parts[name] = processes.pop(name)
+        parts["others"] = [one for some in processes.values() for one in some]
+        used = {name: sum(map(seconds_with_children, some)) for name, some in parts.items()}
+        at, address = time.perf_counter(), self.exchange.address("node", leader)
+        files = self.exchange.machines[address.host].data.glob("node-*/*/*.events")
+        return Sample(at, used, read_metrics(address), frozenset(files))
+
+
+def leader_of(exchange: ReferenceExchange) -> int:
+    """Return the number of the node that leads."""
+    return max((1, 2, 3), key=lambda one: read_metrics(exchange.address("node", one))["is_leader"])
+
+
+async def open_markets(exchange: ReferenceExchange, markets: int) -> None:
+    """Open the first markets of an exchange."""
+    async with operator_session(open_deployment(exchange.data)) as operator:
+        await restart.open_markets(operator, markets)
+
+
+@contextmanager
+def staged(build: Build) -> Iterator[Stage]:
+    """Start and fill an exchange, and delete it afterwards."""
+    with (
+        TemporaryDirectory(prefix="quorumbook-bench-") as folder,
+        reference_exchange(Path(folder), _DIFFERENCES, build.python) as exchange,
+        subprocess.Popen(
+            [build.python, "-P", makers.__file__, exchange.data, str(ORDERS), str(MARKETS)],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+        ) as load,
+    ):
+        exchange.restart(["node"])  # Forks share memory, and lack a node's huge pages.
+        uvloop.run(open_markets(exchange, MARKETS))
+        exchange.add_traders([*makers.MAKERS, makers.TRADER], 10**14)
+        print(f"{build.name}: placing and recording {ORDERS:,} orders", file=sys.stderr)
+        stage = Stage(exchange, load)
+        stage.ask("fill")
+        stage.await_snapshot(stage.begin_snapshot())
+        stage.await_recorder()
+        try:
+            yield stage
+        finally:
+            stage.signal(signal.SIGCONT)

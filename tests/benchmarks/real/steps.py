@@ -1,0 +1,86 @@
+"""Measures the latency of the reference exchange at several rates, and prints the medians.
+
+The main figure is the highest rate that has a p99 of at most 100 ms, and that the recorder keeps up
+with. Each fixed rate begins with a snapshot, and lasts as long as a settlement batch.
+
+`RATES=1000,2000` chooses the rates, to which half of the first build's capacity is added.
+`LASTING=60` sets their seconds, `RUNS=3` the runs of each build, and `ORDERS` the size of the book.
+`TIMELINE=1` prints queues, snapshots, deleted files and processor time for each second.
+"""
+
+import json
+import os
+import signal
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack
+from typing import Final
+
+from quorumbook.cluster.public_file.exchange_file import LAUNCH_LIMITS
+from tests.benchmarks.builds import Build
+from tests.benchmarks.final.report import Results, medians, print_figures
+from tests.benchmarks.real.stage import RECORDER_LAG, Stage, staged
+from tests.benchmarks.real.timeline import Figures
+
+GOAL_MS: Final = 100
+_LAG_SECONDS_MAX: Final = 5
+_CAPACITY_COMMANDS: Final = 200_000
+_FIXED: Final = " commands a second"
+
+
+class Steps:
+    """The loads of one run. All runs get the same rates."""
+
+    def __init__(self) -> None:
+        self._rates = [
+            *map(int, (os.environ.get("RATES") or "1000,1500,2200,3300,5000").split(","))
+        ]
+        self._seconds = int(os.environ.get("LASTING") or 60)
+        self._half = 0
+
+    def run(self, stage: Stage) -> Iterator[tuple[str, Figures]]:
+        """Yield the name and the figures of each load."""
+        yield "a lone order", stage.ask("alone", 1_000)
+        yield "two busy makers", stage.requote(4_000, 40_000, 2)
+        capacity = stage.requote(0, _CAPACITY_COMMANDS)
+        yield "capacity", capacity
+        self._half = self._half or int(round(capacity["commands a second"] / 2, -2))
+        for rate in sorted({*self._rates, self._half}):
+            yield f"{rate}{_FIXED}", stage.requote(rate, rate * self._seconds, has_snapshot=True)
+
+
+def main_figure(results: Results) -> str:
+    """Return the highest lasting rate within the goal, or else the rate with the lowest p99."""
+    fixed = {int(name.split()[0]): one for name, one in results.items() if name.endswith(_FIXED)}
+    p99 = {rate: one["p99, ms"] for rate, one in fixed.items()}
+    lasting = [rate for rate, one in fixed.items() if one[RECORDER_LAG] <= _LAG_SECONDS_MAX]
+    if held := [rate for rate in lasting if p99[rate] <= GOAL_MS and not fixed[rate]["rejected"]]:
+        return f"{max(held):,}{_FIXED} last, with a p99 of {p99[max(held)]:.0f} ms"
+    best = min(p99, key=p99.__getitem__)
+    return f"no rate holds {GOAL_MS} ms. The lowest p99 is {p99[best]:.0f} ms, at {best:,}{_FIXED}"
+
+
+def measure(builds: list[Build]) -> None:
+    """Run the builds in turns. The last line of the output is JSON."""
+    steps, stages = Steps(), dict[Build, Stage]()
+    runs: dict[Build, list[Results]] = {one: [] for one in builds}
+    with ExitStack() as stack:
+        for build in builds:
+            build.install_for_server()
+            stages[build] = stack.enter_context(staged(build))
+            stages[build].signal(signal.SIGSTOP)
+        for build in builds * int(os.environ.get("RUNS") or 3):
+            stage = stages[build]
+            stage.signal(signal.SIGCONT)
+            stage.exchange.await_ready()
+            time.sleep(2 * LAUNCH_LIMITS["resume_seconds"])  # Orders cannot fill after a pause.
+            for name, figures in steps.run(stage):
+                runs[build].append({name: figures})
+                print(f"{build.name}: {medians([{name: figures}])}", file=sys.stderr)
+            stage.signal(signal.SIGSTOP)
+    found = {build.name: medians(some) for build, some in runs.items()}
+    print_figures(found)
+    for name, results in found.items():
+        print(f"{name}: {main_figure(results)}")
+    print(json.dumps(found))
