@@ -17,6 +17,7 @@ from quorumbook.client.history.driver import read_versions
 from quorumbook.cluster.catalogue import (
     change_log,
     heartbeats,
+    key_uses,
     key_wallets,
     live_prices,
     live_scores,
@@ -41,6 +42,7 @@ _OTHER_SCHEMAS: Final = (
     live_prices,
     live_scores,
     heartbeats,
+    key_uses,
     public_accounts,
     reward_tables,
     key_wallets,

@@ -115,6 +115,12 @@ def warnings_of(file: ExchangeFile) -> Iterator[Mistake]:
         yield "passkeys", reason
     if hosts.recorder != hosts.database:
         yield "hosts.recorder", "the database is dumped only if the recorder runs on its machine"
+    if file.access.get("polygon_signatures"):
+        reason = (
+            "a thief on a web server could collect orders that are valid at Polymarket, so tell "
+            "users who sign for chain 137 to use a separate wallet"
+        )
+        yield "access.polygon_signatures", reason
     if header := file.access.get("country_header"):
         reason = (
             f"visitors can forge {header}, unless only your CDN can reach the proxy. Without a "

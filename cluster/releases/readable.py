@@ -25,8 +25,8 @@ from quorumbook.node.domain.groups import NEWEST_RULES
 
 WITH_MIGRATIONS: Final = {
     "client.history": "revenue schema source totals",
-    "cluster.catalogue": "change_log heartbeats key_wallets live_prices live_scores member_tables "
-    "moderation_tables name_skeletons parlay_legs play_tables public_accounts "
+    "cluster.catalogue": "change_log heartbeats key_uses key_wallets live_prices live_scores "
+    "member_tables moderation_tables name_skeletons parlay_legs play_tables public_accounts "
     "recent_prices reward_tables season_boundaries store",
     "cluster.history": "expiry",
 }

@@ -1,7 +1,9 @@
 """Cancels the orders of an API key whose heartbeats stop.
 
-Each heartbeat is stored in the database, and any web process cancels the orders of a key that is
-overdue. That needs a web process and the database. So the orders also get a near expiry, which
+Since rules 7, a heartbeat is one command that moves the key's deadline in the exchange.
+
+Under older rules it is stored in the database, and any web process cancels the orders of a key that
+is overdue. That needs a web process and the database. So the orders also get a near expiry, which
 heartbeats renew: the exchange then ends them by itself.
 """
 
@@ -12,27 +14,44 @@ from typing import Final
 
 import structlog
 
-from quorumbook.client import ClientError, RejectedError, Reply
+from quorumbook.client import (
+    ClientError,
+    NotConnectedError,
+    OutcomeUnknownError,
+    RejectedError,
+    Reply,
+)
 from quorumbook.client.commands.batch import run_all
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.catalogue import heartbeats as table
 from quorumbook.cluster.catalogue.heartbeats import Heartbeat
 from quorumbook.cluster.catalogue.store import Store, now_ms
 from quorumbook.cluster.venue.live_orders import live_orders
-from quorumbook.cluster.web.fairness.command_queue import CommandQueue
+from quorumbook.cluster.web.fairness.command_queue import PART_SIZE, CommandQueue
 from quorumbook.cluster.web.fairness.metering import Meter
 from quorumbook.cluster.web.fairness.shares import Shares
 from quorumbook.cluster.web.http.callers import Weight
 from quorumbook.cluster.web.login.tables import slot_of
 from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.views.order_tags import NEVER, is_of_key, is_renewable, renewable_expiry
+from quorumbook.cluster.web.views.order_tags import (
+    NEVER,
+    is_of_key,
+    is_renewable,
+    renewable_expiry,
+    tag_of,
+)
 from quorumbook.node.domain.codes import Code
 
 FIRST_RULES: Final = 2
+DEADLINE_RULES: Final = 7
 _SAME_MS: Final = 500
 """A heartbeat that follows another one this soon costs no work."""
 PROMISED_MS: Final = 10_000
 TIMEOUT_MS: Final = PROMISED_MS + _SAME_MS
+_DEADLINE_MS: Final = 12_000
+"""The end of the promised 10 to 12 seconds, which leaves the most time for a failover."""
+_CLOCKS_MS: Final = 2_000
+"""How far the leader's clock may be from ours."""
 EXPIRY_SECONDS: Final = 20
 """From a heartbeat to the expiry of the key's orders."""
 _RENEW_SECONDS: Final = 7
@@ -40,6 +59,12 @@ _RENEW_SECONDS: Final = 7
 _CHECK_SECONDS: Final = 1.0
 _AGAIN_MS: Final = 5_000
 _WRITE_SECONDS: Final = 1.0
+_PACING_SECONDS: Final = 4.0
+"""For renewals that exceed the owner's rate. py-clob-client waits 5 seconds for an answer."""
+_PAUSE_SECONDS: Final = 0.2
+_SWITCH_MS: Final = 30_000
+"""For so long after it has learnt of rules 7, a process still looks for orders with an expiry."""
+WITHOUT_APPROVAL: Final = frozenset({Code.APPROVAL_MISSING, Code.APPROVAL_ENDED})
 _log = structlog.get_logger()
 
 
@@ -58,26 +83,55 @@ class Heartbeats:
         """Of the keys that have used this process, and are not overdue."""
         self._trading: set[str] = set()
         """Keys that have placed an order since the last check."""
-        self._taken: dict[str, int] = {}
-        """When this process last did the work of a key's heartbeat."""
+        self._taken: dict[str, tuple[int, asyncio.Task[bool]]] = {}
+        """When this process last began the work of a key's heartbeat. Quick repeats share it."""
+        self._runs_until: dict[str, int] = {}
+        """Up to when the exchange certainly has a deadline for a key."""
+        self._deadlines_since = 0
 
-    def expiry_for(self, key: str) -> int:
+    def has_deadlines(self, rules: int) -> bool:
+        """Return whether the exchange keeps deadlines. `rules` are known to be in force."""
+        if not self._deadlines_since and rules >= DEADLINE_RULES:
+            self._deadlines_since = now_ms()
+        return self._deadlines_since > 0
+
+    def expiry_for(self, key: str, rules: int = 0) -> int:
         """Return the expiry of a key's new order that has no expiration. It waits for nothing."""
         self._trading.add(key)
         sent_at = self._sent_at.get(key, 0)
-        if now_ms() - sent_at > TIMEOUT_MS:
+        if now_ms() - sent_at > TIMEOUT_MS or self.has_deadlines(rules):
             return renewable_expiry(key, NEVER)
         return expiry_after(key, sent_at)
 
-    async def take(self, key: str, account: int) -> None:
-        """Keep a key's orders open for the next timeout. Raises ClientError."""
-        now = now_ms()
-        if 0 <= now - self._taken.get(key, 0) < _SAME_MS:
+    async def take(self, key: str, account: int) -> bool:
+        """Keep a key's orders open for the next timeout. Raises ClientError.
+
+        Returns True if the exchange had no deadline for the key, because it is new or has passed.
+        """
+        now, (began, work) = now_ms(), self._taken.get(key, (0, None))
+        if work is not None and not work.done() and now - began >= _SAME_MS:
+            await asyncio.wait([work])  # One at a time, but that one is too old to count for this.
+            began, work = self._taken.get(key, (0, None))
+        if work is None or (work.done() and abs(now - began) >= _SAME_MS):
+            now = self._sent_at[key] = now_ms()
+            work = asyncio.create_task(self._keep(Heartbeat(key, account, now, now + TIMEOUT_MS)))
+            self._taken[key] = now, work
+        return await asyncio.shield(work)
+
+    async def require_deadline(self, key: str, account: int) -> None:
+        """Make sure that a key's new orders end if no heartbeat comes. Raises ClientError.
+
+        It does not count as a heartbeat, and sends nothing while a deadline is known to run.
+        """
+        if now_ms() < self._runs_until.get(key, 0):
             return
-        self._sent_at[key] = now
-        beat = Heartbeat(key, account, now, now + TIMEOUT_MS)
-        await asyncio.gather(self._write(beat), self._renew(beat))
-        self._taken[key] = now
+        try:
+            await self._set_deadline(key, account, EXPIRY_SECONDS * 1_000, unless_running=True)
+        except RejectedError as error:
+            if error.code not in WITHOUT_APPROVAL:  # Each order gets that rejection itself.
+                raise
+        except OutcomeUnknownError as error:
+            raise NotConnectedError("the deadline got no reply: no order was sent") from error
 
     async def run(self) -> None:
         """Cancel the orders of overdue keys, until cancelled."""
@@ -90,17 +144,51 @@ class Heartbeats:
                 # After an outage the rows are old, although their programs may be alive.
                 if due and now_ms() - working_since > TIMEOUT_MS:
                     await self._end(due)
-            except DatabaseError:  # The check of the database reports it.
+            except ClientError:  # The checks of the database and of the cluster report it.
                 working_since = now_ms()
 
     async def _write(self, beat: Heartbeat) -> None:
-        with suppress(DatabaseError, TimeoutError):  # The expiries do without the database.
+        with suppress(DatabaseError, TimeoutError):  # The exchange does without the database.
             async with asyncio.timeout(_WRITE_SECONDS):
                 await self._store.write(partial(table.write_heartbeat, beat))
 
-    async def _renew(self, beat: Heartbeat) -> None:
+    async def _keep(self, beat: Heartbeat) -> bool:
+        key = beat.api_key
+        if not self._deadlines_since:
+            await self._write(beat)  # First, because the nodes may take long to answer.
+        if not await self._asks_for_deadlines():
+            await self._renew(beat, expiry_after(key, beat.sent_at))
+            return False
+        # Under its own name, it does not wait behind the owner's orders.
+        name = Heartbeats, self._shares.of_account(beat.account)
+        await self._commands.enter(name, 1, is_cancel=True)
+        try:
+            reply = await self._set_deadline(key, beat.account, _DEADLINE_MS)
+        finally:
+            self._commands.leave(name, 1)
+        if now_ms() - self._deadlines_since < _SWITCH_MS:
+            await self._renew(beat, renewable_expiry(key, NEVER))
+        return not reply.filled
+
+    async def _asks_for_deadlines(self) -> bool:
+        return await self._exchange.has_rules(DEADLINE_RULES) and self.has_deadlines(DEADLINE_RULES)
+
+    async def _set_deadline(
+        self, key: str, account: int, timeout_ms: int, *, unless_running: bool = False
+    ) -> Reply:
+        sent_at, orders = now_ms(), self._exchange.orders_in(slot_of(key))
+        reply = await self._exchange.trade(
+            lambda: orders.heartbeat(
+                timeout_ms * 10**6, tag=tag_of(key), account=account, unless_running=unless_running
+            )
+        )
+        # A heartbeat at another process can shorten a longer deadline.
+        self._runs_until[key] = min(reply.result // 10**6, sent_at + _DEADLINE_MS) - _CLOCKS_MS
+        return reply
+
+    async def _renew(self, beat: Heartbeat, expiry_ns: int) -> None:
+        """Give the key's orders a new expiry, the most urgent first. Raises the first failure."""
         key, account, exchange = beat.api_key, beat.account, self._exchange
-        expiry_ns = expiry_after(key, beat.sent_at)
         amend = partial(
             exchange.orders_in(slot_of(key)).amend, account=account, expiry_ns=expiry_ns
         )
@@ -110,30 +198,46 @@ class Heartbeats:
             if is_renewable(key, one.expiry_ns)
             and abs(expiry_ns - one.expiry_ns) >= _RENEW_SECONDS * 10**9
         ]
-        replies = await self._commands.send_in_parts(
-            self._shares.of_account(account),
-            due,
-            lambda some: run_all(
-                exchange.trade(partial(amend, one.market, order_id=one.order_id)) for one in some
-            ),
-        )
-        for reply in replies:
-            # An order that may not be changed, as in a halt, expires. The others must stay.
-            if isinstance(reply, ClientError) and not isinstance(reply, RejectedError):
-                raise reply
+        due.sort(key=lambda one: one.expiry_ns)
+        failures: list[ClientError] = []
+        while part := due[:PART_SIZE]:
+            replies = await self._commands.send_in_parts(
+                self._shares.of_account(account),
+                part,
+                lambda some: run_all(
+                    exchange.trade(partial(amend, one.market, order_id=one.order_id))
+                    for one in some
+                ),
+            )
+            has_time, again = now_ms() - beat.sent_at < _PACING_SECONDS * 1_000, []
+            for one, reply in zip(part, replies, strict=True):
+                if has_time and isinstance(reply, RejectedError) and reply.wait_ns:
+                    again.append(one)
+                elif isinstance(reply, ClientError) and not _is_closed(reply):
+                    failures.append(reply)  # The others are still renewed, as in a market's halt.
+            due[:PART_SIZE] = again
+            await asyncio.sleep(_PAUSE_SECONDS if again else 0)
+        if failures:
+            raise failures[0]
 
     async def _learn(self) -> None:
         """Learn of the heartbeats that other processes took from the keys that trade here."""
         oldest = now_ms() - TIMEOUT_MS
         self._sent_at = {key: at for key, at in self._sent_at.items() if at >= oldest}
-        self._taken = {key: at for key, at in self._taken.items() if at >= oldest}
+        self._taken = {
+            key: one for key, one in self._taken.items() if one[0] >= oldest or not one[1].done()
+        }
+        self._runs_until = {key: at for key, at in self._runs_until.items() if at >= oldest}
         keys, self._trading = list(self._trading | self._sent_at.keys()), set()
-        if keys:
+        if keys and not self._deadlines_since:
             for key, at in (await self._store.read(partial(table.last_heartbeats, keys))).items():
                 self._sent_at[key] = max(at, self._sent_at.get(key, 0))
 
     async def _end(self, due: list[Heartbeat]) -> None:
         """Cancel. A row stays until that has worked, so a process that dies here loses nothing."""
+        if await self._asks_for_deadlines():  # These rows are from before the switch.
+            await self._store.write(partial(table.remove_heartbeats, due))
+            return
         own = await self._store.write(partial(table.postpone, due, now_ms() + _AGAIN_MS))
         results = await asyncio.gather(*map(self._cancel_for_owner, own))
         done = [one for one, is_done in zip(own, results, strict=True) if is_done]

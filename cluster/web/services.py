@@ -12,6 +12,7 @@ from typing import Final
 
 from quorumbook.client import ClientError, load_key
 from quorumbook.client.history.database import open_database
+from quorumbook.client.history.own_trading import placing_times
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.two_nodes import OneNodeReader
@@ -28,6 +29,7 @@ from quorumbook.cluster.web.fairness.connections import Connections
 from quorumbook.cluster.web.fairness.fair_store import FairStore
 from quorumbook.cluster.web.fairness.metering import Meter
 from quorumbook.cluster.web.fairness.overload import Overload
+from quorumbook.cluster.web.fairness.owner_rates import OwnerRates
 from quorumbook.cluster.web.fairness.shares import Quota, Share, Shares
 from quorumbook.cluster.web.fairness.unsent_orders import UnsentOrders
 from quorumbook.cluster.web.heartbeats import Heartbeats
@@ -41,6 +43,7 @@ from quorumbook.cluster.web.login.logins import Logins
 from quorumbook.cluster.web.login.permissions import open_permissions
 from quorumbook.cluster.web.login.refusals import Refusals
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
+from quorumbook.cluster.web.login.unused_keys import UnusedKeys
 from quorumbook.cluster.web.login.wallet_kinds import keep_forgetting_empty_wallets
 from quorumbook.cluster.web.members.season_saving import keep_saving_season_totals
 from quorumbook.cluster.web.node_metrics import RecentLatency
@@ -120,6 +123,7 @@ class Services:
         self.followers: Final = Followers(self.nodes, client, self._reader_at)
         self.owners: Final = Owners(self._reader(), clock, client)
         self.shares: Final = Shares(settings.rates, self.owners.last_address_of, clock)
+        self.rates: Final = OwnerRates(client.queries, self.shares)
         self.connections: Final = Connections(self.shares)
         self.commands: Final = CommandQueue(self.shares.activity, self.overload.order_refusal)
         history = open_database(settings.database, limits=HISTORY_LIMITS)
@@ -137,8 +141,14 @@ class Services:
         self.leaderboard: Final = Leaderboard(self.store, self.owners, self.past, clock)
         self.play: Final = Play(self.store, self.shares)
         self.rewards: Final = Rewards(self.store)
+        self._unused_keys = UnusedKeys(self.store, self.permissions, self._order_times)
         self.logins: Final = Logins(
-            self.permissions, self.key, self.owners, self._adoption.now, self.shares
+            self.permissions,
+            self.key,
+            self.owners,
+            self._adoption.now,
+            self.shares,
+            self._unused_keys,
         )
         self.account_feeds: Final = KeptFeeds(
             partial(follow_orders, self.exchange), settings.accounts, "accounts"
@@ -171,6 +181,8 @@ class Services:
             *parts,
             self.permissions,
             self.logins.streams,
+            self._unused_keys,
+            self.rates,
             self.retries,
             self.heartbeats,
             self.refusals,
@@ -285,6 +297,14 @@ class Services:
     def share_of(self, headers: Mapping[bytes, bytes], address: str) -> Share:
         """Return the share of the address from which a request came."""
         return self.shares.of_address(self.peer_of(headers, address))
+
+    async def _order_times(self, account: int) -> list[int] | None:
+        orders = [one.order_id for one in await self.exchange.client.queries.open_orders(account)]
+        if not orders:
+            return []
+        await self.history_lag.require_account(account)
+        found = await self.past.read(partial(placing_times, account, orders))
+        return sorted(one // 10**6 for one in found) if len(found) == len(orders) else None
 
     def _subjects(self) -> Subjects:
         return Subjects(self.owners.cluster, self.markets.events, self.markets.markets)

@@ -91,8 +91,8 @@ class RateSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Open WebSockets, and as many HTTP connections."""
     rows_an_hour: Annotated[int, Meta(ge=1)] = 600
     """New logins, API keys and other rows in the database."""
-    api_keys: Annotated[int, Meta(ge=1)] = 200
-    """Working API keys of an owner, in all processes together."""
+    api_keys: Annotated[int, Meta(ge=1)] = 2_000
+    """Working API keys of an owner, in all processes together. Then unused ones are replaced."""
     chain_calls: Positive = 3.0
     """Calls a second to the chain's providers. An address may cause ten times as many."""
 
@@ -119,6 +119,8 @@ class AccessSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """What holds for a request whose country no trusted proxy names."""
     block_list: str = ""
     """The file with blocked wallets and IP networks."""
+    polygon_signatures: bool = False
+    """Whether Polymarket's API accepts orders that are signed for Polygon (chain 137)."""
 
     @property
     def blocked_places(self) -> frozenset[str]:

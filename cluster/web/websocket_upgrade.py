@@ -12,7 +12,7 @@ from picows.picows import WSProtocol  # type: ignore[attr-defined] # its types l
 
 from quorumbook.cluster.web.fairness.connections import Connections, Slot
 from quorumbook.cluster.web.fairness.throttled_input import ThrottledInput
-from quorumbook.cluster.web.http.fragments import MESSAGE_BYTES_MAX
+from quorumbook.cluster.web.http.fragments import message_limit
 from quorumbook.cluster.web.http.problems import Problem
 
 VERSION: Final = b"13"
@@ -71,7 +71,7 @@ class WebSocketProtocol(asyncio.Protocol):
             auto_ping_reply_timeout=_PING_SECONDS,
             auto_ping_strategy=WSAutoPingStrategy.PING_WHEN_IDLE,
             enable_auto_pong=False,  # The listener answers pings, and counts them.
-            max_frame_size=MESSAGE_BYTES_MAX,
+            max_frame_size=message_limit(target),
             extra_headers=None,
             read_buffer_init_size=_READ_BUFFER_BYTES,
         )

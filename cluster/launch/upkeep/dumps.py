@@ -149,7 +149,9 @@ class _Output:
     """A dump. If an upload is repeated, pg_dump runs again."""
 
     def __iter__(self) -> Iterator[bytes]:
-        return _as_postgres("pg_dump", "--format=custom", "quorumbook")
+        # An outdated time of use could end an API key that has open orders.
+        without = "--exclude-table-data=web_key_uses"
+        return _as_postgres("pg_dump", "--format=custom", without, "quorumbook")
 
 
 def _as_postgres(*words: str, given: IO[bytes] | None = None) -> Iterator[bytes]:

@@ -58,6 +58,10 @@ class ProcessorShare:
         self._recent = 0.0
         self._waiting: RoundRobin[Hashable, Callable[[], None]] | None = None
 
+    def set_rate(self, rate: Rate) -> None:
+        """Begin again with a full bucket of another rate."""
+        self._bucket = TokenBucket(rate, time.monotonic())
+
     @property
     def must_wait(self) -> bool:
         """Whether new work has to wait for its turn."""

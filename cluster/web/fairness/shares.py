@@ -8,7 +8,7 @@ import ipaddress
 import math
 import time
 from collections import Counter, OrderedDict
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Mapping
 from enum import StrEnum
 from functools import lru_cache
 from typing import Final
@@ -46,6 +46,9 @@ class Quota(StrEnum):
     JOINS = "joins"
 
 
+_RAISED: Final = (Quota.READS, Quota.WRITES)
+_RAISED_CORES_MAX: Final = 0.75
+"""However high an owner's factor is, the others keep a part of the event loop."""
 _EXCESS: Final = {
     Quota.READS: "you send too many reads",
     Quota.WRITES: "you send too many writes",
@@ -66,7 +69,9 @@ class Share:
         "_shares",
         "_streams",
         "channels",
+        "factor",
         "name",
+        "orders",
         "processor",
     )
 
@@ -82,6 +87,25 @@ class Share:
         """For requests and commands."""
         self.channels = 0
         """How many channels its WebSockets follow together."""
+        self.factor = 1
+        """By which the operators have raised this owner's rates."""
+        self.orders: TokenBucket | None = None
+        """An estimate of what the exchange still allows this owner."""
+
+    def rate_of(self, quota: Quota) -> Rate:
+        """Return one of this client's rates."""
+        rate = self._rates[quota]
+        if quota is Quota.PROCESSOR:
+            return rate.times(max(1, min(self.factor, _RAISED_CORES_MAX / rate.a_second)))
+        return rate.times(self.factor) if quota in _RAISED else rate
+
+    def set_factor(self, factor: int) -> None:
+        """Multiply the reads, the writes and the processor time of requests."""
+        if factor != self.factor:
+            self.factor = factor
+            self.processor.set_rate(self.rate_of(Quota.PROCESSOR))
+            for quota in _RAISED:
+                self._buckets[quota] = TokenBucket(self.rate_of(quota), self._shares.clock())
 
     @property
     def is_address(self) -> bool:
@@ -147,6 +171,14 @@ class Shares:
         self._of_owner = _rates_of_owner(settings)
         self._of_address = _rates_of_address(self._of_owner)
         self._known: OrderedDict[Hashable, Share] = OrderedDict()
+        self._raised: set[Share] = set()
+
+    def set_factors(self, factors: Mapping[int, int]) -> None:
+        """Raise the rates of the owners of these accounts, and reset those of all others."""
+        wanted = {self.of_account(account): factor for account, factor in factors.items()}
+        for share in self._raised | wanted.keys():
+            share.set_factor(wanted.get(share, 1))
+        self._raised = set(wanted)
 
     def of(self, caller: Caller, peer: str) -> Share:
         """Return the share that a request counts towards.

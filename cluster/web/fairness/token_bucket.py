@@ -30,6 +30,11 @@ class TokenBucket:
         self._left = rate.burst
         self._at = now
 
+    @property
+    def left(self) -> float:
+        """The tokens after the last use."""
+        return self._left
+
     def take(self, count: float, now: float) -> float:
         """Take tokens and return 0. If there are too few, take none and return the time to wait."""
         left = self._refill(now) - count

@@ -8,12 +8,20 @@ from picows import WSCloseCode, WSFrame, WSMsgType
 
 MESSAGE_BYTES_MAX: Final = 1 << 17
 """Some clients name hundreds of markets in one message."""
+TOKENS_PATH: Final = b"/polymarket/ws/market"
+TOKENS_BYTES_MAX: Final = 1 << 20
+"""Polymarket's clients name all their tokens in one message, with 80 bytes for each."""
 _TEXT_TYPE: Final = WSMsgType.TEXT
 _TEXT: Final = 0x81
 """The first byte of a frame with a whole text."""
 _SHORT_MAX: Final = 125
 _LENGTH_OF_2_BYTES: Final = 126
 _LENGTH_OF_8_BYTES: Final = 127
+
+
+def message_limit(target: bytes) -> int:
+    """Return the size of the longest message on a WebSocket with this path and query."""
+    return TOKENS_BYTES_MAX if target.partition(b"?")[0] == TOKENS_PATH else MESSAGE_BYTES_MAX
 
 
 def text_frame(message: bytes) -> bytes:
@@ -44,8 +52,9 @@ class Message(msgspec.Struct, frozen=True):
 class Fragments:
     """The message that one connection is receiving."""
 
-    def __init__(self) -> None:
+    def __init__(self, most_bytes: int = MESSAGE_BYTES_MAX) -> None:
         """Begin between two messages."""
+        self._most_bytes = most_bytes
         self._kind: WSMsgType | None = None
         self._content = bytearray()
 
@@ -54,7 +63,7 @@ class Fragments:
         if frame.rsv1 or frame.rsv2 or frame.rsv3:
             raise FrameError(WSCloseCode.PROTOCOL_ERROR, "no extension was negotiated")
         is_whole = frame.fin and frame.msg_type == _TEXT_TYPE and self._kind is None
-        if is_whole and frame.payload_size <= MESSAGE_BYTES_MAX:
+        if is_whole and frame.payload_size <= self._most_bytes:
             content = frame.get_payload_as_bytes()
             if content.isascii():  # Nearly every message.
                 return Message(content, is_text=True)
@@ -66,8 +75,8 @@ class Fragments:
             self._kind = frame.msg_type
         elif self._kind is None:
             raise FrameError(WSCloseCode.PROTOCOL_ERROR, "there is no message to continue")
-        if len(self._content) + frame.payload_size > MESSAGE_BYTES_MAX:
-            reason = f"a message has up to {MESSAGE_BYTES_MAX} bytes"
+        if len(self._content) + frame.payload_size > self._most_bytes:
+            reason = f"a message has up to {self._most_bytes} bytes"
             raise FrameError(WSCloseCode.MESSAGE_TOO_BIG, reason)
         self._content += frame.get_payload_as_bytes()
         return self._finish() if frame.fin else None

@@ -7,7 +7,8 @@ import re
 import secrets
 import time
 from binascii import hexlify
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from functools import lru_cache, partial
 from typing import Final
 
@@ -15,13 +16,14 @@ import structlog
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.hmac import HMAC
 
+from quorumbook.client import ClientError
 from quorumbook.client.history.database import ConstraintError, DatabaseError
 from quorumbook.cluster.catalogue.store import WAIT_SECONDS, now_ms
 from quorumbook.cluster.web.fairness.shares import Quota, Shares
 from quorumbook.cluster.web.http.callers import Access, Caller, Weight
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
 from quorumbook.cluster.web.login import seals
-from quorumbook.cluster.web.login.key_quota import TooManyKeysError, check_key_quota
+from quorumbook.cluster.web.login.key_quota import KeysFullError, TooManyKeysError, check_key_quota
 from quorumbook.cluster.web.login.permissions import Permissions
 from quorumbook.cluster.web.login.server_key import ServerKey
 from quorumbook.cluster.web.login.stream_watch import StreamWatch
@@ -35,6 +37,7 @@ from quorumbook.cluster.web.login.tables import (
     Table,
     slot_of,
 )
+from quorumbook.cluster.web.login.unused_keys import UnusedKeys
 from quorumbook.cluster.web.venue.owners import Owners
 
 __all__ = ["COOKIE", "LOGIN_SECONDS", "ApiKey", "Logins"]
@@ -65,6 +68,7 @@ class Logins:
         owners: Owners,
         adopt: Callable[[], Awaitable[None]],
         shares: Shares,
+        unused: UnusedKeys | None = None,
     ) -> None:
         """`adopt` finds the owners of keys that name only an account's number."""
         self._permissions = permissions
@@ -72,6 +76,7 @@ class Logins:
         self._owners = owners
         self._adopt = adopt
         self._shares = shares
+        self._unused = unused
         self._signer = lru_cache(_SIGNERS_KEPT)(self._new_signer)
         self._accepted: dict[tuple[str, str], Caller] = {}
         """By key and address."""
@@ -189,13 +194,23 @@ class Logins:
             key = seals.sealed(self._key, key)
         share = self._shares.of_account(account)
         share.take(Quota.ROWS)
-        accounts, most = self._owners.accounts_with(account), self._shares.settings.api_keys
         try:
-            await self._permissions.add(KEYS, key, partial(check_key_quota, key, accounts, most))
+            await self._add_key(key)
         except TooManyKeysError as error:
             share.give_back(Quota.ROWS)  # Or a bot that retries would block its owner's login.
             raise share.refusal(Quota.API_KEYS, str(error), error.wait_seconds) from None
         return key, self.secret_of(key.id)
+
+    async def _add_key(self, key: ApiKey) -> None:
+        accounts, most = self._owners.accounts_with(key.account), self._shares.settings.api_keys
+        check = partial(check_key_quota, key, accounts, most)
+        try:
+            await self._permissions.add(KEYS, key, check)
+        except KeysFullError:
+            if self._unused is not None:
+                with suppress(ClientError, Problem):  # Then its open orders are not known.
+                    await self._unused.make_room_for(key)
+            await self._permissions.add(KEYS, key, partial(check, skips_unused=True))
 
     async def keys_of(self, account: int) -> list[ApiKey]:
         """Return an account's keys that have not been revoked, the newest first."""
@@ -266,6 +281,7 @@ class Logins:
             raise Problem(403, "address_not_allowed", f"this API key may not be used from {peer}")
         caller = Caller(account=found.account, access=Access(found.access), key=name)
         caller.slot = found.slot
+        self._note_uses([name])
         if not 0 < found.expires_at < now_ms() + _ACCEPTED_SECONDS * 1_000:
             accepted[name, peer] = caller
         return caller
@@ -322,6 +338,7 @@ class Logins:
             if self._is_genuine(one) and not _has_ended(one)
             if owners.last_owner_of(one.account) in {"", one.owner}
         }
+        self._note_uses(valid_keys)
         valid_logins = {one.name for one in logins if self._is_valid(one)}
 
         def problem(caller: Caller) -> Problem | None:
@@ -335,6 +352,11 @@ class Logins:
             return Problem(401, "login_required", "this login has ended")
 
         return [problem(one) for one in callers]
+
+    def _note_uses(self, keys: Iterable[str]) -> None:
+        if self._unused is not None:
+            for key in keys:
+                self._unused.note_use(key)
 
     def _unsealed_token(self, name: str) -> str:
         """Return the token of a login under older rules. No token is stored."""

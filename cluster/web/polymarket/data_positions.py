@@ -4,6 +4,7 @@ import asyncio
 from typing import Any, NamedTuple
 
 from quorumbook.client.history.database import DatabaseError
+from quorumbook.client.history.own_trading import ClosedPosition
 from quorumbook.client.history.records import PositionCost
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.fairness.long_work import next_turn
@@ -36,7 +37,7 @@ class Holding(NamedTuple):
     @property
     def average_price(self) -> float | None:
         """Return what a share has cost."""
-        return None if self.cost is None else round(self.cost / self.size, 6)
+        return None if self.cost is None else round(self.cost / (self.size or 1), 6)
 
     @property
     def unrealized(self) -> float | None:
@@ -133,6 +134,21 @@ def second_position(services: Services, wallet: str, one: Holding) -> Json:
         "status": "OPEN",
         "archived": False,
         "verified": False,
+    }
+
+
+async def closed_position(services: Services, wallet: str, one: ClosedPosition) -> Json:
+    """Return a position without shares for version 2."""
+    token, cost = Token(one.market, one.is_yes), one.cost / USDC
+    known = await known_market(services, one.market)
+    price = outcome_price(services, known, token)
+    bought = Holding(
+        token, known, one.lots / SHARE, price, cost, one.profit / USDC, is_mergeable=False
+    )
+    return second_position(services, wallet, bought) | {
+        **dict.fromkeys(("current_size", "current_value", "unrealized_pnl", "percent_pnl"), 0),
+        "total_pnl": bought.realized,
+        "status": "CLOSED",
     }
 
 

@@ -30,7 +30,13 @@ class SecondQuery(msgspec.Struct, frozen=True, kw_only=True):
     """The same for version 2."""
 
     market: tuple[str, ...] = msgspec.field(default=(), name="condition_id")
+    condition: tuple[str, ...] = ()
+    """Polymarket documents this name, and its clients send the other."""
     event_id: tuple[str, ...] = ()
+
+    def __post_init__(self) -> None:
+        """Put the markets of both names into `market`."""
+        msgspec.structs.force_setattr(self, "market", self.market + self.condition)
 
 
 class FirstValue(FirstQuery, frozen=True, kw_only=True):
@@ -66,7 +72,7 @@ class SecondPositions(SecondValue, frozen=True, kw_only=True):
     """The same for version 2."""
 
     title: str = ""
-    status: Literal["OPEN", "MERGEABLE", "REDEEMABLE", "REDEEMABLE_LOST"] = "OPEN"
+    status: Literal["OPEN", "CLOSED", "MERGEABLE", "REDEEMABLE", "REDEEMABLE_LOST"] = "OPEN"
     filter_type: Unit = "TOKENS"
     filter_amount: Amount = 0
     include_archived: bool = False

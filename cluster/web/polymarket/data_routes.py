@@ -9,8 +9,10 @@ from base64 import b64decode
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import partial
+from operator import attrgetter
 from typing import Final
 
+from quorumbook.client.history.own_trading import closed_positions
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.cluster.catalogue.public_accounts import is_public
 from quorumbook.cluster.web.catalogue import Kind
@@ -31,6 +33,7 @@ from quorumbook.cluster.web.polymarket.data_positions import (
     Holding,
     Json,
     camel_case,
+    closed_position,
     first_position,
     read_holdings,
     second_position,
@@ -107,6 +110,8 @@ async def page_positions(call: Call, query: queries.SecondPositions) -> Json:
     if not query.user and query.market:
         raise _private()
     account, wallet = await _holder(call, query.user)
+    if query.status == "CLOSED":
+        return await _closed_page(call, account, wallet, query)
     found = [
         one
         for one in await _holdings(call, account, query, query.title)
@@ -299,6 +304,33 @@ async def _holdings(
         if (markets is None or one.token.market in markets)
         and title.casefold() in call.services.catalogue.title(one.known.record).casefold()
     ]
+
+
+async def _closed_page(
+    call: Call, account: int, wallet: str, query: queries.SecondPositions
+) -> Json:
+    """Return positions without shares. Only the markets of the page are read from the nodes."""
+    services = call.services
+    if account != call.caller.account:  # Owners have agreed to show only what they hold.
+        raise Problem(403, "user_invalid", "closed positions are private: send their owner's key")
+    if query.title or query.sort_by == "PRICE":
+        field = "title" if query.title else "sort_by"
+        raise invalid(field, "closed positions cannot be found by title or sorted by price")
+    markets = await _markets(services, query.market, query.event_id)
+    await services.history_lag.require_account(account)
+    found = [
+        one
+        for one in await services.past.read(partial(closed_positions, account, markets))
+        if (one.cost / USDC if query.filter_type == "CASH" else one.lots / SHARE)
+        >= query.filter_amount
+    ]
+    order = attrgetter("lots" if query.sort_by == "TOKENS" else "profit", "market")
+    found.sort(key=order, reverse=query.sort_direction == "DESC")
+    begin = read_number(query.cursor)
+    end = begin + query.limit
+    await services.load(Kind.MARKET, [one.market for one in found[begin:end]])
+    rows = await gather_in_parts(partial(closed_position, services, wallet), found[begin:end])
+    return data_page(rows, str(end) if end < len(found) else "")
 
 
 def _sorted(

@@ -3,14 +3,16 @@
 import asyncio
 import time
 from collections.abc import Awaitable, Iterable
+from contextlib import suppress
 from functools import partial
-from typing import Annotated, Final, TypeVar
+from typing import Annotated, Final, NamedTuple, TypeVar
 
 import msgspec
 from msgspec import Meta
 from msgspec.json import decode, encode
 
 from quorumbook.client import ClientError, RejectedError
+from quorumbook.client.previews import PreviewFill
 from quorumbook.cluster.web.fairness.long_work import gather_in_parts
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, explain, problem_of
 from quorumbook.cluster.web.polymarket.identifiers import (
@@ -22,7 +24,7 @@ from quorumbook.cluster.web.polymarket.identifiers import (
     token_of,
 )
 from quorumbook.cluster.web.polymarket.markets import known_market
-from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
+from quorumbook.cluster.web.polymarket.order_terms import OrderType, fee_on_top, read_terms
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_order
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Quota
 from quorumbook.cluster.web.trading.acting import act, orders_to_cancel, still_waiting
@@ -34,7 +36,7 @@ from quorumbook.cluster.web.views.order_tags import signed_expiry
 from quorumbook.cluster.web.views.order_views import Placed
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import TimeInForce
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.domain.units import BPS_SCALE, NANOSECONDS_PER_SECOND
 
 operations: Final = Operations("Polymarket: orders", takes_budget_keys=True)
 BATCH_MAX: Final = 100
@@ -42,10 +44,16 @@ CANCELS_MAX: Final = 4_000
 """More hashes of orders do not fit into a body."""
 ANSWER_SECONDS: Final = 4.0
 """An order whose taker delay lasts longer is answered as `delayed`: py-clob-client waits 5 s."""
+_PREVIEW_SECONDS: Final = 2.0
+"""For all orders of a request together."""
 _NOT_ENOUGH: Final = (
     *(Code.INSUFFICIENT_FUNDS, Code.INSUFFICIENT_SHARES, Code.APPROVAL_MISSING),
     *(Code.APPROVAL_ENDED, Code.AGENT_SPEND_EXCEEDED, Code.AGENT_ORDER_TOO_LARGE),
 )
+_TOO_MUCH: Final = frozenset(
+    {*_NOT_ENOUGH, Code.ORDER_TOO_LARGE, Code.AGENT_EXPOSURE_EXCEEDED, Code.POSITION_LIMIT_EXCEEDED}
+)
+"""After these, a buy may still be possible with its fee inside its amount."""
 _REASONS: Final = {
     **dict.fromkeys(_NOT_ENOUGH, "not enough balance / allowance"),
     Code.PRICE_OFF_TICK: "invalid price: it breaks the minimum tick size",
@@ -79,6 +87,11 @@ class PostedOrder(msgspec.Struct, frozen=True, rename="camel", forbid_unknown_fi
     order_type: OrderType = "GTC"
     post_only: bool | None = False
     defer_exec: bool | None = False
+
+
+class _ReadOrder(NamedTuple):
+    terms: OrderTerms
+    fee_on_top: int = 0
 
 
 class PlacedOrder(msgspec.Struct, frozen=True, rename="camel"):
@@ -117,8 +130,9 @@ class OrdersOf(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 @operations.post("/polymarket/order", Access.READ)
 async def post_order(call: Call, body: PostedOrder) -> PlacedOrder:
     """Place an order. The same signed order runs once, however often it is sent."""
+    _add_rate_headers(call, 1)
     answer_by = time.monotonic() + ANSWER_SECONDS
-    return await _run(call, await _read(call, body), answer_by)
+    return await _run(call, await _read(call, body, answer_by), answer_by)
 
 
 @operations.post("/polymarket/orders", Access.READ)
@@ -126,12 +140,18 @@ async def post_orders(
     call: Call, body: Annotated[list[PostedOrder], Meta(min_length=1, max_length=BATCH_MAX)]
 ) -> list[PlacedOrder]:
     """Place several orders, in their order. One that is rejected stops none of the others."""
+    _add_rate_headers(call, len(body))
     call.use(Quota.WRITES, len(body) - 1)
     answer_by = time.monotonic() + ANSWER_SECONDS
-    read = await gather_in_parts(lambda one: _attempt(_read(call, one)), body, 1)
+    read = await gather_in_parts(lambda one: _attempt(_read(call, one, answer_by)), body, 1)
     if call.unsent is not None:
         call.unsent.parts = sum(not isinstance(one, Problem) for one in read)
     return await asyncio.gather(*(_run_one(call, one, answer_by) for one in read))
+
+
+def _add_rate_headers(call: Call, orders: int) -> None:
+    share = call.services.shares.of_account(call.account)
+    call.response_headers += call.services.rates.polymarket_headers(share, orders)
 
 
 async def _attempt(work: Awaitable[_Result]) -> _Result | Problem:
@@ -141,8 +161,8 @@ async def _attempt(work: Awaitable[_Result]) -> _Result | Problem:
         return problem
 
 
-async def _run_one(call: Call, terms: OrderTerms | Problem, answer_by: float) -> PlacedOrder:
-    done = terms if isinstance(terms, Problem) else await _attempt(_run(call, terms, answer_by))
+async def _run_one(call: Call, read: _ReadOrder | Problem, answer_by: float) -> PlacedOrder:
+    done = read if isinstance(read, Problem) else await _attempt(_run(call, read, answer_by))
     if isinstance(done, Problem):
         if done.status == UNKNOWN:  # It may be in the book: no client may take that for a no.
             raise done
@@ -187,14 +207,14 @@ async def cancel_market_orders(call: Call, body: OrdersOf) -> Canceled:
     return await _cancel_all(call, market)
 
 
-async def _read(call: Call, posted: PostedOrder) -> OrderTerms:
+async def _read(call: Call, posted: PostedOrder, answer_by: float) -> _ReadOrder:
     """Return the terms of a signed order. Raises Problem unless the account's owner has signed."""
     if posted.owner != call.caller.key:
         raise Problem(400, "owner_invalid", "the owner has to be the owner of the API KEY")
     if posted.defer_exec:
         raise Problem(400, "field_invalid", "deferExec must be false: orders run at once")
     services, order = call.services, posted.order
-    signed = check_order(order)
+    signed = check_order(order, accepts_polygon=services.settings.access.polygon_signatures)
     if signed.owner != call.caller.address:
         raise Problem(
             400,
@@ -211,7 +231,30 @@ async def _read(call: Call, posted: PostedOrder) -> OrderTerms:
     terms = read_terms(
         order, signed.digest, token, known.tick, posted.order_type, post_only=post_only
     )
-    return _tagged(call, terms)
+    if terms.spend and known.fee_bps and order.timestamp is not None:
+        most = terms.spend + terms.spend * known.fee_bps // BPS_SCALE + 1
+        seconds = answer_by - ANSWER_SECONDS + _PREVIEW_SECONDS - time.monotonic()
+        fills = await _expected_fills(call, terms, most, seconds) if seconds > 0 else []
+        return _ReadOrder(terms, fee_on_top(known, terms, fills))
+    return _ReadOrder(_tagged(call, terms))
+
+
+async def _expected_fills(
+    call: Call, terms: OrderTerms, spend: int, seconds: float
+) -> list[PreviewFill]:
+    """Return at which prices a buy would fill now. Without an answer, its limit has to do."""
+    with suppress(ClientError, TimeoutError):
+        async with asyncio.timeout(seconds):
+            preview = await call.services.exchange.client.queries.preview(
+                *(terms.market, terms.intent, terms.price),
+                spend=spend,
+                time_in_force=TimeInForce.IOC,
+                account=call.account,
+                slot=call.caller.slot,
+                linearizable=False,
+            )
+            return preview.fills
+    return []
 
 
 def _tagged(call: Call, terms: OrderTerms) -> OrderTerms:
@@ -222,16 +265,24 @@ def _tagged(call: Call, terms: OrderTerms) -> OrderTerms:
     if terms.expiry_ns:
         expiry_ns = signed_expiry(key, terms.expiry_ns // NANOSECONDS_PER_SECOND)
     else:
-        expiry_ns = call.services.heartbeats.expiry_for(key)
+        expiry_ns = call.services.heartbeats.expiry_for(key, call.services.owners.rules_version)
     force = TimeInForce.GTD if force is TimeInForce.GTC else force
     return msgspec.structs.replace(terms, time_in_force=force, expiry_ns=expiry_ns)
 
 
-async def _run(call: Call, terms: OrderTerms, answer_by: float) -> PlacedOrder:
+async def _run(call: Call, read: _ReadOrder, answer_by: float) -> PlacedOrder:
     """Place an order, or return what became of it before. Raises Problem."""
+    terms, place = read.terms, partial(place_order, call, may_repeat=True, answer_by=answer_by)
 
     async def work() -> bytes:
-        return encode(await place_order(call, terms, may_repeat=True, answer_by=answer_by))
+        if read.fee_on_top:
+            with_fee = msgspec.structs.replace(terms, spend=terms.spend + read.fee_on_top)
+            try:
+                return encode(await place(with_fee))
+            except RejectedError as error:
+                if error.code not in _TOO_MUCH:
+                    raise
+        return encode(await place(terms))
 
     name = (call.account, f"polymarket {terms.client_order_id}")
     try:

@@ -5,15 +5,18 @@ them with floating-point numbers, so they may be off by one unit of what they ro
 """
 
 import time
+from collections.abc import Sequence
 from typing import Final, Literal
 
+from quorumbook.client.previews import PreviewFill
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket.identifiers import Token
+from quorumbook.cluster.web.polymarket.markets import KnownMarket
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder
 from quorumbook.cluster.web.retries import client_order_id_of
 from quorumbook.cluster.web.views.meaning import Expiration, OrderTerms, signed_terms
 from quorumbook.node.domain.terms import TimeInForce
-from quorumbook.node.domain.units import PRICE_SCALE
+from quorumbook.node.domain.units import FEE_SCALE, PRICE_SCALE
 
 OrderType = Literal["GTC", "GTD", "FOK", "FAK"]
 LOT: Final = 10_000
@@ -63,6 +66,25 @@ def read_terms(
         client_order_id,
         Expiration(int(order.expiration), "expiration", is_needed=kind == "GTD"),
     )
+
+
+def fee_on_top(known: KnownMarket, terms: OrderTerms, fills: Sequence[PreviewFill]) -> int:
+    """Return the fee of a buy whose whole amount goes into shares, in micro-USDC.
+
+    `fills` are the offers that it will meet, the best first. The rest counts at its limit, where
+    the fee is the smallest part of an amount.
+    """
+    left, bought = terms.spend, []
+    for price, offered in [*((one.price, one.lots) for one in fills), (terms.price, terms.spend)]:
+        lots = min(offered, left // price)
+        bought.append((price, lots))
+        left -= price * lots
+    weight = sum(
+        price * lots * (PRICE_SCALE - price if known.fee_is_shaped else PRICE_SCALE)
+        for price, lots in bought
+    )
+    fee = -(-known.fee_bps * weight // FEE_SCALE)
+    return min(fee, known.schedule.cap or fee) if known.schedule else fee
 
 
 def _age(timestamp_ms: int) -> int:

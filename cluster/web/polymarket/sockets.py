@@ -13,6 +13,7 @@ from quorumbook.client import ClientError
 from quorumbook.cluster.web.fairness.long_work import gather_in_parts, next_turn
 from quorumbook.cluster.web.fairness.processor import DEBT_SECONDS_MAX
 from quorumbook.cluster.web.fairness.shares import Quota
+from quorumbook.cluster.web.http.fragments import TOKENS_PATH, Fragments, message_limit
 from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket.account_views import Owner
@@ -26,11 +27,13 @@ from quorumbook.cluster.web.polymarket.market_news import MarketNews
 from quorumbook.cluster.web.polymarket.token_topic import TokenTopics
 from quorumbook.cluster.web.polymarket.user_channel import UserChannel
 from quorumbook.cluster.web.serving.operations import Caller
-from quorumbook.cluster.web.stream.connection import CHANNELS_MAX, StreamConnection, headers_of
+from quorumbook.cluster.web.stream.connection import StreamConnection, headers_of
 from quorumbook.cluster.web.stream.hub import Hub
 
-MARKET_PATH: Final = b"/polymarket/ws/market"
+MARKET_PATH: Final = TOKENS_PATH
 USER_PATH: Final = b"/polymarket/ws/user"
+TOKENS_MAX: Final = 12_000
+"""In one message. A connection may follow all the channels of its client's quota."""
 MARKETS_MAX: Final = 10_000
 """In the filter of a user channel."""
 _CONDITION_SIZE_MAX: Final = 67
@@ -101,6 +104,7 @@ class ClobSocket(StreamConnection):
     def __init__(self, streams: ClobStreams, peer: str, *, is_private: bool) -> None:
         """Wait for what the client wants."""
         super().__init__(streams.hub, asyncio.create_task(_nobody()), peer)
+        self._fragments = Fragments(message_limit(USER_PATH if is_private else MARKET_PATH))
         self._topics = streams.topics
         self._news = streams.news
         self._is_private = is_private
@@ -198,14 +202,14 @@ class ClobSocket(StreamConnection):
         """Do what a message on the market channel asks for."""
         if request.markets and not request.assets_ids:
             raise Problem(400, "request_invalid", "this channel takes token IDs, in assets_ids")
-        names = list(dict.fromkeys(request.assets_ids or ()))
-        if len(names) > CHANNELS_MAX:
-            self._refuse("too_many_tokens", f"a message names up to {CHANNELS_MAX}")
+        given = request.assets_ids or []
+        if len(given) > TOKENS_MAX:
+            self._refuse("too_many_tokens", f"a message names up to {TOKENS_MAX}")
         if request.custom_feature_enabled is not None:
             await self._set_custom(is_custom=request.custom_feature_enabled)
         work = partial(self._follow_token, with_book=request.initial_dump is not False)
         change = self._leave_token if request.operation == "unsubscribe" else work
-        await self._attempt_each(change, names[:CHANNELS_MAX])
+        await self._attempt_each(change, list(dict.fromkeys(given[:TOKENS_MAX])))
 
     async def _set_custom(self, *, is_custom: bool) -> None:
         """Turn `best_bid_ask`, `new_market` and `market_resolved` on or off."""
@@ -235,7 +239,6 @@ class ClobSocket(StreamConnection):
         self._check_room(number)
         topic = await self._topics.of(token)
         try:
-            self._check_room(number)  # Other tokens of the same message were added meanwhile.
             before = self._public.get(("book", number))
             self._count_channels(more=before is None)
             self._public["book", number] = topic
@@ -252,8 +255,9 @@ class ClobSocket(StreamConnection):
             before.remove(self)
 
     def _check_room(self, number: int) -> None:
-        if number not in self._names and len(self._names) >= CHANNELS_MAX:
-            raise Problem(422, "too_many_tokens", f"a connection follows up to {CHANNELS_MAX}")
+        """Raise Problem at the quota, before a feed is started for the token."""
+        self._count_channels(more=number not in self._names)
+        self._count_channels()
 
     async def _follow_user(self, request: Request) -> None:
         """Do what a message on the user channel asks for."""

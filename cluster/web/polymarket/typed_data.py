@@ -103,7 +103,7 @@ def read_signature(text: str) -> bytes:
         raise _invalid("a signature is written in hexadecimal digits") from error
 
 
-def check_order(order: SignedOrder) -> Signed:
+def check_order(order: SignedOrder, *, accepts_polygon: bool = False) -> Signed:
     """Return who has signed an order, for a contract that clients know. Raises Problem."""
     owner, signature = read_address(order.signer), read_signature(order.signature)
     if read_address(order.maker) != owner or order.signature_type:
@@ -118,10 +118,11 @@ def check_order(order: SignedOrder) -> Signed:
             continue
         digest = sign(domain)
         if signer_of(digest, signature) == owner:
-            if domain.chain_id == AMOY:
+            if domain.chain_id == AMOY or accepts_polygon:
                 return Signed(owner, digest)
             raise _invalid(
-                f"the order is signed for chain {POLYGON}: set the client's chain id to {AMOY}"
+                f"the order is signed for chain {POLYGON}: set the client's chain id to {AMOY}, "
+                "or ask the operators to set `polygon_signatures`"
             )
     raise _invalid(f"{order.signer} has not signed this order")
 

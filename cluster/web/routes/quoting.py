@@ -1,4 +1,4 @@
-"""What a market maker needs besides orders: atomic quotes and heartbeats."""
+"""What a market maker needs besides orders: atomic quotes, heartbeats and its rate limits."""
 
 from typing import Annotated, Final
 
@@ -7,7 +7,7 @@ from msgspec import Meta
 
 from quorumbook.cluster.web.heartbeats import PROMISED_MS
 from quorumbook.cluster.web.routes.orders import default_client_order_id, use_first_key
-from quorumbook.cluster.web.serving.operations import Call, Operations, Quota, Weight
+from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Quota, Weight
 from quorumbook.cluster.web.trading.heartbeat_orders import take_heartbeat, under_heartbeats
 from quorumbook.cluster.web.trading.quotes import place_quote
 from quorumbook.cluster.web.views.amounts import Amount, Price
@@ -63,10 +63,40 @@ class Quoted(msgspec.Struct, frozen=True):
 
 
 class HeartbeatTaken(msgspec.Struct, frozen=True):
-    """The next heartbeat must arrive within `timeout_ms`."""
+    """The next heartbeat must arrive within `timeout_ms`.
+
+    Since rules 7, `first` says that no timeout was running. If you have sent heartbeats before,
+    this one came too late, and their orders are gone.
+    """
 
     timeout_ms: int
     status: str = "accepted"
+    first: bool = False
+
+
+class RateLimits(msgspec.Struct, frozen=True):
+    """The rates of the caller's owner, which all its accounts and keys share.
+
+    `factor` is 1 unless the operators have raised them. The other figures include it.
+    """
+
+    factor: int
+    orders_a_second: float
+    orders_at_once: float
+    reads_a_second: float
+    writes_a_second: float
+
+
+@operations.get("/v1/rate-limits", Access.READ)
+async def get_rate_limits(call: Call) -> RateLimits:
+    """Get how many orders and requests the caller may send.
+
+    Amendments and cancels use a part of the rate of orders. `GET /v1/limits` has their costs.
+    """
+    await call.services.rates.read()
+    share = call.services.shares.of_account(call.account)
+    reads, writes = (share.rate_of(one).a_second for one in (Quota.READS, Quota.WRITES))
+    return RateLimits(share.factor, *call.services.rates.orders_of(share), reads, writes)
 
 
 @operations.post("/v1/quotes")
@@ -101,8 +131,6 @@ async def create_quote(call: Call, body: QuoteRequest) -> Quoted:
 async def send_heartbeat(call: Call) -> HeartbeatTaken:
     """Keep this API key's orders with `heartbeat` open for 10 more seconds.
 
-    Without another heartbeat they are then cancelled. If every web process has failed, they expire
-    after 20 seconds.
+    Without another heartbeat they are then cancelled, also if every web process has failed.
     """
-    await take_heartbeat(call)
-    return HeartbeatTaken(PROMISED_MS)
+    return HeartbeatTaken(PROMISED_MS, first=await take_heartbeat(call))

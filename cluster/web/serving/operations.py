@@ -60,6 +60,8 @@ class Call:
     """Of a request with orders, which later cancels wait for."""
     socket: object = None
     """Stands for the WebSocket on which the request came."""
+    needs_deadline: bool = False
+    """Whether its orders must end when the heartbeats of the caller's key stop."""
 
     @property
     def account(self) -> int:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
 from functools import cache, partial
 from typing import TYPE_CHECKING, Final, TypeVar
 
@@ -69,7 +70,11 @@ async def act(
     leave: Callable[[], None] = partial(queue.leave, owner, count)
     if may_be_delayed:
         leave = _also_after(_SENDING_SECONDS, leave)
+    had_deadline = False
     try:
+        if call.needs_deadline:
+            await services.heartbeats.require_deadline(call.caller.key, call.account)
+            had_deadline = True
         if (turn or call.unsent) and not exchange.client.session.has_room:
             await exchange.wait_for_room()
         if call.unsent is not None:
@@ -88,6 +93,9 @@ async def act(
         raise
     finally:
         leave()
+        if had_deadline:  # It may have passed before the order ran.
+            with suppress(ClientError):
+                await services.heartbeats.require_deadline(call.caller.key, call.account)
 
 
 def _also_after(seconds: float, work: Callable[[], None]) -> Callable[[], None]:

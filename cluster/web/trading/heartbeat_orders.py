@@ -6,10 +6,13 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from quorumbook.client import RejectedError
 from quorumbook.cluster.catalogue.store import now_ms
 from quorumbook.cluster.web.heartbeats import FIRST_RULES, expiry_after
-from quorumbook.cluster.web.http.problems import Problem, invalid
+from quorumbook.cluster.web.http.problems import Problem, invalid, problem_of
 from quorumbook.cluster.web.views.meaning import OrderTerms
+from quorumbook.cluster.web.views.order_tags import NEVER, renewable_expiry
+from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import TimeInForce
 
 if TYPE_CHECKING:
@@ -17,22 +20,31 @@ if TYPE_CHECKING:
 
 
 def under_heartbeats(call: Call, order: OrderTerms) -> OrderTerms:
-    """Return an order with a near expiry, which heartbeats renew. Raises Problem.
+    """Return an order that stays only while heartbeats come. Raises Problem.
 
-    So it ends even if no heartbeat ever comes, or if they go to another web process.
+    It ends even if no heartbeat ever comes, or if they go to another web process.
     """
     force = order.time_in_force
     if order.expiry_ns or force not in {TimeInForce.GTC, TimeInForce.POST_ONLY}:
         raise invalid("heartbeat", "heartbeats are for gtc and post_only orders without expires_at")
     force = TimeInForce.GTD if force is TimeInForce.GTC else force
-    expiry_ns = expiry_after(_key(call), now_ms())
+    key, services = _key(call), call.services
+    call.needs_deadline = services.heartbeats.has_deadlines(services.owners.rules_version)
+    expiry_ns = renewable_expiry(key, NEVER) if call.needs_deadline else expiry_after(key, now_ms())
     return msgspec.structs.replace(order, time_in_force=force, expiry_ns=expiry_ns)
 
 
-async def take_heartbeat(call: Call) -> None:
-    """Keep the orders of the caller's key open for another timeout. Raises ClientError, Problem."""
+async def take_heartbeat(call: Call) -> bool:
+    """Call `Heartbeats.take` for the caller's key. Raises ClientError, Problem."""
     await require_rules(call, FIRST_RULES, "heartbeats")
-    await call.services.heartbeats.take(_key(call), call.account)
+    try:
+        return await call.services.heartbeats.take(_key(call), call.account)
+    except RejectedError as error:
+        if error.code is not Code.APPROVAL_MISSING:  # Without an approval there are no orders.
+            problem = problem_of(error)
+            problem.message = f"this heartbeat has not kept all your orders: {problem.message}"
+            raise problem from error
+    return True
 
 
 async def require_rules(call: Call, rules: int, what: str) -> None:

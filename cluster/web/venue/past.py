@@ -97,6 +97,15 @@ class Past:
             )
         return found
 
+    async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
+        """Do the same for a query that `History` does not have."""
+
+        def question(_: History) -> _Found:
+            with self._database.transaction(read_only=True) as transaction:
+                return work(transaction)
+
+        return await self.ask(question)
+
     async def ask_if_recorded(
         self, question: Callable[[History], _Found], seconds: float = WAIT_SECONDS
     ) -> _Found | None:

@@ -21,13 +21,14 @@ _NO_EXPIRATION: Final = 500_000_000
 
 
 @lru_cache(maxsize=4_096)
-def _tag(key: str) -> int:
+def tag_of(key: str) -> int:
+    """Return the digits below a millisecond in the expiries of a key's orders."""
     return int.from_bytes(blake3(key.encode()).digest(length=8), "little") % _TAGS + 1
 
 
 def signed_expiry(key: str, seconds: int) -> int:
     """Return the expiry of a key's order that has an expiration."""
-    return seconds * NANOSECONDS_PER_SECOND + _tag(key)
+    return seconds * NANOSECONDS_PER_SECOND + tag_of(key)
 
 
 def renewable_expiry(key: str, seconds: int) -> int:
@@ -37,12 +38,12 @@ def renewable_expiry(key: str, seconds: int) -> int:
 
 def is_renewable(key: str, expiry_ns: int) -> bool:
     """Return whether an order is this key's, and has no expiration."""
-    return expiry_ns % NANOSECONDS_PER_SECOND == _tag(key) + _NO_EXPIRATION
+    return expiry_ns % NANOSECONDS_PER_SECOND == tag_of(key) + _NO_EXPIRATION
 
 
 def is_of_key(key: str, expiry_ns: int) -> bool:
     """Return whether an order is this key's."""
-    return expiry_ns % NANOSECONDS_PER_SECOND == _tag(key) or is_renewable(key, expiry_ns)
+    return expiry_ns % NANOSECONDS_PER_SECOND == tag_of(key) or is_renewable(key, expiry_ns)
 
 
 def shown_expiry(expiry_ns: int, key: str = "") -> int:

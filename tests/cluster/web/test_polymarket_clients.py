@@ -9,17 +9,21 @@ from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text
 from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder
 from tests.cluster.web.conftest import Venue, Venues
+from tests.cluster.web.test_polymarket_api import Program, tokens
+from tests.cluster.web.test_polymarket_bots import market_with_fee
 from tests.support.paths import ROOT
+from tests.support.web.browser import Wallet
 from tests.support.web.public_clients.environment import (
     Environment,
     NodePackages,
     find_interpreter,
     needs_clients,
 )
+from tests.support.web.web_process import OtherWeb
 
 PACKAGES = (
     *("polymarket-client==0.14.0", "py-clob-client==0.34.6", "py-clob-client-v2==1.2.1"),
-    "ccxt==4.5.98",
+    "ccxt==4.6.0",
 )
 NAUTILUS_PACKAGES = ("nautilus_trader==1.231.0", "py-clob-client-v2==1.2.1", "websockets==15.0.1")
 JAVASCRIPT_PACKAGES = (
@@ -73,6 +77,30 @@ def test_nautilus_trader_parses_every_message(venue: Venue, request: pytest.Fixt
     assert request.config.cache is not None
     folder = request.config.cache.mkdir("nautilus-trader")
     run_program(venue, Environment(folder, NAUTILUS_PACKAGES, interpreter), "nautilus_parsers")
+
+
+def test_nautilus_trader_places_fills_and_cancels(
+    venue: Venue, request: pytest.FixtureRequest, tmp_path: Path
+) -> None:
+    interpreter = find_interpreter("3.12", "3.13", "3.14")
+    if interpreter is None:
+        pytest.skip("nautilus_trader needs Python 3.12 or newer")
+    assert request.config.cache is not None
+    folder = request.config.cache.mkdir("nautilus-node")
+    nautilus = Environment(folder, ["nautilus_trader==2.0.0rc6"], interpreter)
+    market, key = market_with_fee(venue), venue.account("nautilus")
+    bot = Program(venue, Wallet(bytes.fromhex(key.read_text().strip())))
+    (tmp_path / "login.json").write_text(
+        json.dumps(bot.credentials | {"funder": bot.wallet.address})
+    )
+    instrument = f"{condition_text(market)}-{tokens(bot, market)[0]}.POLYMARKET"
+    web = OtherWeb(venue.terminal.data, tmp_path, **{"access.polygon_signatures": True})
+    with web.running():
+        words = (f"{web.url}/polymarket", key, tmp_path / "login.json", instrument)
+        printed = nautilus.run(PROGRAMS / "nautilus_node.py", *words)
+    assert "orders: CANCELED FILLED; position: 10.0" in printed, printed[-8_000:]
+    assert bot("GET", "/data/orders").json["data"] == []
+    assert [one["size"] for one in bot("GET", "/data/trades").json["data"]] == ["10"]
 
 
 def run_program(venue: Venue, clients: Environment, name: str) -> None:

@@ -296,7 +296,7 @@ def test_order_with_an_unknown_or_unsupported_field_is_rejected(example: Example
         ("/gamma/events/slug/fed-rate-cut-1", 404),
         ("/data-api/trades", 400),
         ("/data-api/trades?market=,", 404),
-        ("/data-api/v2/positions?status=CLOSED", 400),
+        ("/data-api/v2/positions?status=CLOSED&title=x", 400),
         ("/data-api/trades?user=0x0000000000000000000000000000000000000001", 403),
         ("/data-api/holders?market=1", 404),
     ],

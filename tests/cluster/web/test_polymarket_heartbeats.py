@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.web.heartbeats import EXPIRY_SECONDS, TIMEOUT_MS
+from quorumbook.cluster.web.heartbeats import EXPIRY_SECONDS
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_polymarket_api import Program, channel, tokens
@@ -113,28 +113,6 @@ def test_orders_expire_when_no_web_process_knows_of_the_heartbeats(
         bot.place(token, 41, 5)
         assert len(open_ids(watcher)) == 3
     settle(lambda: open_ids(watcher) == {kept}, 90)
-
-
-def test_processes_share_heartbeats_and_cancel_after_a_halt_for_one_that_was_killed(
-    venue: Venue, tmp_path: Path
-) -> None:
-    bot, market = Program(venue), venue.open_market("Two processes")
-    token, owner = tokens(bot, market)[0], Browser(venue.url)
-    owner.log_in(bot.wallet)
-    lasting = place_until(bot, token, 3_600)
-    second = OtherWeb(venue.terminal.data, tmp_path)
-
-    def new_order_expires() -> bool:
-        order = str(int(bot.place(token, 40, 5), 16))
-        shown = owner("GET", f"/v1/orders/{order}").json
-        return shown["expires_at"] is not None
-
-    with second.running():
-        keep_beating(Program(venue, bot.wallet, url=second.url), new_order_expires)
-    with halted(venue, market):
-        time.sleep(TIMEOUT_MS / 1_000 + 3)
-        assert lasting in open_ids(bot)
-    settle(lambda: not open_ids(bot), 60)
 
 
 def test_heartbeat_needs_a_key_and_takes_no_other_fields(venue: Venue) -> None:

@@ -89,7 +89,7 @@ def test_heartbeats_keep_orders_that_the_exchange_itself_would_end(venue: Venue)
         sender("POST", "/v1/quotes", {"orders": [bid(market, "yes", price)], "heartbeat": True})
     assert len(prices(bot)) == 5
 
-    # No web process has a heartbeat of the silent key, so only its order's expiry can end it.
+    # The silent key never sends a heartbeat, and its order must end all the same.
     end = time.monotonic() + EXPIRY_SECONDS + 60
     while "0.5" in prices(bot) and time.monotonic() < end:
         assert bot("POST", "/v1/heartbeats").json["timeout_ms"] == 10_000

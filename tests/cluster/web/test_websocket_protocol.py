@@ -7,7 +7,7 @@ from contextlib import contextmanager
 import pytest
 from websockets.frames import Close, Frame, Opcode
 
-from quorumbook.cluster.web.http.fragments import MESSAGE_BYTES_MAX
+from quorumbook.cluster.web.http.fragments import message_limit
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_http_protocol import Connection, connected
 
@@ -93,7 +93,7 @@ def test_protocol_violation_closes_the_connection_with_the_matching_code(
     venue: Venue, path: str
 ) -> None:
     """The message size limit also applies to fragmented messages."""
-    begun, half = frame(Opcode.TEXT, b"{", fin=False), b" " * (MESSAGE_BYTES_MAX // 2)
+    begun, half = frame(Opcode.TEXT, b"{", fin=False), b" " * (message_limit(path.encode()) // 2)
     for frames, code in (
         (frame(Opcode.CONT, b"{}"), 1_002),
         (begun + frame(Opcode.TEXT, b"{}"), 1_002),

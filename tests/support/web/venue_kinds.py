@@ -20,6 +20,7 @@ _REAL: Final = {
     "test_order_states",
     "test_own_account",
     "test_polymarket_api",
+    "test_polymarket_bots",
     "test_public_positions",
     "test_quoting",
     "test_request_input",

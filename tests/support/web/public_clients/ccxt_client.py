@@ -27,6 +27,7 @@ def trader(file: str) -> Any:
                     "data": f"{URL}/data-api",
                     "ws": f"{URL}/ws/market".replace("http", "ws", 1),
                     "wsUser": f"{URL}/ws/user".replace("http", "ws", 1),
+                    **dict.fromkeys(("relayer", "perps", "rpc"), f"{URL}/missing"),
                 }
             },
         }
