@@ -102,6 +102,12 @@ ReadWritePaths=-/var/lib/quorumbook/history"""
 _TRACING: Final = """
 # OTEL_EXPORTER_OTLP_ENDPOINT turns tracing on.
 EnvironmentFile=-/etc/quorumbook/tracing.env"""
+_HIGH_PRIORITY: Final = """
+# Orders go before settlement, history and backups when the cores are busy.
+Nice=-7
+# The same where Linux schedules by session or by service. Weights count only within one slice.
+CPUWeight=500
+Slice=system.slice"""
 _LOW_PRIORITY: Final = """
 # A node comes first, also when memory runs out.
 IOSchedulingPriority=7
@@ -123,7 +129,7 @@ Restart=on-failure
 RestartPreventExitStatus=2 70
 RestartSec=2s
 TimeoutStopSec=1min
-LimitNOFILE=65536
+LimitNOFILE=65536{_HIGH_PRIORITY}
 # Transparent huge pages make a node with a large state faster.
 Environment=GLIBC_TUNABLES=glibc.malloc.hugetlb=1
 MemorySwapMax=0
@@ -256,7 +262,7 @@ WEB: Final = ProgramKind(
     hung_seconds=60,
     unit=f"""{_TRACING}
 RestartSec=1s
-LimitNOFILE=65536
+LimitNOFILE=65536{_HIGH_PRIORITY}
 # The second folder has the server key and the copy of keys and logins, the third a SQLite database.
 ReadWritePaths=/var/lib/quorumbook/web-%i -/var/lib/quorumbook/web -/var/lib/quorumbook/history
 # Both are operators' keys.

@@ -17,6 +17,7 @@ from quorumbook.cluster.web.stream.watched import Watched, WatchedFeed, WatchedT
 
 BATCH_SECONDS: Final = 0.25
 _LONGEST_SECONDS: Final = 1.0
+_SHARE_OF_TIME: Final = 1 / 6
 _HEARTBEAT_SECONDS: Final = 0.9
 """So every fourth batch has a heartbeat, also if a timer is early."""
 _WRITES_AT_ONCE: Final = 20
@@ -72,7 +73,9 @@ class Batches:
             await self.send(heartbeat)
             # A busy process sends less often, so that most of its time is left for orders.
             took = time.monotonic() - began
-            await asyncio.sleep(min(max(BATCH_SECONDS, 4 * took), _LONGEST_SECONDS) - took)
+            await asyncio.sleep(
+                min(max(BATCH_SECONDS, took / _SHARE_OF_TIME), _LONGEST_SECONDS) - took
+            )
 
     async def send(self, heartbeat: bytes) -> None:
         """Send each viewer one batch, unless it would be empty."""

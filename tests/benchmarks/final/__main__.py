@@ -21,6 +21,7 @@ from tests.benchmarks.final import report
 from tests.benchmarks.final.night import BETS, HOPELESS_SECONDS, night_on
 from tests.benchmarks.final.report import Results
 from tests.benchmarks.final.stage import Stage, staged
+from tests.support.reference.priorities import set_priorities
 
 PAGES: Final = 2_000
 MANY_PAGES: Final = 5_000
@@ -88,6 +89,7 @@ def measure(stage: Stage, load: Load, build: Build) -> Results:
     """Start a build's web processes and recorder, and run one load."""
     print(f"{load.__name__}: {build.name}", file=sys.stderr)
     stage.exchange.restart(["web", "recorder"], build.python)
+    set_priorities(stage.exchange)
     gc.collect()
     gc.disable()  # The generator's own pauses would count as latency.
     try:

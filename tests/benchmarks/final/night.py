@@ -199,6 +199,7 @@ class Night:
             "fill shown p50, ms": percentile_ms(seconds["order_filled"], 0.5),
             "fill shown p99, ms": percentile_ms(seconds["order_filled"], 0.99),
             "tap to shown fill without the delay p99, ms": percentile_ms(waits, 0.99),
+            "usual pause of prices, ms": percentile_ms(seconds["pause of prices"], 0.5),
             "longest pause of prices, ms": percentile_ms(seconds["pause of prices"], 1),
             "filled bets": len(waits),
             "bets that did not fill, %": 100 - 100 * len(waits) / counts["bets"],

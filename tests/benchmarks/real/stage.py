@@ -27,6 +27,7 @@ from tests.benchmarks.real import makers
 from tests.benchmarks.real.timeline import Figures, Sample, read_metrics, rows_of, sampling
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
+from tests.support.reference.priorities import set_priorities
 
 ORDERS: Final = int(os.environ.get("ORDERS") or 1_000_000)
 MARKETS: Final = max(100, ORDERS // 100)
@@ -135,6 +136,7 @@ def staged(build: Build) -> Iterator[Stage]:
         stage.ask("fill")
         stage.await_snapshot(stage.begin_snapshot())
         stage.await_recorder()
+        set_priorities(exchange)
         try:
             yield stage
         finally:

@@ -1,0 +1,32 @@
+"""Gives the reference exchange's processes the priorities of their systemd units.
+
+Only benchmarks do this. Beside other tests, programs with a low priority would starve.
+"""
+
+import os
+import re
+from contextlib import suppress
+from pathlib import Path
+
+from quorumbook.cluster.deploy.programs import PROGRAMS
+from tests.support.reference.exchange import ReferenceExchange
+
+
+def set_priorities(exchange: ReferenceExchange) -> None:
+    """Keep the differences between the units' `Nice`. Only root could raise a priority."""
+    found = {one.name: re.search(r"(?m)^Nice=(.+)", one.unit or "") for one in PROGRAMS}
+    nice = {name: int(line[1]) for name, line in found.items() if line}
+    shift = os.getpriority(os.PRIO_PROCESS, 0) - min(nice.values())
+    for name, processes in exchange.process_ids().items():
+        for process in processes:
+            _lower(process, nice.get(name, 0) + shift)
+
+
+def _lower(process: int, nice: int) -> None:
+    """On Linux, each thread has its own priority."""
+    with suppress(FileNotFoundError, ProcessLookupError):  # A child may have just ended.
+        for task in Path(f"/proc/{process}/task").iterdir():
+            if os.getpriority(os.PRIO_PROCESS, int(task.name)) < nice:
+                os.setpriority(os.PRIO_PROCESS, int(task.name), nice)
+            for child in (task / "children").read_text().split():
+                _lower(int(child), nice)
