@@ -116,7 +116,7 @@ def assess(
     # One lot can move an auction's price, and a pause or an expiry can decide who takes part.
     decides_auction = any(market.book.is_crossed for market in auctions)
     effects, unbounded = [], []
-    protected = set()
+    protected: set[int] = set()
     for frame, (code, index) in zip(
         _frames(group), _REPLY.iter_unpack(venue.replies), strict=False
     ):
@@ -126,7 +126,7 @@ def assess(
         if decides_auction and kind not in _REPORTS:
             unbounded.append("a command while an auction has orders that will trade")
         if kind in _PROTECTIONS:
-            protected.add(field_i32(frame, commands.ACCOUNT))
+            protected.update(_kept_accounts(frame))
         elif not (_is_bounded(venue, frame) or (kind in _AMENDMENTS and sizes is not None)):
             unbounded.append(f"the command {CommandType(kind).name}")
     for event in _events(venue.events):
@@ -144,6 +144,12 @@ def assess(
     if jobs.tail - jobs.head > jobs.payouts:
         unbounded.append("cancels or an auction that go on in later entries")
     return Assessment(tuple(effects), tuple(dict.fromkeys(unbounded)))
+
+
+def _kept_accounts(frame: bytes) -> list[int]:
+    if _kind(frame) == commands.KEEP_ALIVE and field_i64(frame, commands.KEEP_ALIVE_UNLESS_RUNNING):
+        return []  # It moves no deadline, so it keeps no order.
+    return [field_i32(frame, commands.ACCOUNT)]
 
 
 def _is_bounded(venue: Venue, frame: bytes) -> bool:

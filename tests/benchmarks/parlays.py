@@ -64,6 +64,7 @@ class Bookmaker(SettledVenue):
         """Resolve market 1, and wait until the house has been paid."""
         out = self._frames(_SESSION)
         out.lifecycle(commands.MARKET_CLOSE, 1, 0)
+        self._send(_SESSION, out)
         out.lifecycle(commands.MARKET_RESOLVE, 1, 0)
         self._send(_SESSION, out)
         while self.venue.work_pending:

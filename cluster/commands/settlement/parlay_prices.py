@@ -7,6 +7,7 @@ from contextlib import suppress
 from functools import partial
 from math import prod
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
@@ -17,6 +18,9 @@ from quorumbook.cluster.venue import clients
 from quorumbook.node.domain.terms import LegResult
 from quorumbook.node.domain.units import PRICE_SCALE
 
+if TYPE_CHECKING:
+    from quorumbook.cluster.chain.vault_reader import VaultReader
+
 
 class ParlayPrices:
     """Computes prices from the legs. The venue's may follow a cash-out that the vault missed."""
@@ -25,9 +29,9 @@ class ParlayPrices:
         """Use the final prices in `known` before the results that are recorded with the legs."""
         self._data, self._known = data, known
         self.left: dict[str, list[int]] = {}
-        """The parlays that get no price, by the reason."""
+        """The parlays and legs that have no price, for JSON."""
 
-    def derive(self, parlays: set[int] | None) -> dict[int, int]:
+    def derive(self, vault: VaultReader, parlays: set[int] | None) -> dict[int, int]:
         """Return the prices of the decided parlays, and warn of the others."""
         if parlays is None:
             _warn("this provider cannot list the vault's parlays: if it has any, use another one")
@@ -37,10 +41,18 @@ class ParlayPrices:
         legs: dict[int, Sequence[ParlayLeg]] = {}
         with suppress(DeploymentError):
             legs = clients.read(self._data, partial(_legs_in_venue, wanted))
-        prices = {number: final_price(one, self._known) for number, one in legs.items()}
+        markets = sorted({leg.market for one in legs.values() for leg in one})
+        known = {**self._known, **_winners_in(vault, markets)}
+        prices = {number: final_price(one, known) for number, one in legs.items()}
         if undecided := sorted(number for number, price in prices.items() if price is None):
             self.left["undecided_parlays"] = undecided
-            _warn(f"parlays that wait for a leg: {len(undecided):,}; repeat this when it has ended")
+            waiting = (leg for number in undecided for leg in legs[number])
+            missing = {leg.market for leg in waiting if leg.result == LegResult.OPEN} - known.keys()
+            self.left["missing_legs"] = sorted(missing)
+            _warn(
+                f"parlays without a price: {len(undecided):,}. Repeat this with the results of all "
+                f"their legs. These markets have none: {', '.join(map(str, sorted(missing)))}"
+            )
         if unknown := sorted(wanted - legs.keys()):
             self.left["unknown_parlays"] = unknown
             _warn(
@@ -48,6 +60,16 @@ class ParlayPrices:
                 f"them, or use --price: {', '.join(map(str, unknown))}"
             )
         return {number: price for number, price in prices.items() if price is not None}
+
+
+def _winners_in(vault: VaultReader, markets: list[int]) -> dict[int, int]:
+    """Return the vault's final prices of 0 and 1. Any other may be from an even split."""
+    stored = zip(markets, vault.call_each("markets", markets), strict=True)
+    return {
+        one: price
+        for one, ((*_, price, settled),) in stored
+        if settled and price in {0, PRICE_SCALE}
+    }
 
 
 def _warn(text: str) -> None:

@@ -1,5 +1,6 @@
 """`quorumbook settlement prices`: brings the final prices of markets to a frozen vault."""
 
+from functools import partial
 from pathlib import Path
 
 import click
@@ -65,7 +66,8 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
     known = prices_by_market(named) or read(access.data, _resolved)
     parlays = ParlayPrices(access.data, known)
     with failures_explained(MessageFileError), access.open_reader() as vault, rebuilding() as show:
-        parts = final_prices.split(final_prices.prepare(vault, known, show, parlays.derive))
+        derive = partial(parlays.derive, vault)
+        parts = final_prices.split(final_prices.prepare(vault, known, show, derive))
         further = [file.with_stem(f"{file.stem}-{number + 1}") for number in range(1, len(parts))]
         lines = []
         for path, part in zip([file, *further], parts, strict=True):

@@ -100,6 +100,7 @@ def test_holder_is_paid_after_a_freeze(tmp_path: Path, monkeypatch: pytest.Monke
         prepared = qb("settlement", "prices", "prepare", file, *results)
         assert prepared["prices"] == [[WON, 5_000], [LOST, 0]]
         assert prepared["undecided_parlays"] == [UNDECIDED]
+        assert prepared["missing_legs"] == [SNOW.market]
         signatures = []
         for key in [
             one.signer_key for one in exchange.machines.values() if one.signer_key.exists()

@@ -7,6 +7,7 @@ from random import Random
 
 import pytest
 
+from quorumbook.node.confirmation.late_effects import assess
 from quorumbook.node.domain import records
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import (
@@ -171,6 +172,15 @@ def test_brokers_heartbeat_covers_its_slot_or_its_tag_but_no_order_of_the_owner(
     venue.apply_group(c.group([], 2 * SECOND_NS))
 
     assert names(venue) == left
+
+
+@pytest.mark.parametrize(("unless_running", "value"), [(0, 10**6), (1, 0)])
+def test_late_heartbeat_counts_the_orders_that_it_can_keep(unless_running: int, value: int) -> None:
+    venue = trading()
+    venue.execute(order(1))
+    venue.execute(a.KeepAlive(1, SECOND_NS, 0, unless_running))
+
+    assert assess(venue.venue, venue.log[-1][1], {}).value == value
 
 
 def test_snapshot_with_the_heartbeat_of_no_account_is_refused() -> None:
