@@ -84,6 +84,18 @@ def test_orders_stop_trading_before_the_job_reaches_them() -> None:
     assert venue.execute(c.Place(2, 1, Intent.BUY_NO, 6_000, 100, 1)).filled == 0
 
 
+def test_orders_trade_while_the_heartbeat_runs_and_a_kill_switch_does_not_stop_it() -> None:
+    venue = trading()
+    bot = venue.open_session(key_of(1))
+    venue.apply_commands([order(1), a.KeepAlive(1, SECOND_NS)], bot)
+    assert venue.execute(c.Place(2, 1, Intent.BUY_NO, 6_000, 100, 1)).filled == 100
+
+    venue.execute(a.Stop(0, Scope.ACCOUNT, 1))
+    venue.execute(a.Stop(1, Scope.KEY, venue.venue.state.sessions[bot].key.number))
+
+    assert venue.execute(a.KeepAlive(1, SECOND_NS), bot).filled == 1
+
+
 def test_job_goes_on_when_its_next_order_is_cancelled() -> None:
     venue = trading()
     venue.apply_commands([*map(order, range(1, 60)), a.KeepAlive(1, SECOND_NS)])

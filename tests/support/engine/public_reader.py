@@ -93,14 +93,15 @@ class PublicOrders:
 
     def follow(self, events: bytes) -> None:
         """Apply the events of one log entry. New markets are tracked from their creation."""
+        headers = [struct.unpack_from("<4xh14xiq", event) for event in split_frames(events)]
+        for kind, market, _ in headers:  # A parlay gets its order in the entry that creates it.
+            if kind == EventType.MARKET_CREATED:
+                self._scan.add(market)
+                self._orders[market], self._sequences[market] = {}, 0
         for changes in self._scan.changes(events):
             for frame in split_frames(changes.frames):
                 self._take(frame)
-        for event in split_frames(events):
-            kind, market, sequence = struct.unpack_from("<4xh14xiq", event)
-            if kind == EventType.MARKET_CREATED:
-                self._scan.add(market)
-                self._orders[market] = {}
+        for kind, market, sequence in headers:
             if market in self._orders and 192 <= kind < 224:
                 self._sequences[market] = sequence
 
