@@ -12,7 +12,6 @@ from msgspec import Meta
 from msgspec.json import decode, encode
 
 from quorumbook.client import ClientError, RejectedError
-from quorumbook.client.previews import PreviewFill
 from quorumbook.cluster.web.fairness.long_work import gather_in_parts
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, explain, problem_of
 from quorumbook.cluster.web.polymarket.identifiers import (
@@ -23,8 +22,13 @@ from quorumbook.cluster.web.polymarket.identifiers import (
     side_of,
     token_of,
 )
-from quorumbook.cluster.web.polymarket.markets import known_market
-from quorumbook.cluster.web.polymarket.order_terms import OrderType, fee_on_top, read_terms
+from quorumbook.cluster.web.polymarket.markets import KnownMarket, known_market
+from quorumbook.cluster.web.polymarket.order_terms import (
+    OrderType,
+    fee_on_top,
+    read_terms,
+    taker_fee,
+)
 from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_order
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Quota
 from quorumbook.cluster.web.trading.acting import act, orders_to_cancel, still_waiting
@@ -231,30 +235,30 @@ async def _read(call: Call, posted: PostedOrder, answer_by: float) -> _ReadOrder
     terms = read_terms(
         order, signed.digest, token, known.tick, posted.order_type, post_only=post_only
     )
-    if terms.spend and known.fee_bps and order.timestamp is not None:
-        most = terms.spend + terms.spend * known.fee_bps // BPS_SCALE + 1
-        seconds = answer_by - ANSWER_SECONDS + _PREVIEW_SECONDS - time.monotonic()
-        fills = await _expected_fills(call, terms, most, seconds) if seconds > 0 else []
-        return _ReadOrder(terms, fee_on_top(known, terms, fills))
+    if terms.spend and order.timestamp is not None:
+        until = answer_by - ANSWER_SECONDS + _PREVIEW_SECONDS
+        return _ReadOrder(terms, await _expected_fee(call, known, terms, until))
     return _ReadOrder(_tagged(call, terms))
 
 
-async def _expected_fills(
-    call: Call, terms: OrderTerms, spend: int, seconds: float
-) -> list[PreviewFill]:
-    """Return at which prices a buy would fill now. Without an answer, its limit has to do."""
+async def _expected_fee(call: Call, known: KnownMarket, terms: OrderTerms, until: float) -> int:
+    """Return the fee of a buy at the prices of the book, or without an answer at its limit."""
+    services, fills = call.services, []
     with suppress(ClientError, TimeoutError):
-        async with asyncio.timeout(seconds):
-            preview = await call.services.exchange.client.queries.preview(
+        async with asyncio.timeout(until - time.monotonic()):
+            preview = await services.exchange.client.queries.preview(
                 *(terms.market, terms.intent, terms.price),
-                spend=spend,
+                spend=terms.spend + terms.spend * known.fee_bps // BPS_SCALE,
                 time_in_force=TimeInForce.IOC,
                 account=call.account,
                 slot=call.caller.slot,
                 linearizable=False,
             )
-            return preview.fills
-    return []
+            fills = preview.fills
+            if preview.fee != taker_fee(known, [(one.price, one.lots) for one in fills]):
+                services.markets.forget_details(terms.market)  # Its fees have just changed.
+                known = await known_market(services, terms.market)
+    return fee_on_top(known, terms, fills)
 
 
 def _tagged(call: Call, terms: OrderTerms) -> OrderTerms:

@@ -79,6 +79,11 @@ def fee_on_top(known: KnownMarket, terms: OrderTerms, fills: Sequence[PreviewFil
         lots = min(offered, left // price)
         bought.append((price, lots))
         left -= price * lots
+    return taker_fee(known, bought)
+
+
+def taker_fee(known: KnownMarket, bought: Sequence[tuple[int, int]]) -> int:
+    """Return what one order pays for fills, each with its price and its lots."""
     weight = sum(
         price * lots * (PRICE_SCALE - price if known.fee_is_shaped else PRICE_SCALE)
         for price, lots in bought

@@ -122,6 +122,10 @@ class Markets:
         self._schedule.forget(market)
         self._details.pop(market, None)
 
+    def forget_details(self, market: int) -> None:
+        """Read only its details again."""
+        self._details.pop(market, None)
+
     async def fresh(self) -> None:
         """Return when the lists are fresh enough. Raises ClientError if they were never read."""
         for _ in range(2):  # A reading that had begun may lack the newest change.
@@ -162,8 +166,7 @@ class Markets:
         subscription = None if feed is None else (feed, feed.beginnings)
         counts = await queries.treasury(linearizable=False)
         if counts.schedules != len(self.schedules):
-            found = await queries.fee_schedules(linearizable=False)
-            self.schedules = {one.number: one for one in found}
+            await self._read_schedules()
         new_events = range(self.last_event + 1, counts.events + 1)
         are_many = len(wanted) + len(new_events) > 1 + len(self.markets) // RECORDS_FOR_A_QUERY
         if are_many or subscription is None or subscription != self._read_for:
@@ -179,6 +182,10 @@ class Markets:
         for number in wanted & self.tickers.keys():
             if number not in self.markets or self.markets[number].state != self.state(number):
                 self._changed.add(number)
+
+    async def _read_schedules(self) -> None:
+        found = await self._client.queries.fee_schedules(linearizable=False)
+        self.schedules = {one.number: one for one in found}
 
     def _drop_unused(self) -> None:
         dropped = self.lists.drop_unused()
@@ -237,6 +244,8 @@ class Markets:
             read_terms(queries, market),
             queries.taker_delay(market, linearizable=False),
         )
+        if rules and rules.schedule and rules.schedule not in self.schedules:
+            await self._read_schedules()  # Or the market would seem to have no fees.
         if delay_ns and self._client.orders.delayed is not None:
             self._client.orders.delayed.may_wait = True  # Or the first taker would be sent twice.
         if self.state(market) in CLOSED_STATES:

@@ -15,6 +15,7 @@ from quorumbook.node.wallet.keccak import keccak
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_polymarket_api import Program, channel, tokens
 from tests.support.web.browser import Browser, approve
+from tests.support.web.venue_kinds import on_trial
 from tests.support.web.web_process import OtherWeb
 
 pytestmark = pytest.mark.integration
@@ -68,6 +69,16 @@ def test_fee_comes_out_of_the_amount_if_cash_or_budget_do_not_cover_it(venue: Ve
     assert answer["takingAmount"] == "1614.78"
     assert approve(venue.await_account(limited.wallet), limited.wallet, budget="60").status == 200
     assert limited("POST", "/order", buy(limited, market, 60, 60)).json["takingAmount"] == "97.27"
+
+
+@on_trial
+def test_fee_that_was_just_changed_goes_on_top(venue: Venue) -> None:
+    bot, market = Program(venue), market_with_fee(venue)
+    order = buy(bot, market, 60, 60)
+    with SyncClient(lambda: Client.local(venue.terminal.data)) as operator:
+        schedule = operator.admin.create_fee_schedule(taker_bps=123).result
+        operator.admin.assign_fee_schedule(market, schedule)
+    assert bot("POST", "/order", order).json["takingAmount"] == "100"
 
 
 def test_order_for_polygon_needs_the_operators_setting(venue: Venue, tmp_path: Path) -> None:
