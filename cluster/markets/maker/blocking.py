@@ -34,10 +34,9 @@ def behind(placement: Placement, offer: int, tick: int) -> Placement:
     Both may be sent: together they have the lots of the rejected bid. A price of 0 means no bid.
     """
     order, taking = placement
-    limit, lots = (
-        (taking.price - _MARGIN) // tick * tick if taking else 0,
-        order.lots // _TAKING_PARTS,
-    )
+    # An offer at the lowest price leaves no room for a bid, so that one is always taken.
+    limit = max(tick, (taking.price - _MARGIN) // tick * tick) if taking else 0
+    lots = order.lots // _TAKING_PARTS
     bid = replace(order, price=min(order.price, (offer - 1) // tick * tick))
     if offer > limit or not lots:
         return Placement(bid, None)

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable
+from functools import lru_cache
 from typing import Final
 from unicodedata import combining, normalize
 
@@ -54,6 +55,7 @@ def not_paired(fixture: Fixture, second: Provider) -> str:
     )
 
 
+@lru_cache(maxsize=8_192)
 def plain_name(name: str) -> str:
     """Return a team's name without case, accents, punctuation and words such as "FC"."""
     letters = "".join(one for one in normalize("NFKD", name.casefold()) if not combining(one))

@@ -4,6 +4,8 @@ import re
 from functools import lru_cache
 from typing import Final
 
+from quorumbook.cluster.markets.matches.known_names import usual_spelling
+
 _OTHER_TEAM: Final = re.compile(
     r"academy|academia|challengers?|cl|youth|young|junior|rookies|reserves?|jong|castilla|atletic"
     r"|primavera|next|futuro|blue|[bcw23]|ii|iii|(u|sub)?(1[5-9]|2[0-3])s?"
@@ -14,8 +16,13 @@ _COMMON: Final = re.compile(r".|\d+|team|club|united|city|town|real|esports?|gam
 """These words alone identify no team."""
 
 
+@lru_cache(maxsize=1 << 16)
 def are_similar(one: str, other: str) -> bool:
-    """Return whether two plain names differ only in spaces, or in words such as a sponsor."""
+    """Return whether two plain names differ only in spelling, or in words such as a sponsor."""
+    return _share_words(one, other) or _share_words(usual_spelling(one), usual_spelling(other))
+
+
+def _share_words(one: str, other: str) -> bool:
     (first, first_kind), (second, second_kind) = _words(one), _words(other)
     if "".join(first) == "".join(second):
         return True

@@ -45,6 +45,16 @@ def paired(matches: list[list[str]], line: list[str]) -> list[bool]:
         ("WeiboGaming", "Weibo Gaming", True),
         ("Xi'an Team WE", "Team WE", True),
         ("Atlanta Hawks", "Hawks", True),
+        ("Golden State Warriors", "Warriors", True),
+        ("FC Cologne", "1. FC Köln", True),
+        ("Hamburg SV", "Hamburger SV", True),
+        ("Internazionale", "Inter Milan", True),
+        ("LAFC", "Los Angeles FC", True),
+        ("Union St.-Gilloise", "Union Saint-Gilloise", True),
+        ("Beijing JDG Esports", "JD Gaming", True),
+        ("Internazionale", "AC Milan", False),
+        ("LAFC", "Los Angeles Galaxy", False),
+        ("FC Cologne", "1. FC Köln II", False),
         ("BNK FEARX", "BNK FearX Youth", False),
         ("Arsenal", "Arsenal Women", False),
         ("Real Sociedad", "Real Sociedad B", False),
@@ -189,3 +199,17 @@ async def test_resting_order_does_not_keep_the_maker_out_of_a_running_match(
         league.odds[0]["odds"] = [1.2, 2.8 + second / 10**6]
         await world.until(second)
     assert await best(world, 30.5) == [7_600, 7_700]
+
+
+@pytest.mark.slow
+@with_world
+async def test_offer_at_the_lowest_price_does_not_keep_the_maker_from_an_outsider(
+    world: World, tmp_path: Path
+) -> None:
+    league, _ = await start(world, 100, tmp_path, SOURCE + ODDS)
+    league.odds, trader = [], await world.exchange.trader(100 * USDC)
+    assert await best(world, 14) == []
+    await trader.orders.place(1, Intent.BUY_NO, 9_900, 200, time_in_force=TimeInForce.POST_ONLY)
+    league.odds = [game(1, 100, odds=[14.28, 1.0753])]
+    bid, ask = await best(world, 35)
+    assert 100 < bid < 700 < ask

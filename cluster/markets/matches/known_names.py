@@ -1,0 +1,65 @@
+"""Spellings of one team or place that no rule can connect. They are as `plain_name` gives them.
+
+A language model compiled this list. It is used only for odds, where the opponent and the start must
+fit as well.
+"""
+
+import re
+from typing import Final
+
+_SAME: Final = (
+    # Parts of names.
+    "st, saint, sint",
+    "united, utd",
+    "munich, munchen",
+    "cologne, koln",
+    "nuremberg, nurnberg",
+    "hamburg, hamburger",
+    "vienna, wien",
+    "prague, praha",
+    "warsaw, warszawa",
+    "copenhagen, kobenhavn",
+    "kyiv, kiev",
+    # Football.
+    "internazionale, inter milan",
+    "athletic bilbao, athletic club",
+    "rennes, stade rennais",
+    "lyon, olympique lyonnais",
+    "brest, stade brestois",
+    "hertha berlin, hertha bsc",
+    "sporting lisbon, sporting cp, sporting clube de portugal",
+    "olympiacos, olympiakos",
+    "red star belgrade, crvena zvezda",
+    "red bull salzburg, rb salzburg",
+    "hearts, heart of midlothian",
+    "wolverhampton, wolves",
+    "atletico mineiro, atletico mg",
+    "athletico paranaense, athletico pr, atletico paranaense",
+    "bragantino, bragantino sp",
+    "red bull new york, new york red bulls",
+    "usa, united states",
+    "south korea, korea republic",
+    "czechia, czech republic",
+    "turkey, turkiye",
+    "ivory coast, cote d ivoire",
+    "cape verde, cabo verde",
+    # Basketball.
+    "la clippers, los angeles clippers",
+    "warriors, golden state warriors",
+    # League of Legends.
+    "jdg, jd gaming",
+    "red canids, red kalunga",
+    "dk challengers, dplus kia challengers",
+    "dns challengers, dn soopers challengers",
+    "hle challengers, hanwha life esports challengers",
+    "bro challengers, hanjin brion challengers",
+)
+_USUAL: Final = {other: one.split(", ")[0] for one in _SAME for other in one.split(", ")[1:]}
+_OTHER: Final = re.compile(rf"\b(?:{'|'.join(_USUAL)})\b")
+_WHOLE: Final = {"los angeles": "lafc"}
+"""Without its "FC", this name is also a part of other teams' names."""
+
+
+def usual_spelling(name: str) -> str:
+    """Return a plain name with the first spelling of each part that has several."""
+    return _WHOLE.get(name) or _OTHER.sub(lambda found: _USUAL[found[0]], name)
