@@ -9,7 +9,8 @@ from quorumbook.client.history.candles import last_price
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import array_text, in_lists
 from quorumbook.client.history.records import PastPosition, PositionCost
-from quorumbook.node.domain.terms import RESOLVED, VOIDED
+from quorumbook.node.domain.terms import FIRST_PARLAY, RESOLVED, VOIDED
+from quorumbook.node.domain.units import PRICE_SCALE
 
 _LAST_ENTRY: Final = """
     FROM history_entries WHERE account = p.account AND market = p.market
@@ -41,6 +42,9 @@ def read_positions(
         (*moment, account, *([market] if market else [])),
     )
     prices = _prices(transaction, [row[1] for row in rows], moment)
+    for _, number, yes, no, yes_cost, no_cost, _ in rows:
+        if number >= FIRST_PARLAY and prices[number] is None and yes + no:  # Its trade was removed.
+            prices[number] = yes_cost // yes if yes else PRICE_SCALE - no_cost // no
     return [PastPosition._make((*row, prices[row[1]])) for row in rows]
 
 

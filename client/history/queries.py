@@ -8,6 +8,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, Final, NamedTuple, Self, TypeVar
 
+from quorumbook.client.parlay_legs import ParlayLeg
+
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.event_types.vault_events import BatchCut
 from quorumbook.client.history.batches import BatchTimes, read_batch_times, read_batches
@@ -27,6 +29,7 @@ from quorumbook.client.history.database import (
 )
 from quorumbook.client.history.location import history_address
 from quorumbook.client.history.paging import Order, Page, cursor_of
+from quorumbook.client.history.parlays import LEGS, PARLAY_COLUMNS, PARLAYS, read_legs
 from quorumbook.client.history.positions import read_costs, read_positions
 from quorumbook.client.history.profits import read_profits, read_standings
 from quorumbook.client.history.records import (
@@ -37,7 +40,9 @@ from quorumbook.client.history.records import (
     FillRecord,
     MarketSummary,
     PastBalance,
+    PastLeg,
     PastOrder,
+    PastParlay,
     PastPosition,
     PositionCost,
     Standing,
@@ -60,7 +65,7 @@ from quorumbook.client.history.totals import (
     results_table,
 )
 from quorumbook.client.local_cluster import folder_of
-from quorumbook.node.domain.terms import ASK, BID, CLOSED
+from quorumbook.node.domain.terms import ASK, BID, CLOSED, FIRST_PARLAY
 
 Record = TypeVar("Record", bound=tuple[Any, ...])
 FOREVER_NS: Final = (1 << 63) - 1
@@ -251,6 +256,30 @@ class History:
             where.append(("state = ?", [state]))
         return self._page(PastOrder, "history_orders", where, order, limit)
 
+    def parlays(
+        self,
+        account: int,
+        *,
+        parlay: int = 0,
+        limit: int = 100,
+        cursor: str = "",
+        oldest_first: bool = False,
+    ) -> Page[PastParlay]:
+        """Return the parlays that an account has bought, open ones too: one, or (0) all."""
+        order = Order(("market",), oldest_first, cursor)
+        where: _Where = [("account = ?", [account]), *_market_is(parlay)]
+        with self._reading() as transaction:
+            if not transaction.has_table(PARLAYS):  # The recorder is of an older release.
+                return Page([], "")
+            page = _read_page(transaction, PastParlay, PARLAY_COLUMNS, PARLAYS, where, order, limit)
+            legs = read_legs(transaction, account, [one.market for one in page.items])
+        return Page([one._replace(legs=legs[one.market]) for one in page.items], page.cursor)
+
+    def parlay_legs(self, parlays: Sequence[int]) -> dict[int, tuple[ParlayLeg, ...]]:
+        """Return the legs of those parlays that were bought, by the parlay's number."""
+        with self._reading() as transaction:
+            return read_legs(transaction, 0, parlays)
+
     def order(self, account: int, order_id: int) -> PastOrder | None:
         """Return one of an account's orders, or None if the history does not have it."""
         if order_id >= 1 << 63:
@@ -320,8 +349,8 @@ class History:
     ) -> Page[Record]:
         """Return records of all accounts and markets, for exports.
 
-        `record` is FillRecord, TradeRecord, PastOrder or StatementEntry. They are sorted by
-        account, or trades by market, and then by time.
+        `record` is FillRecord, TradeRecord, PastOrder, StatementEntry or PastLeg. They are sorted
+        by account, or trades by market, and then by time.
         """
         table, columns, time = _SCANNED[record]
         where: _Where = [*_market_is(market), *_period(time, since_ns, until_ns)]
@@ -334,10 +363,11 @@ class History:
         )
 
     def last_key(self, record: type[Any]) -> int:
-        """Return the highest account, or market of trades, in what `scan` returns."""
+        """Return the highest account, or market of trades, in `scan`. Parlays do not count."""
         table, (key, *_), _ = _SCANNED[record]
         with self._reading() as transaction:
-            row = transaction.row(f"SELECT MAX({key}) FROM {table}")  # noqa: S608
+            query = f"SELECT MAX({key}) FROM {table} WHERE {key} < ?"  # noqa: S608
+            row = transaction.row(query, (FIRST_PARLAY,))
         return int(row[0] or 0) if row else 0
 
     # Markets.
@@ -383,8 +413,8 @@ class History:
         """Return when each market that no longer trades was closed, in nanoseconds."""
         with self._reading() as transaction:
             rows = transaction.rows(
-                "SELECT market, stamp_ns FROM history_market_states WHERE state = ?",
-                (CLOSED,),
+                "SELECT market, stamp_ns FROM history_market_states WHERE state = ? AND market < ?",
+                (CLOSED, FIRST_PARLAY),
             )
         return {row[0]: row[1] for row in rows}
 
@@ -481,20 +511,32 @@ class History:
         self, record: type[Record], table: str, where: _Where, order: Order, limit: int
     ) -> Page[Record]:
         names: Sequence[str] = record._fields  # type: ignore[attr-defined]
-        conditions = [*where, *order.conditions()]
-        chosen = " AND ".join(text for text, _ in conditions) or "1 = 1"
-        statement = f"SELECT {', '.join(names)} FROM {table} WHERE {chosen} {order.clause} LIMIT ?"  # noqa: S608 - names of this program
-        values = [value for _, own in conditions for value in own]
         with self._reading() as transaction:
-            rows = transaction.rows(statement, (*values, _limited(limit) + 1))
-        items = [record(*row) for row in rows[:limit]]
-        if len(rows) <= limit:
-            return Page(items, "")
-        return Page(items, cursor_of([getattr(items[-1], name) for name in order.columns]))
+            return _read_page(transaction, record, names, table, where, order, limit)
 
 
 _Where = list[tuple[str, list[int]]]
 """Conditions with their parameters."""
+
+
+def _read_page(
+    transaction: Transaction,
+    record: type[Record],
+    names: Sequence[str],
+    table: str,
+    where: _Where,
+    order: Order,
+    limit: int,
+) -> Page[Record]:
+    conditions = [*where, *order.conditions()]
+    chosen = " AND ".join(text for text, _ in conditions) or "1 = 1"
+    statement = f"SELECT {', '.join(names)} FROM {table} WHERE {chosen} {order.clause} LIMIT ?"  # noqa: S608 - names of this program
+    values = [value for _, own in conditions for value in own]
+    rows = transaction.rows(statement, (*values, _limited(limit) + 1))
+    items = [record(*row) for row in rows[:limit]]
+    if len(rows) <= limit:
+        return Page(items, "")
+    return Page(items, cursor_of([getattr(items[-1], name) for name in order.columns]))
 
 
 def _market_is(market: int) -> Iterator[tuple[str, list[int]]]:
@@ -562,9 +604,10 @@ _SCANNED: Final[dict[type[Any], tuple[str, tuple[str, ...], str]]] = {
     StatementEntry: ("history_entries", ("account", *_EVENT_ORDER, "part"), "stamp_ns"),
     TradeRecord: ("history_trades", ("market", *_EVENT_ORDER), "stamp_ns"),
     PastOrder: ("history_orders", ("account", "order_id"), "opened_ns"),
+    PastLeg: (LEGS, ("account", "market", "leg"), "placed_ns"),
 }
 """By record: the table, the columns of its key, and that of the time."""
-_MARKETS: Final = """
+_MARKETS: Final = f"""
     SELECT m.market, m.name, m.event,
     COALESCE((SELECT state FROM history_market_states s WHERE s.market = m.market
               ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC LIMIT 1), 1),
@@ -573,6 +616,6 @@ _MARKETS: Final = """
     LEFT JOIN (SELECT market, SUM(lots) AS lots, SUM(value) AS value, SUM(trades) AS trades
                FROM history_candles WHERE width_ns = 3600000000000 AND start_ns >= ?
                AND start_ns < ? GROUP BY market) c ON c.market = m.market
-    LEFT JOIN (SELECT market, SUM(yes) AS yes FROM history_positions GROUP BY market) p
-    ON p.market = m.market
-"""
+    LEFT JOIN (SELECT market, SUM(yes) AS yes FROM history_positions
+               WHERE market < {FIRST_PARLAY} GROUP BY market) p ON p.market = m.market
+"""  # noqa: S608 - a constant

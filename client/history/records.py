@@ -5,6 +5,8 @@ from __future__ import annotations
 from enum import IntEnum
 from typing import NamedTuple
 
+from quorumbook.client.parlay_legs import ParlayLeg
+
 from quorumbook.node.domain.units import PRICE_SCALE
 
 
@@ -198,6 +200,54 @@ class PositionCost(NamedTuple):
     yes_cost: int
     no_cost: int
     profit: int
+
+
+class PastParlay(NamedTuple):
+    """A parlay that an account has bought."""
+
+    account: int
+    market: int
+    """The parlay's number, under which fills, statements and positions have it."""
+    house: int
+    placed_ns: int
+    changed_ns: int
+    state: int
+    """Of `ParlayState`."""
+    price: int
+    lots: int
+    final_price: int
+    """What a lot has paid, or was cashed out for."""
+    legs: tuple[ParlayLeg, ...] = ()
+
+    @property
+    def stake(self) -> int:
+        """What it has cost, without a fee."""
+        return self.price * self.lots
+
+    @property
+    def payout(self) -> int:
+        """What it pays if all legs win."""
+        return PRICE_SCALE * self.lots
+
+    @property
+    def returned(self) -> int:
+        """What it has paid, or was cashed out for."""
+        return self.final_price * self.lots
+
+
+class PastLeg(NamedTuple):
+    """One leg of such a parlay, for exports."""
+
+    account: int
+    market: int
+    """The parlay's number."""
+    leg: int
+    """The number of the leg's own market."""
+    placed_ns: int
+    is_yes: int
+    price: int
+    result: int
+    """Of `LegResult`."""
 
 
 class Standing(NamedTuple):

@@ -10,6 +10,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.history.active_users import ActiveUsers
 from quorumbook.client.history.database import DatabaseError, Transaction
+from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.protocol.messages import EXECUTIONS
 
 SCHEMA: Final = "history_revenue"
@@ -17,6 +18,8 @@ TABLES: Final = ("history_market_days", "history_account_days", "history_summed"
 DAY_NS: Final = 86_400 * 10**9
 ALL: Final = -1
 """In place of a market: the sum of all."""
+ALL_PARLAYS: Final = FIRST_PARLAY
+"""In place of a market: all parlays, which would otherwise add a row with each bet."""
 MARKET_SUMS: Final = ("fees", "rebates", "credited", "credited_other", "lots", "fills")
 """`credited` went to the fee account for fills, `credited_other` without one. Both sides of a fill
 count in `lots` and `fills`."""
@@ -147,7 +150,7 @@ def _markets(
     )
     return [
         (
-            *(market, name or "", event or ""),
+            *(market, name or "parlays" * (market == ALL_PARLAYS), event or ""),
             _figures(*map(int, sums), *users.in_period(market)),
         )
         for market, name, event, *sums in rows

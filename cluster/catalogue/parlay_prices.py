@@ -50,7 +50,7 @@ _TEXTS: Final = {
     Reason.ODDS_TOO_LONG: "a parlay pays at most 200 times its stake: remove a leg",
     Reason.STAKE_TOO_SMALL: "the stake must be at least 1",
     Reason.BET_LIMIT: "one parlay may pay at most {most}",
-    Reason.OWNER_LIMIT: "beside your open parlays, a new one may pay at most {most}",
+    Reason.OWNER_LIMIT: "with your open parlays, a new one may pay at most {most}",
     Reason.OWNER_PARLAYS: "you have as many open parlays as one person may have",
     Reason.LEG_LIMIT: "a new parlay with {leg} may pay at most {most}",
     Reason.HOUSE_FULL: "the house cannot back this parlay now",

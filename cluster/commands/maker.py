@@ -3,9 +3,10 @@
 import asyncio
 import re
 from contextlib import closing
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 import click
 
@@ -25,6 +26,10 @@ from quorumbook.cluster.markets.maker.wallet import wallet_file
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.wallet.registration import NO_VAULT
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.markets.file import MarketsFile
+    from quorumbook.cluster.markets.maker.house.report import HouseReport
 
 _FILE: Final = click.Path(dir_okay=False, path_type=Path)
 _VAULT: Final = re.compile(r"(\d{1,18}):0x([0-9a-fA-F]{40})", re.ASCII)
@@ -98,16 +103,30 @@ def run(
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
-        markets = with_removed_rows(data, read_file_in_use(data, file))
+        markets = _with_signed_parlays(with_removed_rows(data, read_file_in_use(data, file)))
         wallet = wallet or wallet_file(data)
         owner, ledger = Wallet.load(wallet), ledger or wallet.with_suffix(".ledger.json")
         exchange = Exchange(nodes, authorities, vault or (0, NO_VAULT))
         if not nodes:
             cluster = find_cluster(data)
             exchange = Exchange(cluster.addresses, cluster.tls, find_vault(data) or exchange.vault)
+        if markets.parlays:
+            exchange = exchange._replace(database=history_address(data))
         status = MakerStatus()
         work = partial(make_markets, exchange, owner, markets, status, ledger)
         asyncio.run(until_stopped(work, MakerMetrics(status), metrics))
+
+
+def _with_signed_parlays(markets: "MarketsFile") -> "MarketsFile":
+    """Add the table [parlays] of the public file, if this is a launched server that has one."""
+    from quorumbook.cluster.markets.matches.parlay_settings import SIGNED_FILE, parlay_settings
+    from quorumbook.config.loading import read
+
+    file = markets.path.with_name(SIGNED_FILE)
+    try:
+        return replace(markets, parlays=parlay_settings(read(file))) if file.exists() else markets
+    except ValueError as error:
+        raise DeploymentError(f"{file}: {error}") from error
 
 
 @command.command("odds", short_help="show which outside odds each match would follow")
@@ -172,24 +191,28 @@ def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
     """Show the maker's profit and loss after fees, for each event in which it has traded.
 
     Shares that it holds count at the last traded price. The exchange's fees stand beside it. The
-    figures come from the history, so the cluster may be stopped.
+    figures come from the history, so the cluster may be stopped. With parlays, it also shows the
+    house's profit, and what it may have to pay.
 
     Example: quorumbook maker report
     """
     from quorumbook.client.history import History
     from quorumbook.client.history.database import open_database
+    from quorumbook.cluster.machines.markets import known_maker
+    from quorumbook.cluster.markets.maker.house.report import read_house
     from quorumbook.cluster.markets.maker.report import read_report
 
     with failures_explained(ClientError):
-        if wallet is None and not wallet_file(data).exists():
+        owner = Wallet.load(wallet).address if wallet else known_maker(data)
+        if not owner:
             raise DeploymentError(
                 f"there is no key file {wallet_file(data)}: run this command on the maker's "
                 "machine, or give --wallet"
             )
-        owner = Wallet.load(wallet or wallet_file(data)).address
         with closing(open_database(history_address(data), create=False)) as database:
             require_current(History(database), data)
             account, cash, events, fees = read_report(database, owner)
+            house = read_house(database, account)
     address = f"0x{owner.hex()}"
     realized = sum(one.realized for one in events)
     unrealized = sum(one.unrealized for one in events)
@@ -206,11 +229,31 @@ def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
             "unrealized": unrealized,
             "exchange_fees": fees,
             "events": [one._asdict() for one in events[:limit]],
+            "house": house and {**house._asdict(), "legs": [one._asdict() for one in house.legs]},
         },
         f"account {account} of {address}" if account else f"{address} has no account yet",
         f"cash: {money(cash)}",
         f"profit: {money(realized)} realized, {money(unrealized)} on shares that it holds",
         f"the exchange's fees: {money(fees)}; together with the maker's profit: "
-        f"{money(fees + realized + unrealized)}",
+        f"{money(fees + realized + unrealized + (house.realized if house else 0))}",
         *([Table(("event", "realized", "unrealized", "settled"), rows)] if events[:limit] else []),
+        *(_house_text(house) if house else []),
     )
+
+
+def _house_text(house: "HouseReport") -> list[str | Table]:
+    rows = [(*one[:-1], usdc(one.payout)) for one in house.legs]
+    columns = ("market", "event", "side", "parlays", "payout")
+    cash = (
+        f"the house, account {house.account}: {money(house.cash)} of free cash, "
+        f"{money(house.realized)} of realized profit"
+    )
+    risk = (
+        f"open parlays: {house.open_parlays:,}. If all win, they pay {money(house.payout)}, and "
+        f"the house loses {money(house.at_risk)}"
+    )
+    return [
+        cash,
+        risk,
+        *([Table(columns, rows, "the legs with the highest payouts")] if rows else []),
+    ]

@@ -16,12 +16,15 @@ from quorumbook.cluster.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.local.secret_files import create, make_folder, replace
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.maker.funding import Cash, cash_needed
+from quorumbook.cluster.markets.maker.house.cash import moved_cash
 from quorumbook.cluster.markets.maker.wallet import maker_address, wallet_file
 from quorumbook.cluster.output.console import currency_in, usdc
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
 from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.deposits import credit, open_account
+from quorumbook.cluster.venue.maker_votes import OLD_RULES, RULES, HouseVote, missing_votes
+from quorumbook.cluster.venue.roles import agree
 from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.node.domain.limits import Limit
 
@@ -42,9 +45,45 @@ def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
     address = Wallet.load(key).address
     make_folder(root / "web")
     replace(root / "web" / "maker.address", f"0x{address.hex()}\n".encode())  # for its revenue page
+    if parlays := file.parlays:
+        needed += max(0, parlays.cash - read(root, partial(_cash_of_house, address=address)))
     lines = _fund(deployment, address, needed)
+    lines += _vote(root, address, parlays.open_parlays if parlays else 0)
     start_program(deployment, MAKER, markets=file.path)
     return lines
+
+
+def _vote(root: Path, address: bytes, open_parlays: int) -> list[str]:
+    """Give the maker its rate and its house. Other operators' missing votes stop no quotes."""
+    lines = []
+    for vote in read(root, lambda client: missing_votes(client, address, open_parlays)):
+        try:
+            agree(root, vote.send)
+            if isinstance(vote, HouseVote):
+                lines.append(f"the house may now have {open_parlays:,} open parlays")
+        except VotesMissingError:
+            lines.append(
+                f"warning: the vote on {vote.name} is waiting: see `quorumbook votes list`"
+            )
+    return lines
+
+
+async def check_house(client: Client, file: MarketsFile) -> None:
+    """Raise DeploymentError if the exchange cannot have the house that a file asks for."""
+    if file.parlays is None:
+        return
+    status = await client.queries.status(linearizable=True)
+    if status.rules_version < RULES:
+        raise DeploymentError(OLD_RULES)
+    if file.parlays.open_parlays > (most := status.limits[Limit.POSITIONS_PER_ACCOUNT]):
+        raise DeploymentError(
+            f"{file.path}: `open_parlays` is above the limit `positions_per_account`, {most}"
+        )
+
+
+async def _cash_of_house(client: Client, address: bytes) -> int:
+    account = await client.queries.account_at(address)
+    return (await moved_cash(client, account.number))[1] if account else 0
 
 
 def maker_cash(root: Path) -> Cash | None:

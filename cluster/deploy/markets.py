@@ -12,7 +12,7 @@ from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.deploy.maker import is_topped_up, maker_cash, start_maker
+from quorumbook.cluster.deploy.maker import check_house, is_topped_up, maker_cash, start_maker
 from quorumbook.cluster.deploy.programs import MARKETS_FOLDERS, OF_MARKETS, SCHEDULER
 from quorumbook.cluster.deploy.resolvers import start_resolvers
 from quorumbook.cluster.deploy.starter import (
@@ -147,6 +147,7 @@ def _import(deployment: Deployment, file: MarketsFile, before: MarketsFile | Non
 
     async def work(client: Client) -> list[str]:
         with closing(CatalogueAccess(history_address(root))) as catalogue, Progress() as progress:
+            await check_house(client, file)
             planned = await plan_import(client, file, catalogue, before)
             if planned.unserved:
                 raise DeploymentError(planned.unserved[0])

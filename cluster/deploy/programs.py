@@ -360,6 +360,7 @@ MAKER: Final = ProgramKind(
     folder="maker",
     sign="maker/process.lock",
     wallet="data/maker/wallet.key",
+    has_database=True,
     variables="QUORUMBOOK_MAKER_VAULT={chain_id}:{vault}",
     port=7,
     job="quorumbook-maker",
@@ -367,8 +368,9 @@ MAKER: Final = ProgramKind(
     unit="""
 # QUORUMBOOK_MAKER_VAULT, if the cluster's folder has no record of the vault.
 # With `follow` or matches, also the variables of the sources, as for a resolver.
+# With parlays, also QUORUMBOOK_HISTORY, if the database is not the SQLite file.
 EnvironmentFile=-/etc/quorumbook/maker.env
-ReadWritePaths=-/var/lib/quorumbook/maker""",
+ReadWritePaths=-/var/lib/quorumbook/maker -/var/lib/quorumbook/history""",
 )
 AUDIT: Final = ProgramKind(
     name="vault-audit",

@@ -8,7 +8,14 @@ import structlog
 
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, Transaction
 from quorumbook.client.history.records import EntryType
-from quorumbook.client.history.revenue import ACCOUNT_SUMS, ALL, DAY_NS, MARKET_SUMS, is_summed
+from quorumbook.client.history.revenue import (
+    ACCOUNT_SUMS,
+    ALL,
+    ALL_PARLAYS,
+    DAY_NS,
+    MARKET_SUMS,
+    is_summed,
+)
 from quorumbook.cluster.history.accounting import Accounting
 from quorumbook.node.protocol.messages import EXECUTIONS
 
@@ -27,11 +34,11 @@ def add_entries(transaction: Transaction, accounting: Accounting) -> None:
         account, stamp_ns, _, _, _, kind, market, order_id = entry[:8]
         if not market and kind != _RECEIVED:
             continue
-        day = stamp_ns - stamp_ns % DAY_NS
+        position = accounting.positions[account, market]
+        day, market = stamp_ns - stamp_ns % DAY_NS, min(market, ALL_PARLAYS)
         sums = markets.get((market, day)) or markets.setdefault((market, day), [0] * 6)
         key = market, day, account
         own = accounts.get(key) or accounts.setdefault(key, [0, 0])
-        position = accounting.positions[account, market]
         own[1] += entry[-1] - position.summed_profit
         position.summed_profit = entry[-1]
         lots, fee, amount = entry[13:16]
@@ -88,6 +95,7 @@ def catch_up(database: Database) -> None:
 
 def _sum_again(transaction: Transaction, since_ns: int) -> None:
     day = f"stamp_ns / {DAY_NS} * {DAY_NS}"  # Rounds down.
+    market = f"CASE WHEN market < {ALL_PARLAYS} THEN market ELSE {ALL_PARLAYS} END"
     fill, received = f"kind = {_FILL}", f"kind = {_RECEIVED}"
     wanted = (
         f"stamp_ns >= ? AND (market > 0 OR {received}) AND kind <> {int(EntryType.BROUGHT_FORWARD)}"
@@ -121,8 +129,8 @@ def _sum_again(transaction: Transaction, since_ns: int) -> None:
         for statement in (
             f"DELETE FROM {table} WHERE day_ns >= ?",  # noqa: S608 - names from the program
             (
-                f"{insert} SELECT market, {day}{keys}, {', '.join(values)} FROM {source} "  # noqa: S608
-                f"WHERE {wanted} GROUP BY market, {day}{keys}"
+                f"{insert} SELECT {market}, {day}{keys}, {', '.join(values)} FROM {source} "  # noqa: S608
+                f"WHERE {wanted} GROUP BY {market}, {day}{keys}"
             ),
             (
                 f"{insert} SELECT {ALL}, day_ns{keys}, {totals} FROM {table} "  # noqa: S608

@@ -13,9 +13,18 @@ from quorumbook.client.formats import events as formats
 from quorumbook.client.history.records import EntryType, OrderState
 from quorumbook.client.names import text_of
 from quorumbook.cluster.history.accounting import Accounting, Event
+from quorumbook.cluster.history.parlay_rows import ParlayRows
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain import vault_events
-from quorumbook.node.domain.terms import NET, REJECTED, REQUESTED, SELL_NO, SELL_YES
+from quorumbook.node.domain.terms import (
+    FIRST_PARLAY,
+    NET,
+    REJECTED,
+    REQUESTED,
+    RESOLVED,
+    SELL_NO,
+    SELL_YES,
+)
 
 MINUTE_NS: Final = 60 * 10**9
 HOUR_NS: Final = 60 * MINUTE_NS
@@ -64,6 +73,7 @@ class EventRows:
         self.new_accounts: dict[int, tuple[object, ...]] = {}
         self.new_markets: dict[int, tuple[object, ...]] = {}
         self.new_events: list[tuple[object, ...]] = []
+        self.parlays = ParlayRows()
         self._private: dict[int, Callable[[Event, int, bytes, int], None]] = {
             layout.ORDER_AMENDED: self._amended,
             layout.ORDER_DELAYED: self._delayed,
@@ -75,6 +85,7 @@ class EventRows:
             layout.OUTCOMES_MERGED: self._outcomes_merged,
             layout.TRANSFERRED: self._transferred,
             layout.WITHDRAWAL: self._withdrawal,
+            layout.PARLAY_CHANGED: self.parlays.take,
             vault_events.SHARES_MOVED: self._shares_moved,
         }
 
@@ -260,7 +271,7 @@ class EventRows:
     # Public events.
 
     def take_public(self, frames: bytes) -> None:
-        """Take events of markets."""
+        """Take events of markets. Of a parlay, only its trades and its final price are kept."""
         size, offset, header = len(frames), 0, formats.HEADER.unpack_from
         while offset < size:
             length, kind, log_index, ordinal, market, _, stamp_ns = header(frames, offset)
@@ -277,11 +288,13 @@ class EventRows:
                         *(match, side, maker, taker),
                     )
                 )
-                self._count_trade(market, stamp_ns, price, lots)
+                if market < FIRST_PARLAY:
+                    self._count_trade(market, stamp_ns, price, lots)
             elif kind == layout.MARKET_STATE:
                 state, price = formats.MARKET_STATE.unpack_from(frames, start)
-                self.market_states.append((market, stamp_ns, log_index, ordinal, state, price))
-            elif kind == layout.MARKET_CREATED:
+                if market < FIRST_PARLAY or state == RESOLVED:
+                    self.market_states.append((market, stamp_ns, log_index, ordinal, state, price))
+            elif kind == layout.MARKET_CREATED and market < FIRST_PARLAY:
                 event, _, _, _, name = formats.MARKET_CREATED.unpack_from(frames, start)
                 self.add_market(market, created := Market(event, stamp_ns, log_index))
                 self.new_markets[market] = market, _text(name), *created

@@ -17,7 +17,13 @@ from typing import Any, Final, NamedTuple, Protocol
 import msgspec
 
 from quorumbook.client.history import History
-from quorumbook.client.history.records import FillRecord, PastOrder, StatementEntry, TradeRecord
+from quorumbook.client.history.records import (
+    FillRecord,
+    PastLeg,
+    PastOrder,
+    StatementEntry,
+    TradeRecord,
+)
 from quorumbook.cluster.history.parquet_files import code_names, require_parquet, write_parquet
 from quorumbook.cluster.output import csv_text
 from quorumbook.cluster.output.failure import DeploymentError
@@ -29,6 +35,7 @@ KINDS: Final[dict[str, type[Any]]] = {
     "trades": TradeRecord,
     "orders": PastOrder,
     "statement": StatementEntry,
+    "parlay-legs": PastLeg,
 }
 
 

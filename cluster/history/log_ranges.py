@@ -10,6 +10,7 @@ from quorumbook.client.event_types.event_header import Header, parse_header
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.event_log import frames_after
 from quorumbook.client.history.records import EntryType, FillRecord, StatementEntry, TradeRecord
+from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.protocol.fields import field_i32
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA
 
@@ -88,6 +89,7 @@ def names_of(transaction: Transaction, kind: RowKind, rows: list[Any]) -> dict[s
     markets = {
         one[0]: one for one in _for_keys(transaction, statement, {row.market for row in rows})
     }
+    markets |= {row.market: (0, "parlay", None) for row in rows if row.market >= FIRST_PARLAY}
     found = {
         column: [markets[row.market][place] if row.market in markets else None for row in rows]
         for place, column in enumerate(("market_name", "event_name"), 1)

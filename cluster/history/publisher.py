@@ -18,6 +18,7 @@ import structlog
 from quorumbook.client import ClientError
 from quorumbook.client.event_types.event_header import parse_header
 from quorumbook.client.event_types.events import Event, iterate_events
+from quorumbook.client.event_types.private_events import ParlayChanged
 from quorumbook.client.history.database import Database, DatabaseUnavailableError, Transaction
 from quorumbook.client.history.event_log import frames_after
 from quorumbook.client.history.source import require_readable
@@ -25,6 +26,7 @@ from quorumbook.client.names import text_of
 from quorumbook.client.wide_numbers import with_text_forms
 from quorumbook.cluster.history.progress import PublisherProgress
 from quorumbook.node.domain.events import EventType
+from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.protocol.event_routes import behind_position
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, VENUE
 
@@ -246,7 +248,12 @@ def message_of(feed: str, event: Event) -> Message:
             fields[name] = text_of(value) if name == "name" else value.hex()
         else:
             fields[name] = value
-    stream = () if feed == FEEDS[VENUE] else (str(header.stream),)
+    if isinstance(event, ParlayChanged):
+        del fields["packed_legs"]
+        fields["legs"] = [one._asdict() for one in event.legs]
+    # A broker keeps each topic in memory, so parlays share one.
+    name = "parlays" if header.stream >= FIRST_PARLAY else str(header.stream)
+    stream = () if feed == FEEDS[VENUE] else (name,)
     body = orjson.dumps(with_text_forms(fields))
     position = Position(header.log_index, header.ordinal)
     return Message(position, (feed, *stream, kind), body, header.stamp_ns)

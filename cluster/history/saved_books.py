@@ -12,6 +12,7 @@ from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.event_log import WHOLE_ENTRY, frames_after
 from quorumbook.client.history.paging import in_lists
 from quorumbook.node.domain.events import DEPTH
+from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.protocol.messages import MARKET_DATA
 
 _COLUMNS: Final = ("market", "log_index", "ordinal", "events", "levels")
@@ -48,7 +49,7 @@ def _changes(parts: Iterable[bytes], last_index: int) -> dict[int, Levels]:
             length, kind, log_index, market = head(frames, offset)
             if log_index > last_index:
                 return changes
-            if kind == DEPTH:
+            if kind == DEPTH and market < FIRST_PARLAY:
                 price, side, lots = depth(frames, offset)
                 changes[market][side, price] = lots
             offset += length

@@ -12,7 +12,7 @@ import structlog
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import EntryType
-from quorumbook.client.history.revenue import ALL, DAY_NS
+from quorumbook.client.history.revenue import ALL, ALL_PARLAYS, DAY_NS
 from quorumbook.client.history.totals import NEVER, TABLES, totaled_events
 from quorumbook.cluster.history.accounting import Accounting, Entry
 from quorumbook.node.protocol.messages import EXECUTIONS
@@ -77,7 +77,8 @@ def _count_users(
 ) -> None:
     """Count each owner's first fill of a day, in its market and in all."""
     active = {
-        (entry[1] - entry[1] % DAY_NS, owners.get(entry[0], entry[0]), entry[6]) for entry in fills
+        (entry[1] - entry[1] % DAY_NS, owners.get(entry[0], entry[0]), min(entry[6], ALL_PARLAYS))
+        for entry in fills
     }
     active |= {(day, owner, ALL) for day, owner, _ in active}
     active = active.difference(counted)

@@ -16,7 +16,9 @@ def as_json(record: Any) -> dict[str, Any]:  # noqa: ANN401 - any NamedTuple of 
     for name, value in record._asdict().items():
         codes = codes_of(type(record), name)
         found[name] = code_name(codes, value) if codes else value
-        if name.endswith("_ns"):
+        if name == "legs":
+            found[name] = [as_json(one) for one in value]
+        elif name.endswith("_ns"):
             found[name.removesuffix("_ns").replace("stamp", "time")] = at_text(value)
     return found
 
@@ -56,6 +58,12 @@ def words(name: str) -> str:
     return name.replace("_", " ")
 
 
+def _legs_text(legs: Sequence[Mapping[str, Any]]) -> str:
+    return ", ".join(
+        f"{one['market']} {'YES' if one['is_yes'] else 'NO'} {one['result']}" for one in legs
+    )
+
+
 TIME: Final = Column("time", "time")
 MARKET: Final = Column("market", "market")
 FILLS: Final = (
@@ -89,6 +97,15 @@ ORDERS: Final = (
     Column("why", "reason", words),
     Column("average", lambda one: one.value // one.filled if one.filled else None, price),
     Column("fee, USDC", "fee", usdc),
+)
+PARLAYS: Final = (
+    Column("placed", "placed"),
+    Column("parlay", "market"),
+    Column("stake, USDC", lambda one: one.stake, usdc),
+    Column("pays, USDC", lambda one: one.payout, usdc),
+    Column("state", "state", words),
+    Column("paid, USDC", lambda one: one.returned, usdc),
+    Column("legs", "legs", _legs_text),
 )
 ENTRIES: Final = (
     TIME,

@@ -225,9 +225,11 @@ class HistoryWriter:
             transaction.insert("history_market_states", _STATE_COLUMNS, rows.market_states)
         if rows.trades:
             transaction.insert("history_trades", TRADE_COLUMNS, rows.trades)
+        if rows.candles:
             self._write_candles(transaction)
         if rows.orders:
             self._write_orders(transaction)
+        rows.parlays.write(transaction)
         if accounting.entries:
             transaction.insert("history_entries", ENTRY_COLUMNS, accounting.entries)
             add_to_totals(transaction, accounting, rows.owners, private_events, self._counted)

@@ -10,9 +10,11 @@ from typing import Final
 
 from msgspec import to_builtins
 
+from quorumbook.client import Client
 from quorumbook.cluster.deploy.settings_text import dotted
 from quorumbook.cluster.launch import operator_folder, review, signed_settings, undoing
 from quorumbook.cluster.launch.adding import additions
+from quorumbook.cluster.launch.checking import offers_legs
 from quorumbook.cluster.launch.limit_votes import cast_votes, votes_for_change
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.proposing import bucket_access
@@ -28,6 +30,7 @@ from quorumbook.cluster.launch.signed_settings import (
 from quorumbook.cluster.launch.upkeep import catching_up, delivery
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.markets.matches.parlay_settings import NO_ODDS
 from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.public_file import file_checks, named_files
@@ -41,9 +44,11 @@ from quorumbook.cluster.public_file.exchange_file import (
 )
 from quorumbook.cluster.releases.quorum import refresh_quorum
 from quorumbook.cluster.venue import clients
+from quorumbook.cluster.venue.maker_votes import missing_votes
 from quorumbook.config.text_files import read_text
 from quorumbook.node.domain.limits import Limit
 
+_SET_UP: Final = ("alerts", "history", "parlays")
 _FIXED: Final = "`apply` cannot change this: see docs/exchange/changing-settings.md"
 _REASONS: Final = {
     "vault.deposits": "`apply` cannot change this, because each settler needs suitable providers "
@@ -79,7 +84,7 @@ def machines_behind(file: ExchangeFile, version: int) -> list[str]:
             found.append(f"{host} does not answer")
         elif statuses[host].version < version:
             found.append(f"{host} has older settings")
-        elif failed := [one for one in ("alerts", "history") if one in statuses[host].failed]:
+        elif failed := [one for one in _SET_UP if one in statuses[host].failed]:
             found.append(f"{host} cannot set up the {' and the '.join(failed)}")
     return found
 
@@ -276,6 +281,8 @@ class _Applying:
         mistakes += named_files.mistakes_in_files(file, settings.files)
         old = set(file_checks.errors_of_limits(self._current.file))
         mistakes += set(file_checks.errors_of_limits(file)) - old
+        if file.parlays and not self._own.agreement.maker:
+            mistakes.append(("parlays", "the house is a part of the maker: see `launch --add`"))
         most = max(Counter(file.hosts.resolvers).values(), default=0)
         if most >= limits_of(file)[Limit.RESOLVER_QUORUM]:
             mistakes.append(
@@ -299,6 +306,8 @@ class _Applying:
             "terms_version"
         ):
             warnings.add(("access.terms_version", "nobody must accept the changed terms"))
+        if after.parlays and not before.parlays and not offers_legs(self._own.agreement.proposal):
+            warnings.add(("parlays", f"{NO_ODDS}, and the agreed markets file has none"))
         for warning in located(new.text, "the file", sorted(warnings)):
             self._person.warn(warning)
         # Only the site has free text, so it goes before the settings that matter most.
@@ -319,7 +328,20 @@ class _Applying:
     def _vote(self, signed: SignedSettings, *, is_last: bool) -> list[str]:
         """Vote in the log for each limit that changes; return those that are not in force yet."""
         before, after = (self._effect(one)[0] for one in (self._current, signed.settings))
-        if not (votes := votes_for_change(before, after)):
+        votes, maker = votes_for_change(before, after), self._own.agreement.maker
+        changes_house = before.parlays != after.parlays
+        if not votes and not changes_house:
             return []
         last_voter = self._file.operators[self._name] if is_last else ""
-        return clients.trade(self._data, lambda client: cast_votes(client, votes, last_voter))
+
+        keeps = before.open_parlays == after.open_parlays  # A vote may have stopped the house.
+
+        async def cast(client: Client) -> list[str]:
+            of_maker = (
+                await missing_votes(client, maker, after.open_parlays, keeps_limit=keeps)
+                if changes_house
+                else []
+            )
+            return await cast_votes(client, [*votes, *of_maker], last_voter)
+
+        return clients.trade(self._data, cast)

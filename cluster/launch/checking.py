@@ -7,6 +7,7 @@ from tempfile import TemporaryDirectory
 from quorumbook.cluster.launch.messages import Proposal
 from quorumbook.cluster.launch.proposing import markets_beside
 from quorumbook.cluster.launch.settings import markets_of
+from quorumbook.cluster.markets.matches.parlay_settings import NO_ODDS
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.public_file.exchange_file import (
     ExchangeFile,
@@ -44,8 +45,16 @@ def of_markets(path: Path, text: str, file: ExchangeFile) -> list[Mistake]:
         return []
     try:
         proposal = Proposal("", "", text, markets_beside(path, file, None), b"", b"", "", "")
-        with TemporaryDirectory() as scratch:
-            markets_of(proposal, Path(scratch))
+        has_legs = offers_legs(proposal)
     except (DeploymentError, OSError, TextFileError) as error:
         return [("markets", reason_of(error))]
-    return []
+    return (
+        [("parlays", f"{NO_ODDS} in the file `markets`")] if file.parlays and not has_legs else []
+    )
+
+
+def offers_legs(proposal: Proposal) -> bool:
+    """Return whether its markets can be legs of parlays. Raises DeploymentError for a mistake."""
+    with TemporaryDirectory() as scratch:
+        markets = markets_of(proposal, Path(scratch))
+    return markets is not None and markets.file.has_legs

@@ -67,6 +67,7 @@ class Installation:
             replace(spare_certificates.spares_file(machine.data), encode(spares))
         configuring.set_up(machine, proposal.file)
         configuring.write_web_settings(machine, proposal.file, proposal.settings.files, None)
+        configuring.write_house_settings(machine, proposal.file)
         configuring.write_alert_settings(machine, proposal.file)
         configuring.record_applied(machine, proposal.applied)
 

@@ -87,7 +87,7 @@ def files_for_safe(machine: Machine, needs: "Needs", person: Person) -> dict[str
                 peer_certificate=(file.parent / FOLDER / PEERS).read_bytes(),
                 client_certificate=(file.parent / FOLDER / CLIENTS).read_bytes(),
             )
-    if missing := sorted(set(needs.passwords) - shared.passwords.keys()):
+    if missing := needs.missing_passwords(shared.passwords):
         person.warn(
             f"{machine.progress / _KEPT} lacks the database's passwords of {', '.join(missing)}. "
             "Without them, only the first operator can replace this machine"
@@ -101,7 +101,7 @@ def shared_in(safe: Safe | None, proposal: Proposal, needs: "Needs") -> Secrets:
     if safe is not None and safe.read(HOST).decode() == proposal.replaced:
         found = decode(safe.files.get(_SHARED, b"{}"), Secrets, safe.origin)
     lacks = {
-        "the database's passwords": bool(set(needs.passwords) - found.passwords.keys()),
+        "the database's passwords": bool(needs.missing_passwords(found.passwords)),
         "the backup key": needs.runs("backup") and not _has_backup_key(found, proposal),
         "the node's certificates": needs.runs("node") and not _is_certified(found, proposal),
     }

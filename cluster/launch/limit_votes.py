@@ -2,11 +2,13 @@
 
 import struct
 import time
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.cluster.launch.settings import limits_of
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.venue.maker_votes import MakerVote
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
@@ -24,32 +26,50 @@ class LimitVote(NamedTuple):
         """The limit's name in the public file."""
         return "late_limit" if self.limit is None else self.limit.name.lower()
 
+    @property
+    def command(self) -> tuple[int, bytes]:
+        """Its type and body, as the list of waiting votes has them."""
+        if self.limit is None:
+            return commands.LATE_LIMIT_SET, struct.pack("<q", self.value)
+        return commands.CONFIGURE, struct.pack("<i4xq", self.limit, self.value)
+
+    async def send(self, client: Client) -> None:
+        """Vote. Raises RejectedError while other votes are missing."""
+        if self.limit is None:
+            await client.admin.set_late_limit(self.value)
+        else:
+            await client.admin.configure(self.limit, self.value)
+
     async def cast(self, client: Client) -> bool:
         """Vote, and return whether that has completed the quorum and changed the limit."""
-        try:
-            if self.limit is None:
-                await client.admin.set_late_limit(self.value)
-            else:
-                await client.admin.configure(self.limit, self.value)
-        except RejectedError as error:
-            if error.code is not Code.VOTES_MISSING:
-                raise
-            return False
-        return True
+        return await _cast(client, self)
 
     async def voters(self, client: Client) -> set[str]:
         """Return the public keys of the operators who have such a vote waiting in the log."""
-        if self.limit is None:
-            wanted = commands.LATE_LIMIT_SET, struct.pack("<q", self.value)
-        else:
-            wanted = commands.CONFIGURE, struct.pack("<i4xq", self.limit, self.value)
-        numbers = {
-            one.key
-            for one in await client.queries.votes()
-            if (one.command, one.body[: one.length]) == wanted and one.expiry_ns > time.time_ns()
-        }
-        keys = await client.queries.keys() if numbers else []
-        return {one.public_key.hex() for one in keys if one.number in numbers}
+        return await _voters(client, self)
+
+
+Vote = LimitVote | MakerVote
+
+
+async def _cast(client: Client, vote: Vote) -> bool:
+    try:
+        await vote.send(client)
+    except RejectedError as error:
+        if error.code is not Code.VOTES_MISSING:
+            raise
+        return False
+    return True
+
+
+async def _voters(client: Client, vote: Vote) -> set[str]:
+    numbers = {
+        one.key
+        for one in await client.queries.votes()
+        if (one.command, one.body[: one.length]) == vote.command and one.expiry_ns > time.time_ns()
+    }
+    keys = await client.queries.keys() if numbers else []
+    return {one.public_key.hex() for one in keys if one.number in numbers}
 
 
 def late_limit_vote(file: ExchangeFile) -> LimitVote:
@@ -64,17 +84,20 @@ def votes_for_change(before: ExchangeFile, after: ExchangeFile) -> list[LimitVot
     return votes + [late_limit_vote(after)] * (after.late_limit != before.late_limit)
 
 
-async def cast_votes(client: Client, votes: list[LimitVote], last_voter: str = "") -> list[str]:
+async def cast_votes(client: Client, votes: Sequence[Vote], last_voter: str = "") -> list[str]:
     """Cast the votes that are still needed, and return the limits that are not in force yet.
 
     `last_voter` is the client's public key if it must complete the quorum. Then it votes only if
     all other votes are waiting, so that no limit changes without the rest of the file.
     """
     now = (await client.queries.status(linearizable=True)).limits
-    votes = [one for one in votes if one.limit is None or now[one.limit] != one.value]
+    in_force = {LimitVote(limit, now[limit]) for limit in Limit}
+    votes = [one for one in votes if one not in in_force]
     if last_voter:
         others = (await client.queries.protection()).operators - 1
-        short = [one.name for one in votes if len(await one.voters(client) - {last_voter}) < others]
+        short = [
+            one.name for one in votes if len(await _voters(client, one) - {last_voter}) < others
+        ]
         if short:
             return short
-    return [one.name for one in votes if not await one.cast(client)]
+    return [one.name for one in votes if not await _cast(client, one)]

@@ -176,6 +176,11 @@ class Agreement(Struct, frozen=True):
         return {name: public for name, public in found if name != SIGNER}
 
     @property
+    def maker(self) -> bytes:
+        """The address of the market maker's wallet; nothing if there is no maker."""
+        return bytes.fromhex(self.keys.get("maker-wallet", "").removeprefix("0x"))
+
+    @property
     def signers(self) -> dict[str, str]:
         """The addresses of the vault's signers, by host."""
         return {host: one.keys[SIGNER] for host, one in self.machines.items() if SIGNER in one.keys}

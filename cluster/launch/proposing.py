@@ -124,7 +124,8 @@ def propose(
 def _with_addition(proposal: Proposal, before: Proposal) -> Proposal:
     added = additions.addition_between(before, proposal)
     for host in added.programs.keys() - {proposal.file.hosts.database}:
-        if proposal.secrets_from_safe and additions.logins_for(added, host):
+        needed = {*additions.logins_for(added, host)} - database_roles.OPTIONAL_ROLES
+        if proposal.secrets_from_safe and needed:
             raise RefusedError(
                 f"{host} needs a password of the database. Only the operator who led the last "
                 "launch or restore has it, and must lead"
@@ -246,4 +247,4 @@ def _passwords(data: Path, roles: list[str]) -> dict[str, str]:
     if not (file := data / _PASSWORDS).exists():
         return {}
     passwords = decode(read_unsealed(file), dict[str, str], file)
-    return {role: passwords[role] for role in roles}
+    return {role: passwords[role] for role in roles if role in passwords}

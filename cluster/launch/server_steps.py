@@ -240,8 +240,8 @@ class Joining:
         secrets = messages.unseal(letter.secrets, Secrets, self._key)
         if self._proposal.secrets_from_safe:
             secrets = kept_secrets.combined(self._shared, secrets)
-        if missing := set(self._needs.passwords) - secrets.passwords.keys():
-            raise FixedTextError(f"the letter lacks the passwords of {', '.join(sorted(missing))}")
+        if missing := self._needs.missing_passwords(secrets.passwords):
+            raise FixedTextError(f"the letter lacks the passwords of {', '.join(missing)}")
         if self._needs.runs("backup") and not secrets.backup_key:
             raise FixedTextError("the letter lacks the backup key")
         keys = yield from self._share_web_keys(agreement)

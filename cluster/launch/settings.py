@@ -21,7 +21,7 @@ from quorumbook.cluster.launch.safes import files_in, write_files
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import Plan, create_deployment, genesis_limits
 from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.machines.database_roles import ROLES
+from quorumbook.cluster.machines.database_roles import OPTIONAL_ROLES, ROLES
 from quorumbook.cluster.machines.folders import Folders
 from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.markets import place_markets
@@ -56,6 +56,10 @@ class Needs(NamedTuple):
     passwords: list[str]
     """The roles in the database."""
     has_chain: bool
+
+    def missing_passwords(self, passwords: Mapping[str, str]) -> list[str]:
+        """Return the roles without which it cannot run, and whose passwords are not given."""
+        return sorted({*self.passwords} - OPTIONAL_ROLES - passwords.keys())
 
     def runs(self, program: str) -> bool:
         """Return whether it has a process of a program."""
@@ -129,6 +133,8 @@ def write_folders(scratch: Path, agreement: Agreement, secrets: Secrets, local: 
         raise RefusedError("the first operator has sent another server of S3 than was approved")
     kept = KeptKeys(roles=Roles(own_keys=True, others=agreement.keys), backup_key=key)
     passwords = {role: secrets.passwords.get(role, _no_password(role)) for role in ROLES}
+    if secrets.passwords:  # A real database must never get a placeholder as a password.
+        passwords |= dict.fromkeys(OPTIONAL_ROLES - secrets.passwords.keys(), "")
     folders = Folders(deployment, _placement(scratch, agreement, secrets, local), kept, passwords)
     folders.write_all(has_tls=True)
     return folders
@@ -207,6 +213,8 @@ def markets_of(proposal: Proposal, folder: Path) -> MarketsPlacement | None:
         Vault(_NO_VAULT, file.vault.chain_id, ()),
         reads_here=False,
     )
+    if markets.file.parlays:
+        raise RefusedError("move [parlays] into the public file, where `apply` can change it")
     for host, count in Counter(markets.resolvers).items():
         if count >= limits_of(file)[Limit.RESOLVER_QUORUM]:
             raise RefusedError(

@@ -20,6 +20,7 @@ from quorumbook.cluster.machines.roles import read_grants
 from quorumbook.cluster.releases.quorum import LEAST
 from quorumbook.cluster.releases.services import program_of
 from quorumbook.cluster.venue.clients import read, trade
+from quorumbook.cluster.venue.maker_votes import RATE_FACTOR, RULES, missing_votes
 from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
@@ -87,11 +88,17 @@ class Voting:
             if key not in known
         }
 
+    async def _for_maker(self, client: Client) -> _Commands:
+        if not (wallet := self._agreement.maker):
+            return {}
+        votes = await missing_votes(client, wallet, self._file.open_parlays, keeps_limit=True)
+        return {one.name: partial(one.send, client) for one in votes}
+
     async def _launch(self, client: Client) -> str:
         # First, because one operator can change everything until both are on.
         protection, signing = await client.queries.protection(), await client.queries.signing()
         known = {one.public_key: one for one in await client.queries.keys()}
-        missing = self._grants(client, known)
+        missing = self._grants(client, known) | await self._for_maker(client)
         if await client.vault.state(linearizable=True) is None:
             vault = self._file.vault
             address, owner = parse_address(self._agreement.vault), parse_address(vault.fee_owner)
@@ -142,8 +149,21 @@ class Voting:
         """Return what the first operator has done beyond the agreement, while nobody had a vote."""
         queries, terms, limits = client.queries, self._file.vault, limits_of(self._file)
         vault, treasury = await client.vault.state(linearizable=True), await queries.treasury()
-        accounts = [(one.number, one.address) for one in await queries.accounts()]
         status = await queries.status(linearizable=True)
+        has_rules, wallet = status.rules_version >= RULES, self._agreement.maker
+        house = await queries.house() if has_rules else None
+        rates = await queries.rate_factors() if has_rules else {}
+        # The votes for the maker open its accounts. `_for_maker` has checked whose the house is.
+        maker = await queries.account_at(wallet) if wallet else None
+        of_maker = {maker and maker.number, house and house.account} - {treasury.fee_account}
+        accounts = [
+            (one.number, one.address)
+            for one in await queries.accounts()
+            if one.number not in of_maker
+        ]
+        fees = {one.number: one.taker_bps + one.maker_bps for one in await queries.fee_schedules()}
+        of_house = house and (house.most_open, fees.get(house.schedule, 0))
+        agreed_house = (self._file.open_parlays, 0) if self._file.open_parlays else None
         bound = (terms.chain_id, parse_address(self._agreement.vault))
         found = {
             "other keys": {key: one.role for key, one in known.items()} != self._roles,
@@ -154,6 +174,8 @@ class Voting:
             "other accounts": accounts != [(treasury.fee_account, parse_address(terms.fee_owner))],
             "deposits": bool(treasury.deposits),
             "other terms of withdrawals": await queries.withdrawal_terms() != _WITHDRAWAL_TERMS,
+            "other rates": bool(rates) and rates != {maker and maker.number: RATE_FACTOR},
+            "another house": of_house != agreed_house,
             "markets": bool(treasury.events),
             "other limits": tuple(status.limits)[: len(limits)] != limits,
         }
@@ -178,6 +200,8 @@ class Voting:
             for key, one in known.items():
                 if one.role == Role.RESOLVER and not one.revoked and key not in self._roles:
                     return f"the votes for `quorumbook keys revoke {key.hex()}`, an older resolver"
+        if "maker" in self._proposal.addition.parts:
+            commands |= await self._for_maker(client)
         await self._send(commands)
         return _OTHER_VOTES if commands else ""
 
@@ -204,6 +228,8 @@ class Voting:
             and (await client.queries.protection()).operators < size < operators
         ):
             commands["protect"] = partial(client.admin.protect, size)  # The restore has undone it.
+        if not host or "maker-wallet" in self._agreement.machines[host].keys:
+            commands |= await self._for_maker(client)  # Its wallet may be new.
         if commands := commands or _revocations(client, ended):
             await self._send(commands)
             return _OTHER_VOTES

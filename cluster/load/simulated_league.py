@@ -1,4 +1,4 @@
-"""A football league for the demo, in which a match is always in play.
+"""A football league for the demo, in which a match is always in play and three are upcoming.
 
 The exchange reads its fixtures, scores and odds over HTTP, as it would read a real provider's.
 """
@@ -14,9 +14,10 @@ from typing import Any, Final
 MATCH_SECONDS: Final = 540
 KICK_OFF_EVERY_SECONDS: Final = 270
 """Matches overlap, because a match that is nearly decided has little left to bet on."""
-_LISTED_SECONDS: Final = 60
-"""A match appears this long before its start."""
-_PAST_MATCHES: Final = 6
+UPCOMING_MATCHES: Final = 3
+_LISTED_SECONDS: Final = UPCOMING_MATCHES * KICK_OFF_EVERY_SECONDS + 30
+"""A match appears this long before its start. So it has prices before an earlier one starts."""
+_PAST_MATCHES: Final = 9
 _FIRST_START_SECONDS: Final = 600
 _MINUTES: Final = 90
 _GOALS_MAX: Final = 8
@@ -28,7 +29,14 @@ _TEAMS: Final = (
     "Ironbridge",
     "Westport",
     "Oakfield",
+    "Millbrook",
+    "Kingsford",
+    "Ashvale",
+    "Stonehill",
+    "Eastmoor",
+    "Fairhaven",
 )
+"""No team is in two matches that are running or upcoming."""
 _SETTINGS: Final = """
 [[matches]]
 name = "league"
@@ -75,6 +83,12 @@ poll = "1s"
 pause = "2s"
 spread = 0.02
 live_spread = 0.03
+
+[parlays]
+cash = 1000000
+bet_payout = 20000
+owner_payout = 100000
+leg_payout = 250000
 """
 
 
@@ -87,7 +101,7 @@ class SimulatedLeague:
     """A match depends only on its number and the time, so all resolvers read the same result."""
 
     def __init__(self, seed: int, clock: Callable[[], float] = time.time) -> None:
-        """Announce the first match. The exchange can only list a match that has not begun."""
+        """Announce the first matches. The exchange can only list a match that has not begun."""
         self._seed = seed
         self._clock = clock
         self._first_start = int(clock()) + _FIRST_START_SECONDS
@@ -99,7 +113,9 @@ class SimulatedLeague:
     def matches(self, numbers: Iterable[int] = ()) -> list[dict[str, Any]]:
         """Return the matches with these numbers as JSON types, or else the recent ones."""
         now = self._clock()
-        last = 1 + max(0, int(now + _LISTED_SECONDS - self._first_start) // KICK_OFF_EVERY_SECONDS)
+        last = (
+            1 + (max(0, int(now - self._first_start)) + _LISTED_SECONDS) // KICK_OFF_EVERY_SECONDS
+        )
         wanted = [*numbers] or range(last - _PAST_MATCHES + 1, last + 1)
         return [self._match(number, now) for number in wanted if 1 <= number <= last]
 

@@ -20,9 +20,12 @@ OPERATOR: Final = "operator"
 """The role of an operator's command line. Unlike the owner, it changes no API key or login."""
 ROLES: Final = (
     *("web", "recorder", "publisher", "scheduler", "resolver", "backup", "granter", "payer"),
+    "maker",
     OPERATOR,
 )
 """By the names of their programs."""
+OPTIONAL_ROLES: Final = frozenset({"maker"})
+"""An exchange that was launched before these existed has no passwords for them."""
 OWNERS: Final = {"web": "web", "history": "recorder"}
 """By the first word of a table's name, or of a name in `schema_versions`."""
 GRANTS: Final = (
@@ -31,6 +34,7 @@ GRANTS: Final = (
     ("^web_catalogue$", "SELECT, INSERT, UPDATE", ("scheduler", "resolver", "granter", OPERATOR)),
     ("^web_(live|recent)_prices$", "SELECT, INSERT, UPDATE", ("resolver",)),
     ("^web_live_scores$", "SELECT, INSERT, UPDATE, DELETE", ("scheduler",)),
+    ("^web_parlay_(legs|terms)$", "SELECT, INSERT, UPDATE, DELETE", ("maker",)),
     ("^web_pictures$", "SELECT, INSERT", ("scheduler", OPERATOR)),
     ("^web_(play_settings|play_seasons|member_states)$", "SELECT", ("granter",)),
     ("^web_(member_refunds|reward_excluded)$", "SELECT, INSERT", ("granter",)),

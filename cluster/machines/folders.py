@@ -297,7 +297,8 @@ class Folders:
             self.wallets[kind.name] = address
         if kind.has_database:
             variables[location.VARIABLE] = self._database_of(kind.name)
-            self._name_database(data, self._database_of(kind.name))
+            if kind is not MAKER:  # Its role can read nothing that a command needs.
+                self._name_database(data, self._database_of(kind.name))
         if "{markets}" in kind.command and (markets := self._placement.markets):
             name = name_on_machines(markets.file)
             self._write(self.folder(host) / "markets" / name, markets.file.path.read_bytes())
@@ -346,7 +347,7 @@ class Folders:
             self._write(self.folder(host) / "data" / file, f"{secret.hex()}\n")
 
     def _database_of(self, role: str) -> str:
-        return database_roles.address_of(self._database, role, self._passwords[role])
+        return database_roles.address_of(self._database, role, self._passwords.get(role, ""))
 
     def _name_database(self, data: Path, address: str) -> None:
         """Give the commands on a machine the login of its first program."""

@@ -5,9 +5,11 @@ from collections.abc import Callable
 from pathlib import Path
 
 from quorumbook.cluster.deploy.resolvers import COUNT, COUNT_MAX, check_sources, quorum_of
+from quorumbook.cluster.machines import roles
 from quorumbook.cluster.machines.placement import MarketsPlacement, Vault
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.maker.funding import cash_needed
+from quorumbook.cluster.markets.maker.wallet import maker_address
 from quorumbook.cluster.markets.pictures import load_picture
 from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE
 from quorumbook.cluster.markets.secret_addresses import SECRET_PREFIX
@@ -58,6 +60,14 @@ def place_markets(
             if name == CHAINS_VARIABLE or name.startswith(SECRET_PREFIX)
         },
     )
+
+
+def known_maker(root: Path) -> bytes:
+    """Return the maker's address, if this is its data folder, an operator's or a web server's."""
+    text = roles.read_roles(root).public("maker-wallet") if (root / roles.FILE).exists() else ""
+    if not text and (file := root / "web" / "maker.address").exists():
+        text = file.read_text().strip()
+    return maker_address(root) or bytes.fromhex(text.removeprefix("0x"))
 
 
 def name_on_machines(file: MarketsFile) -> str:

@@ -12,6 +12,7 @@ from zoneinfo import ZoneInfo
 from quorumbook.cluster.markets import cells
 from quorumbook.cluster.markets.columns import Row
 from quorumbook.cluster.markets.maker_settings import maker_settings
+from quorumbook.cluster.markets.matches.parlay_settings import NO_ODDS, ParlaySettings
 from quorumbook.cluster.markets.matches.table import Matches, read_matches
 from quorumbook.cluster.markets.model import (
     HOUR_NS,
@@ -55,6 +56,12 @@ class MarketsFile:
     record: bytes = field(default=b"", compare=False)
     """Its path and hash, from just before it was read."""
     matches: tuple[Matches, ...] = ()
+    parlays: ParlaySettings | None = None
+
+    @property
+    def has_legs(self) -> bool:
+        """Whether the maker quotes any match by outside odds, as parlays need."""
+        return any(one.odds and one.terms.liquidity for one in self.matches)
 
     @property
     def templates(self) -> list[Series | Matches]:
@@ -100,7 +107,7 @@ def read_markets_file(
     of_maker = maker_settings(tables.maker).notes(markets, samples, time.time_ns())
     coming = [one for one in markets if one.closes_ns > time.time_ns()]
     notes = tuple(dict.fromkeys([*tables.notes, *of_maker, *short_periods([*coming, *samples])]))
-    return MarketsFile(
+    file = MarketsFile(
         path.absolute(),
         events,
         tuple(series.values()),
@@ -109,7 +116,11 @@ def read_markets_file(
         notes,
         record,
         _matches(tables.matches, series),
+        tables.parlays,
     )
+    if file.parlays and not file.has_legs:
+        raise MarketsFileError(f"{path}: {NO_ODDS}")
+    return file
 
 
 def _matches(rows: Sequence[Row], series: Mapping[str, Series]) -> tuple[Matches, ...]:

@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.cluster.markets.columns import OF_MATCHES, OF_ROWS, OF_SERIES, TIMES, Customs, Row
 from quorumbook.cluster.markets.headings import read_headings
+from quorumbook.cluster.markets.matches.parlay_settings import ParlaySettings, parlay_settings
 from quorumbook.cluster.markets.model import MarketsFileError, Place
 from quorumbook.cluster.parsing.delimited_text import DelimitedText, DelimitedTextError
 from quorumbook.cluster.parsing.written_numbers import is_decimal_mark
@@ -36,7 +37,16 @@ _TEXT_OR_COMMENT: Final = re.compile(
     re.DOTALL,
 )
 """The group has comments and long texts. Short texts are matched so that none begins in them."""
-_SECTIONS: Final = ("markets", "series", "matches", "defaults", "timezone", "resolvers", "maker")
+_SECTIONS: Final = (
+    "markets",
+    "series",
+    "matches",
+    "defaults",
+    "timezone",
+    "resolvers",
+    "maker",
+    "parlays",
+)
 _NUMBERS: Final = ("price", "tick", "fees", "liquidity", "above")
 _NOT_MERGED: Final = ("market", "market_was", "price", "above")
 """These differ between the markets of an event, so an empty cell does not repeat the one above."""
@@ -51,6 +61,7 @@ class Tables(NamedTuple):
     resolvers: Mapping[str, object] = {}
     maker: Mapping[str, object] = {}
     matches: Sequence[Row] = ()
+    parlays: ParlaySettings | None = None
 
 
 def read_tables(file: Path, *, is_in_use: bool = False, folder: Path | None = None) -> Tables:
@@ -148,7 +159,19 @@ def _toml_tables(text: str, file: str, customs: Customs) -> Tables:
         for name in document["defaults"]
         if name not in used
     )
-    return Tables(markets, series, customs.notes, document["resolvers"], document["maker"], matches)
+    of_programs = document["resolvers"], document["maker"]
+    return Tables(markets, series, customs.notes, *of_programs, matches, _parlays(document, top))
+
+
+def _parlays(document: Mapping[str, object], top: Place) -> ParlaySettings | None:
+    if (table := document.get("parlays")) is None:
+        return None
+    if not isinstance(table, dict):
+        raise top.error("parlays", "write it as a table: [parlays]")
+    try:
+        return parlay_settings(table)
+    except ValueError as error:
+        raise top.error("parlays", str(error)) from error
 
 
 def _require_known(table: Mapping[str, object], known: Collection[str], place: Place) -> None:

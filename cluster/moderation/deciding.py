@@ -19,6 +19,7 @@ from quorumbook.cluster.catalogue.moderation_tables import (
 from quorumbook.cluster.catalogue.questions import QuestionResult
 from quorumbook.cluster.catalogue.refunds import refunds_of
 from quorumbook.cluster.catalogue.tables import write_evidence
+from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
 from quorumbook.cluster.markets.model import evidence_hash
 from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
 from quorumbook.cluster.moderation.payments import amount_text
@@ -83,6 +84,9 @@ async def cancel(job: Job) -> None:
         await _propose_last_prices(job, await question_of(job))
     summary = f'cancelled "{question.title}"{stake}'
     if is_new:
+        is_match = any(MATCH_MARKET.fullmatch(one.name) for one in question.markets)
+        if is_match and not question.unsettled and await job.client.queries.house():
+            summary += "; parlays keep the result that was paid"
         await job.save(title=question.title, stake=stake, summary=summary)
     markets = [one.number for one in question.markets]
     await refund(job, markets)

@@ -21,6 +21,7 @@ async def note_stake(job: Job, question: Question) -> str:
 
     The progress gets `held`: a list of market, outcome and lots. A question that was paid before a
     repeated run has no shares any more, so the largest holding that any run has seen is kept.
+    A parlay counts with all its shares in each leg.
     """
     who, queries = job.request.asked_by, job.client.queries
     titles = {one.number: question.title_of(one) for one in question.markets}
@@ -31,6 +32,9 @@ async def note_stake(job: Job, question: Question) -> str:
             if one.market in titles:
                 held[one.market, "yes"] += one.yes_free + one.yes_locked
                 held[one.market, "no"] += one.no_free + one.no_locked
+        for parlay in await queries.parlays(account):
+            for leg in (leg for leg in parlay.legs if leg.market in titles):
+                held[leg.market, "yes" if leg.is_yes else "no"] += parlay.lots
     saved = job.request.progress.get("held")
     held |= Counter({(market, outcome): lots for market, outcome, lots in saved or ()})
     if (rows := [[*key, lots] for key, lots in held.items()]) != saved:

@@ -8,9 +8,11 @@ from quorumbook.client.history.records import EntryType, OrderState
 from quorumbook.node.domain.terms import (
     CloseReason,
     Intent,
+    LegResult,
     Liquidity,
     MarketState,
     MatchKind,
+    ParlayState,
     Side,
 )
 
@@ -22,7 +24,7 @@ def codes_of(record: type[Any], field: str) -> type[IntEnum] | None:
 
 def code_name(codes: type[IntEnum], value: int) -> str | None:
     """Return a code's name; None for 0 and its number for one that this version does not know."""
-    if not value:
+    if not value and codes is not LegResult:
         return None
     return codes(value).name.lower() if value in codes._value2member_map_ else str(value)
 
@@ -33,6 +35,8 @@ _CODES: Final[Mapping[tuple[str, str], type[IntEnum]]] = {
     ("", "taker_side"): Side,
     ("", "reason"): CloseReason,
     ("PastOrder", "state"): OrderState,
+    ("PastParlay", "state"): ParlayState,
+    ("", "result"): LegResult,
     ("MarketSummary", "state"): MarketState,
     ("TradeRecord", "kind"): MatchKind,
     ("StatementEntry", "kind"): EntryType,

@@ -19,6 +19,7 @@ from quorumbook.cluster.deploy.settings_text import toml_document
 from quorumbook.cluster.deploy.settlement import SettlementOptions
 from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, Plan
 from quorumbook.cluster.machines.placement import is_address
+from quorumbook.cluster.markets.matches import parlay_settings
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.parsing.toml_lines import key_lines
 from quorumbook.cluster.public_file import alert_settings, web_tables
@@ -114,6 +115,12 @@ class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
     site: dict[str, Any] = {}
     rates: dict[str, Any] = {}
     chain: dict[str, Any] = {}
+    parlays: dict[str, Any] = {}
+
+    @property
+    def open_parlays(self) -> int:
+        """How many open parlays the house may have; 0 if it is off."""
+        return parlay_settings.parlay_settings(self.parlays).open_parlays if self.parlays else 0
 
     def description(self, providers: str, vault: str) -> Description:
         """Return what it describes, with a machine's own providers and the deployed vault."""
@@ -168,8 +175,9 @@ _READERS: Final[Mapping[str, _Readers]] = {
         for limit in Limit
     },
     **web_tables.READERS,
+    "parlays": parlay_settings.READERS,
 }
-_SETTINGS_TABLES: Final = ("alerts", *web_tables.READERS)
+_SETTINGS_TABLES: Final = ("alerts", *web_tables.READERS, "parlays")
 _TABLES: Final = ("operators", "hosts", "vault", "limits", *_SETTINGS_TABLES)
 CHANGEABLE: Final = (
     "late_limit",
@@ -212,6 +220,8 @@ def parse_exchange(text: str, origin: str) -> ExchangeFile:
     except tomllib.TOMLDecodeError as error:
         raise DeploymentError(f"{origin} is not valid TOML: {toml_fault(text, error)}") from None
     mistakes: list[Mistake] = []
+    if document.get("parlays") == {}:
+        mistakes.append(("parlays.cash", parlay_settings.NO_CASH))
     tables = {name: _read(name, document.pop(name, {}), mistakes) for name in _TABLES}
     top = _read("", document, mistakes)
     if not mistakes:
@@ -345,6 +355,10 @@ def _of_operators(exchange: ExchangeFile) -> Iterator[Mistake]:
 
 def _of_settings(exchange: ExchangeFile) -> Iterator[Mistake]:
     yield from web_tables.incomplete(exchange.access, exchange.site)
+    for name, reason in (
+        parlay_settings.contradictions(exchange.parlays) if exchange.parlays else ()
+    ):
+        yield f"parlays.{name}", reason
     if exchange.alerts and "pager" not in exchange.alerts:
         yield "alerts.pager", "it is missing, and critical alerts must reach somebody"
     if ":" in exchange.alerts.get("heartbeat", ""):

@@ -15,6 +15,7 @@ from quorumbook.cluster.public_file.exchange_file import (
     ExchangeFile,
     Mistake,
 )
+from quorumbook.cluster.public_file.parlay_checks import errors_of_parlays, warnings_of_parlays
 
 _LEAST_CHALLENGE_SECONDS: Final = 600
 _MOST_USDC: Final = {"least_amount": 1_000, "least_cap": 100_000_000}
@@ -51,6 +52,7 @@ def errors_of_limits(file: ExchangeFile) -> Iterator[Mistake]:
     if is_short and file.vault.chain_id not in DEVELOPMENT_CHAINS:
         reason = f"people need at least {_LEAST_CHALLENGE_SECONDS} seconds to dispute a result"
         yield "limits.challenge_seconds", reason
+    yield from errors_of_parlays(file)
 
 
 def _with_real_money(file: ExchangeFile) -> Iterator[Mistake]:
@@ -99,6 +101,7 @@ def warnings_of(file: ExchangeFile) -> Iterator[Mistake]:
         )
     if not file.late_limit:
         yield "late_limit", "with 0, withdrawals may wait for administrators after each outage"
+    yield from warnings_of_parlays(file)
     if "resume_seconds" not in file.limits:
         reason = (
             "without it, makers have no time to cancel old prices after an outage. "

@@ -24,7 +24,7 @@ from quorumbook.config.settler import load_settler
 from quorumbook.node.domain.groups import NEWEST_RULES
 
 WITH_MIGRATIONS: Final = {
-    "client.history": "revenue schema source totals",
+    "client.history": "parlays revenue schema source totals",
     "cluster.catalogue": "change_log heartbeats key_uses key_wallets live_prices live_scores "
     "member_tables moderation_tables name_skeletons parlay_legs play_tables public_accounts "
     "recent_prices reward_tables season_boundaries store",

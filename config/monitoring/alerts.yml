@@ -594,6 +594,22 @@ groups:
           summary: "The market maker lacks cash, or is stopped by a limit, in {{ $value }} markets"
           runbook_url: docs/exchange/market-maker.md#when-the-maker-fails
 
+      - alert: QuorumbookHouseFailing
+        expr: quorumbook_maker_house_failing == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The house cannot offer parlays as it is set up"
+          runbook_url: docs/exchange/parlays.md#when-the-house-fails
+
+      - alert: QuorumbookHouseNearlyFull
+        expr: quorumbook_maker_house_used_ratio > 0.8
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The house has used over 80% of its cash or of its limit of open parlays"
+          runbook_url: docs/exchange/parlays.md#when-the-house-fails
+
   - name: quorumbook-web
     rules:
       - alert: QuorumbookWebUnavailable

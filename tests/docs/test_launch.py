@@ -16,6 +16,7 @@ from tests.support.namespaces.launching import (
     BEN,
     FILE,
     LARGE_HOSTS,
+    add_house,
     add_programs,
     admit_traders,
     await_settled,
@@ -100,3 +101,4 @@ def test_small_exchange_outlives_its_web_machine_and_its_first_operator(tmp_path
         jobs = {**JOBS, "quorumbook-web": 1, "quorumbook-settler": 3, "quorumbook-machine": 4}
         await_targets(team.machines[SERVER], jobs | _CLAIMER)
         wait(lambda: heartbeat in world.notices)
+        add_house(world, 14)

@@ -34,13 +34,15 @@ if TYPE_CHECKING:
 
 _BAR: Final = 30
 _ONLY_WHOLE_PARQUET: Final = (
-    "--follow writes all fills, trades or statements as Parquet. It does not go with orders, whose "
-    "rows change, or with CSV, --since, --until and --partial"
+    "--follow writes all fills, trades or statements as Parquet. It does not go with orders or "
+    "legs, whose rows change, or with CSV, --since, --until and --partial"
 )
 
 
 @click.command("export")
-@click.argument("what", type=click.Choice(["fills", "trades", "orders", "statement"]))
+@click.argument(
+    "what", type=click.Choice(["fills", "trades", "orders", "statement", "parlay-legs"])
+)
 @click.argument("target", type=click.Path(path_type=Path))
 @click.option(
     "--format", "form", type=click.Choice(["csv", "parquet"]), default="csv", show_default=True
@@ -95,7 +97,7 @@ def export(  # noqa: PLR0913 - each option is an argument
 
     An export that was interrupted continues when the same command runs again. It fails if the
     recorder does not have the whole period in time. With --follow, files are cut by log index, and
-    each row is written exactly once.
+    each row is written exactly once. `parlay-legs` has the legs of the parlays in those files.
 
     Example: quorumbook history export fills fills.csv --account alice
     """
@@ -112,7 +114,8 @@ def export(  # noqa: PLR0913 - each option is an argument
     if follow:
         source = click.get_current_context().get_parameter_source("form")
         wants_csv = form == "csv" and source is not ParameterSource.DEFAULT
-        if what == "orders" or wants_csv or any((since_ns, until_ns, decimal_comma, is_partial)):
+        rows_change = what in {"orders", "parlay-legs"}
+        if rows_change or wants_csv or any((since_ns, until_ns, decimal_comma, is_partial)):
             raise click.UsageError(_ONLY_WHOLE_PARQUET)
         _follow(Position(what, number, market), target, every or 60, metrics, data, as_json=as_json)
         return

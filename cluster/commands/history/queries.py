@@ -129,6 +129,19 @@ def orders(
     _say_page(found, views.ORDERS, as_json=as_json)
 
 
+@click.command("parlays")
+@click.argument("account")
+@_listed
+def parlays(account: str, *, page: dict[str, Any], data: Path, as_json: bool) -> None:
+    """Show the parlays of ACCOUNT with their legs, the newest first.
+
+    Example: quorumbook history parlays alice
+    """
+    number = account_number(data, account)
+    found = _ask(data, lambda history: history.parlays(number, **page))
+    _say_page(found, views.PARLAYS, as_json=as_json)
+
+
 @click.command("statement")
 @click.argument("account")
 @click.option(
@@ -371,6 +384,7 @@ def leaders(*, by: str, market: int, limit: int, data: Path, as_json: bool) -> N
 COMMANDS: Final = (
     fills,
     orders,
+    parlays,
     statement,
     trades,
     candles,

@@ -57,13 +57,13 @@ def revenue(since_ns: int, until_ns: int, markets: int, maker: str | None, *, da
     Example: quorumbook history revenue --since 2027-01-01T00:00:00Z
     """
     from quorumbook.cluster.deploy.history import open_history
-    from quorumbook.cluster.markets.maker.wallet import maker_address
+    from quorumbook.cluster.machines.markets import known_maker
 
     if until_ns <= since_ns:
         raise click.UsageError("--until must be after --since")
     with failures_explained(ClientError):
         if maker is None:
-            address = maker_address(data) or b""
+            address = known_maker(data)
         else:
             address = typed_address(maker) or account_record(data, maker).address
         with open_history(data) as history:

@@ -21,6 +21,7 @@ from quorumbook.cluster.launch.settings import Local
 from quorumbook.cluster.launch.upkeep.syncing import restart_in_turn
 from quorumbook.cluster.launch.waiting import FixedTextError, Waits
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.machines.database_roles import OPTIONAL_ROLES
 from quorumbook.cluster.machines.own_keys import new_secret, public_part
 from quorumbook.cluster.releases import quorum
 
@@ -98,7 +99,7 @@ class Extending(Joining):
         needed = additions.logins_for(self._addition, self._host)
         found = {role: one for role, one in sent.passwords.items() if role in needed}
         found |= kept_secrets.read_kept(self._machine).passwords
-        if missing := [role for role in needed if role not in found]:
+        if missing := sorted({*needed} - OPTIONAL_ROLES - found.keys()):
             raise FixedTextError(
                 f"this machine needs the database's passwords of {', '.join(missing)}. The "
                 "operator who led the last launch or restore has them, and must lead"

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from msgspec import structs, to_builtins
 
-from quorumbook.cluster.deploy.programs import WEB
+from quorumbook.cluster.deploy.programs import MAKER, WEB
 from quorumbook.cluster.deploy.settings_text import toml_document
 from quorumbook.cluster.launch.kept_secrets import read_kept, write_kept
 from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
@@ -22,6 +22,7 @@ from quorumbook.cluster.launch.upkeep.isolation import hide_nodes
 from quorumbook.cluster.launch.upkeep.reporter import DUMPED, SETTINGS, STATUS
 from quorumbook.cluster.machines.generated import job_entry
 from quorumbook.cluster.machines.units import DUMP, REPORTER, SYNC, unit_name
+from quorumbook.cluster.markets.matches.parlay_settings import SIGNED_FILE
 from quorumbook.cluster.public_file import web_tables
 from quorumbook.cluster.public_file.alert_settings import alertmanager_settings
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile
@@ -140,6 +141,23 @@ def update_web_file(path: Path, old: Mapping[str, Any], new: Mapping[str, Any]) 
     finally:
         draft.unlink(missing_ok=True)
     write_whole(path, content)
+
+
+def write_house_settings(machine: Machine, file: ExchangeFile) -> None:
+    """Give the maker the table [parlays], and restart it, if it runs here and that has changed."""
+    if unit_name(MAKER) not in machine.units:
+        return
+    path, unfinished = machine.settings / SIGNED_FILE, machine.progress / "parlays-unfinished"
+    content = toml_document(file.parlays).encode()
+    if content == (path.read_bytes() if path.exists() else b"") and not unfinished.exists():
+        return
+    unfinished.touch()
+    if content:
+        write_whole(path, content, 0o644)
+    else:
+        path.unlink(missing_ok=True)
+    machine.restart([unit_name(MAKER)], if_running=True)
+    unfinished.unlink()
 
 
 def write_alert_settings(machine: Machine, file: ExchangeFile) -> None:

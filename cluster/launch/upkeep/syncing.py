@@ -70,6 +70,7 @@ class _Sync:
             "quorum": self._store_quorum,
             "settings": self._fetch_settings,
             "access": self._compare_access,
+            "parlays": lambda: configuring.write_house_settings(self._machine, self._file),
             "alerts": self._route_alerts,
             "history": self._expire_orders,
             "reporter": self._upgrade_reporter,

@@ -19,6 +19,8 @@ from quorumbook.cluster.markets.directory import Directory, Listed
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.maker.bookkeeping import Bookkeeper
 from quorumbook.cluster.markets.maker.following import Follower
+from quorumbook.cluster.markets.maker.house.status import HouseStatus
+from quorumbook.cluster.markets.maker.leg_values import LegValues
 from quorumbook.cluster.markets.maker.match_starts import MatchStarts
 from quorumbook.cluster.markets.maker.odds_feed import OddsFeed
 from quorumbook.cluster.markets.maker.quoting import Group, Outcome, Quoter
@@ -72,6 +74,7 @@ class MakerStatus:
     """Whether today's loss has reached its limit."""
     rejections: Counter[Code] = field(default_factory=Counter)
     matches_without_odds: int = 0
+    house: HouseStatus = field(default_factory=HouseStatus)
 
 
 @dataclass(slots=True)
@@ -122,6 +125,8 @@ class Maker:
         """By the number of each of their markets."""
         self._queue: list[tuple[float, int]] = []
         self._woken = asyncio.Event()
+        boards = {name: feed.board for name, feed in self._odds.items()}
+        self.leg_values: Final = LegValues(boards, self._followed, self._is_quoted)
 
     async def run(self) -> None:
         """Quote until cancelled. Raises LoginRefusedError when the key is revoked or unknown."""
@@ -141,6 +146,10 @@ class Maker:
         await self._sources.close()
         if self._books is not None and self._books.ledger.account:
             await self._books.save()
+
+    def _is_quoted(self, market: int) -> bool:
+        last = self._follower.outcomes.get(market) if self._follower else None
+        return bool(last and last.quoted) and not self._quoter.is_stopped
 
     async def _serve(self) -> None:
         await self._client.open()
@@ -242,7 +251,7 @@ class Maker:
 
     def _regroup(self) -> None:
         members: dict[tuple[int, int], list[Listed]] = defaultdict(list)
-        self._followed = {}
+        self._followed.clear()
         for one in list(self._directory.listed.values()):
             plans = one.event.markets if one.event.exclusive else (one.plan,)
             has_odds = one.plan.match is not None and one.plan.match.table in self._odds

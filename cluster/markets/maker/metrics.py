@@ -31,7 +31,8 @@ class MakerMetrics:
         )
         stop = "the daily loss limit is reached; it trades again at 00:00 UTC" * now.is_stopped
         sources = (f"no fair value from {one}" for one in now.failing_sources)
-        return now.trouble or stop or next(reasons, "") or next(sources, "")
+        house = now.house.trouble and f"the house: {now.house.trouble}"
+        return now.trouble or stop or next(reasons, "") or next(sources, "") or house
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
@@ -65,4 +66,5 @@ class MakerMetrics:
         for code, count in list(now.rejections.items()):
             rejections.add_metric([code.name], count)
         yield rejections
+        yield from now.house.collect()
         yield from self._process.collect()

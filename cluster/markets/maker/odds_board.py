@@ -32,6 +32,8 @@ class FairValue(NamedTuple):
     is_live: bool
     until_ns: int
     """Orders expire then, so that they also end if the maker hangs."""
+    tie: int = 0
+    """The chance of a draw in which both sides pay half."""
 
 
 @dataclass(slots=True)
@@ -61,6 +63,7 @@ class OddsBoard:
         """Serve a table that has `[matches.odds]`."""
         assert table.odds is not None
         self._table, self._odds = table, table.odds
+        self.usual_spread: Final = table.odds.spread
         self._answers = BelievedFixtures()
         self._fixtures: Mapping[str, Fixture] = {}
         self._fixtures_ns = 0
@@ -89,10 +92,13 @@ class OddsBoard:
         """Take the odds that were asked for at a time."""
         notes = notes or AnswerNotes()
         made_ns = asked_ns - notes.age_seconds * SECOND_NS
+        self.is_cached = notes.cached_seconds * SECOND_NS > self._odds.poll_ns
+        if notes.age_seconds and made_ns + _ANSWER_NS < self.lines_ns <= asked_ns:
+            return  # Another cache has answered with an older copy.
         # Ages are rounded, and the same copy must not count as a second answer.
         if not notes.age_seconds or abs(made_ns - self.lines_ns) > _ANSWER_NS:
             self.lines_ns = made_ns
-        self.lines, self.is_cached = lines, notes.cached_seconds * SECOND_NS > self._odds.poll_ns
+        self.lines = lines
         self._pair()
 
     def needs_odds(self, now_ns: int) -> bool:
@@ -140,7 +146,18 @@ class OddsBoard:
         late_ns = max(0, now_ns - known_ns - odds.poll_ns)
         steps = (_WIDENINGS + 1) * late_ns // (odds.max_age_ns - odds.poll_ns)
         spread = (odds.live_spread if is_live else odds.spread) * (2 + steps) // 2
-        return FairValue(_price(match, course.chances), spread, is_live, until_ns)
+        tie = round((1 - sum(course.chances)) * PRICE_SCALE) if match.outcome == BOTH else 0
+        return FairValue(_price(match, course.chances), spread, is_live, until_ns, tie)
+
+    def start_of(self, match: Match) -> int:
+        """Return when a match starts or has started, by the earlier source; 0 if unknown."""
+        if (pairing := self.pairings.get(match.id)) is None:
+            return 0
+        fixture, line, _ = pairing
+        if fixture.status in {Status.PLAYING, Status.FINISHED}:
+            return min(fixture.starts_ns, self._courses[match.id].standing_ns)
+        is_coming = fixture.status is Status.UPCOMING
+        return min(fixture.starts_ns, (line or fixture).starts_ns) if is_coming else 0
 
     def _allowed_until(self, fixture: Fixture, course: _Course, now_ns: int) -> int:
         """Return until when the status and the score allow quotes; 0 if they do not now."""

@@ -1,7 +1,7 @@
 """The maker's process: it gets its key, quotes until it is stopped, and takes its orders along."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Callable, Coroutine, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -15,6 +15,7 @@ from quorumbook.client.wallet import KeyRegistry, Wallet
 from quorumbook.cluster.markets.directory import Directory
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT, cash_needed
+from quorumbook.cluster.markets.maker.house.house import House
 from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
 from quorumbook.cluster.markets.maker.wallet import MakerKeys
 from quorumbook.cluster.markets.maker_settings import maker_settings
@@ -35,6 +36,8 @@ class Exchange(NamedTuple):
     authorities: Path | None
     vault: tuple[int, bytes]
     """Its chain ID and address, which the wallet signs; zeros if there is none."""
+    database: str = ""
+    """Where the house publishes its legs."""
 
 
 async def make_markets(
@@ -52,14 +55,21 @@ async def make_markets(
     keys = MakerKeys(KeyRegistry(nodes, tls=exchange.authorities), wallet, exchange.vault)
     client = Client(nodes, keys.key, tls=exchange.authorities, two_nodes=True)
     maker = Maker(client, file, status, ledger, directory)
+    of_house = Client(nodes, keys.key, tls=exchange.authorities, two_nodes=True)
+    parts, cash = [maker.run], cash_needed(file)
+    if parlays := file.parlays:
+        parts.append(
+            House(of_house, parlays, maker.leg_values, exchange.database, status.house).run
+        )
+        cash += parlays.cash
     for note in file.notes:
         _log.info("markets_file_note", note=note)
     try:
-        deposit = f"deposit {usdc(cash_needed(file))} USDC for 0x{wallet.address.hex()}"
+        deposit = f"deposit {usdc(cash)} USDC for 0x{wallet.address.hex()}"
         await _take_over(keys, client, deposit, status)
-        _log.info("maker_started", address=f"0x{wallet.address.hex()}")
+        _log.info("maker_started", address=f"0x{wallet.address.hex()}", needs=usdc(cash))
         try:
-            await maker.run()
+            await _run_all(parts)
         finally:
             with suppress(ClientError, TimeoutError):  # Orders that stay keep the bound.
                 await asyncio.wait_for(client.orders.cancel_all(), _LEAVE_SECONDS)
@@ -70,7 +80,19 @@ async def make_markets(
             f"restored ({error})"
         ) from error
     finally:
-        await client.close()
+        await asyncio.gather(client.close(), of_house.close())
+
+
+async def _run_all(parts: Sequence[Callable[[], Coroutine[None, None, None]]]) -> None:
+    """Run until one part fails, and raise its own error, which a task group would wrap."""
+    tasks = [asyncio.create_task(one()) for one in parts]
+    try:
+        await asyncio.gather(*tasks)
+    finally:
+        for task in tasks:
+            if not task.cancelling():  # A second cancellation would interrupt its clean-up.
+                task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
 
 
 async def _take_over(keys: MakerKeys, client: Client, deposit: str, status: MakerStatus) -> None:

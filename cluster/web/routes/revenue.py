@@ -10,7 +10,7 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.client import ClientError
-from quorumbook.client.history.revenue import DAY_NS, Figures
+from quorumbook.client.history.revenue import ALL_PARLAYS, DAY_NS, Figures
 from quorumbook.cluster.catalogue.reward_earnings import costs_by_day
 from quorumbook.cluster.catalogue.reward_terms import day_of
 from quorumbook.cluster.web.catalogue import Kind
@@ -90,7 +90,9 @@ async def get_revenue(call: Call, query: RevenueQuery) -> RevenueView:
         )
     with suppress(ClientError, TimeoutError):  # The history's names do while the nodes are down.
         async with asyncio.timeout(_TITLES_SECONDS):
-            await services.load(Kind.MARKET, [number for number, *_ in found.markets])
+            await services.load(
+                Kind.MARKET, [one for one, *_ in found.markets if one < ALL_PARLAYS]
+            )
 
     def view(one: Figures) -> FiguresView:
         fees, rebates, net, result = map(money_text, one[:4])

@@ -17,6 +17,13 @@ from quorumbook.cluster.backups.contents import Contents
 from quorumbook.cluster.backups.web_tables import load_tables
 from quorumbook.cluster.catalogue import moderation_tables, play_tables, reward_terms, webhook
 from quorumbook.cluster.catalogue.live_scores import LiveScore, read_scores, write_scores
+from quorumbook.cluster.catalogue.parlay_legs import (
+    HouseTerms,
+    Offer,
+    OfferedLeg,
+    read_offer,
+    write_offer,
+)
 from quorumbook.cluster.catalogue.recent_prices import note_price
 from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day, statement_of
 from quorumbook.cluster.catalogue.store import Store
@@ -147,6 +154,8 @@ def expected_rights(role: str, table: str) -> set[str]:
             "web_live_scores": {"SELECT", "INSERT", "UPDATE", "DELETE"},
         },
     }
+    of_parlays = ("web_parlay_legs", "web_parlay_terms")
+    others["maker"] = {one: {"SELECT", "INSERT", "UPDATE", "DELETE"} for one in of_parlays}
     others["granter"] = texts | {
         f"web_{name}": {"SELECT", right}
         for right, names in (
@@ -300,6 +309,17 @@ def test_every_table_has_an_owner(tmp_path: Path) -> None:
             names |= {*re.findall(r"CREATE TABLE (?:IF NOT EXISTS )?([a-z_]+)", file.read_text())}
 
     assert {one for one in names if one.partition("_")[0] not in OWNERS} == {"schema_versions"}
+
+
+def test_maker_publishes_and_changes_many_legs_with_its_own_role(site: Site) -> None:
+    legs = {one: OfferedLeg(one, f"match {one}", one, 5_200) for one in range(1, 601)}
+    first = Offer(HouseTerms(2, 1, 1, 1, 1, 1, 1), legs)
+    second = Offer(HouseTerms(3, 1, 1, 1, 1, 1, 1), {1: legs[1], 2: legs[2]._replace(no_price=9)})
+    for offer, before in ((first, None), (second, first), (Offer(), None)):
+        with closing(open_database(site.of["maker"])) as own, own.transaction() as transaction:
+            write_offer(transaction, offer, before)
+        with closing(open_database(site.of["web"])) as web, web.transaction() as transaction:
+            assert read_offer(transaction) == offer
 
 
 def test_every_program_with_a_database_has_a_role() -> None:

@@ -70,6 +70,7 @@ def test_each_choice_changes_only_its_own_key(tmp_path: Path) -> None:
         "waits": (WAITS, {"limits.batch_seconds", "vault.withdrawal_delay"}),
         "limits": ({"rate_refill": 2_000}, {"limits.rate_refill"}),
         "rates": ({"reads": 200}, {"rates.reads"}),
+        "parlays": ({"cash": 9}, {"parlays.cash", "hosts.maker"}),
         "passkeys": (True, {"passkeys"}),
         "web_processes": (2, {"hosts.web"}),
         "slow_elections": (False, set()),
@@ -221,6 +222,7 @@ def test_added_maker_quotes_a_series_whose_resolvers_are_on_new_servers(
     changed = active_keys(exchange.data).items() ^ before.items()
     assert sorted(role for _, role in changed) == sorted([Role.CREATOR, *[Role.RESOLVER] * 3])
     exchange.deposit([exchange.agreement.keys["maker-wallet"]], 10**10)
+    assert [*exchange.read(lambda client: client.queries.rate_factors()).values()] == [20]
     exchange.await_ready()
     exchange.wait(lambda: not exchange.read(has_bids))
     assert exchange.process_ids()["node"] == nodes

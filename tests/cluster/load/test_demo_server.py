@@ -23,15 +23,18 @@ from tests.support.web.browser import Answer, Browser
 def test_a_match_is_always_in_play_and_no_score_ever_goes_back() -> None:
     now = [1e9]
     league, scores = SimulatedLeague(1, lambda: now[0]), {1: [0, 0]}
-    assert [one["status"] for one in league.matches()] == ["upcoming"]
+    assert [one["status"] for one in league.matches()] == ["upcoming"] * 4
     league.kick_off()
     for _ in range(200):
         now[0] += 17
         matches = league.matches()
         teams = [
-            one[side] for one in matches if one["status"] == "playing" for side in ("home", "away")
+            one[side] for one in matches if one["status"] != "finished" for side in ("home", "away")
         ]
-        assert len(teams) == len(set(teams)) > 0
+        assert len(teams) == len(set(teams))
+        statuses = [one["status"] for one in matches]
+        assert statuses.count("playing") >= 1
+        assert statuses.count("upcoming") >= 3
         for one in matches:
             assert sum(one["odds"]) == pytest.approx(1, abs=0.001)
             if one["status"] == "upcoming":

@@ -270,6 +270,10 @@ CASES: Final[dict[str, Case]] = {
     },
     "QuorumbookMakerDown": {f"up{{{_MAKER}}}": gauge(1, 0)},
     "QuorumbookMakerRejected": {f"quorumbook_maker_hindered_markets{{{_MAKER}}}": gauge(0, 3)},
+    "QuorumbookHouseFailing": {f"quorumbook_maker_house_failing{{{_MAKER}}}": gauge(0, 1)},
+    "QuorumbookHouseNearlyFull": {
+        f"quorumbook_maker_house_used_ratio{{{_MAKER}}}": gauge(0.7, 0.9)
+    },
     "QuorumbookHistoryStopped": {f"quorumbook_history_recording{{{_RECORDER}}}": gauge(1, 0)},
     "QuorumbookHistoryGap": {f"quorumbook_history_gap{{{_RECORDER}}}": gauge(0, 1)},
     "QuorumbookHistoryNotExported": {

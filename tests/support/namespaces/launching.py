@@ -318,6 +318,35 @@ def add_programs(world: World, hosts: str, number: int) -> None:
     team.finish()
 
 
+def add_house(world: World, number: int) -> None:
+    """Add a maker on a new server, and switch parlays on. Ben leads, who has no passwords."""
+    team, password = world.team, "ab" * 24
+    team.add(number)
+    (team.home(BEN) / "more.csv").write_text("event,market,liquidity\nFinal,Home wins,10\n")
+    world.file = f'markets = "more.csv"\n{world.file}maker = "10.0.0.{number}"\n{BLOCKING}'
+    world.lead(BEN, ADD)
+    for server in (number, SERVER):
+        team.accept(BEN, server, JOIN, is_new=server == number)
+    team.accept(BEN, CLEO, APPROVE)
+    team.call((BEN, CLEO), (number, SERVER))
+    team.finish()
+    page = (ROOT / "docs/exchange/parlays.md").read_text()
+    *steps, asking = re.findall(r"(?s)```sh\n(.*?)\n```", page)[0].splitlines()
+    typing = f"yes {password} | setsid -w {asking}"
+    # These machines have no PAM, which `runuser` needs.
+    as_postgres = "setpriv --reuid postgres --regid postgres --init-groups"
+    team.type(SERVER, "\n".join([*steps, typing]).replace("runuser -u postgres --", as_postgres))
+    login = f"postgresql://quorumbook_maker:{password}@10.0.0.{SERVER}/quorumbook"
+    team.type(number, f"echo QUORUMBOOK_HISTORY={login} >>/etc/quorumbook/maker.env")
+    (team.home(BEN) / "exchange.toml").write_text(f"{world.file}[parlays]\ncash = 77\n")
+    with pytest.raises(AssertionError, match="exit code 3"):
+        team.type(BEN, f"echo y | {PROPOSE}")
+    assert "all machines use" in team.type(CLEO, f"echo y | {SIGN}")
+    published = "psql -U quorumbook -Atc 'SELECT places FROM web_parlay_terms' quorumbook"
+    wait(lambda: "5000" in team.type(SERVER, published))
+    assert "deposit 77" in team.type(number, f"curl -s http://10.0.0.{number}:7407/readyz")
+
+
 def withdraw(world: World) -> None:
     """Pay a part of Alice's cash to her wallet."""
     wallet, balance = "--wallet /media/safe/alice.key", world.chain.usdc.functions.balanceOf

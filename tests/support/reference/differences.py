@@ -43,6 +43,8 @@ class Differences:
     """Higher limits of the engine, as under [limits]."""
     rates: Mapping[str, float] = field(default_factory=dict)
     """Higher limits of the web processes, as under [rates]."""
+    parlays: Mapping[str, object] = field(default_factory=dict)
+    """The table [parlays]. The maker then runs beside a resolver, and its house is funded."""
     passkeys: bool = False
     web_processes: int = 1
     """One or two."""

@@ -263,7 +263,7 @@ class ReferenceExchange:
         self.wait(lambda: why_unready(self.address(WEB.name)))  # It creates the tables.
         self.command("market", "import", file)
         if cash := cash_needed(read_markets_file(file)):
-            self.deposit([self.agreement.keys["maker-wallet"]], cash)
+            self.deposit([self.agreement.maker], cash + self.file.parlays.get("cash", 0) * 10**6)
 
     def give(self, address: str | bytes, usdc: int = 0, wei: int = 0) -> None:
         """Put USDC or ETH into a wallet."""

@@ -56,9 +56,11 @@ def with_differences(file: ExchangeFile, differences: Differences) -> ExchangeFi
         file,
         markets=str(markets.resolve()) if markets else "",
         passkeys=differences.passkeys,
+        parlays=dict(differences.parlays),
         hosts=structs.replace(
             file.hosts,
             web=file.hosts.web * differences.web_processes,
+            maker=_RESOLVERS[1] if differences.parlays else file.hosts.maker,
             resolvers=_RESOLVERS if has_sources else (),
         ),
         vault=structs.replace(file.vault, withdrawal_delay=delay),

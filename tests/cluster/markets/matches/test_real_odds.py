@@ -121,6 +121,13 @@ def test_cached_odds_never_count_as_live(headers: dict[str, str], *, is_live: bo
     assert is_quoted(board, 107, "live", [1.26, 3.75], headers) == is_live
 
 
+def test_older_copy_of_another_cache_does_not_replace_newer_odds() -> None:
+    board = Board()
+    assert is_quoted(board, 0, "", FAVOURITE, {"age": "1"})
+    assert is_quoted(board, 1, "", [1.4, 3.0], {"age": "8"})
+    assert board.at(1)[0][0] == 7_500
+
+
 def test_cached_copy_has_its_real_age_and_confirms_no_jump() -> None:
     board = Board()
     assert not is_quoted(board, 0, "", FAVOURITE, {"age": "11"})

@@ -1,0 +1,1 @@
+"""The house: the part of the maker that sells parlays and buys them back."""

@@ -1,0 +1,60 @@
+"""What the house tells Prometheus."""
+
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from typing import Final
+
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+
+_PREFIX: Final = "quorumbook_maker_house"
+
+
+@dataclass(slots=True)
+class HouseStatus:
+    """All figures are 0 while the house is off."""
+
+    trouble: str = ""
+    legs: int = 0
+    parlays: int = 0
+    cash_free: int = 0
+    payout: int = 0
+    at_risk: int = 0
+    largest_leg: int = 0
+    used: float = 0.0
+    sold: int = 0
+    bought_back: int = 0
+    refusals: Counter[str] = field(default_factory=Counter)
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
+        gauges = (
+            ("failing", "1 while the house is switched on and needs help", bool(self.trouble)),
+            ("legs", "Markets that the house offers as legs of parlays", self.legs),
+            ("parlays", "Open parlays", self.parlays),
+            ("free_micro_usdc", "The house's cash that backs no parlay", self.cash_free),
+            ("payout_micro_usdc", "What the open parlays pay if all win", self.payout),
+            ("at_risk_micro_usdc", "That payout, less the bettors' stakes", self.at_risk),
+            (
+                "leg_payout_micro_usdc",
+                "The highest payout that waits for one leg",
+                self.largest_leg,
+            ),
+            (
+                "used_ratio",
+                "The share of `cash` that is lost or at risk, or that of `open_parlays` if higher",
+                self.used,
+            ),
+        )
+        for name, text, value in gauges:
+            yield GaugeMetricFamily(f"{_PREFIX}_{name}", text, value=value)
+        yield CounterMetricFamily(f"{_PREFIX}_bets", "Parlays sold", value=self.sold)
+        yield CounterMetricFamily(
+            f"{_PREFIX}_cash_outs", "Parlays bought back", value=self.bought_back
+        )
+        refusals = CounterMetricFamily(
+            f"{_PREFIX}_refusals", "Bets and cash-outs that the house declined", labels=["reason"]
+        )
+        for reason, count in list(self.refusals.items()):
+            refusals.add_metric([reason], count)
+        yield refusals

@@ -1,0 +1,75 @@
+"""What the maker knows about the markets that could be legs of a parlay."""
+
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+from typing import NamedTuple
+
+from quorumbook.cluster.markets.directory import Listed
+from quorumbook.cluster.markets.maker.odds_board import FairValue, OddsBoard
+from quorumbook.cluster.markets.matches.pairing import APART_MAX_NS, plain_name
+
+
+class LegValue(NamedTuple):
+    """One market of a match with outside odds."""
+
+    market: int
+    market_name: str
+    match: int
+    starts_ns: int
+    fair: FairValue | None
+    """None unless the maker quotes there now, and the match has not begun."""
+    usual_spread: int
+    """The spread of `fair` while the odds are fresh."""
+
+
+class LegValues:
+    """Answers from the newest odds, without a query."""
+
+    def __init__(
+        self,
+        boards: Mapping[str, OddsBoard],
+        followed: Mapping[int, Listed],
+        is_quoted: Callable[[int], bool],
+    ) -> None:
+        """`boards` are by their table. The maker keeps them and `followed` up to date."""
+        self._boards, self._followed, self._is_quoted = boards, followed, is_quoted
+        self._matches: dict[int, int] = {}
+        """The match of each event."""
+
+    def all(self, now_ns: int) -> list[LegValue]:
+        """Return the values of all markets. Only this call finds new matches."""
+        self._group()
+        return [one for number in self._followed if (one := self.of(number, now_ns))]
+
+    def of(self, market: int, now_ns: int) -> LegValue | None:
+        """Return the value of one market; None if it cannot be a leg."""
+        listed = self._followed.get(market)
+        if listed is None or (match := listed.plan.match) is None:
+            return None
+        board, group = self._boards[match.table], self._matches.get(listed.event_number)
+        fair = board.fair_value(match, now_ns) if group and self._is_quoted(market) else None
+        return LegValue(
+            market,
+            listed.record.name,
+            group or listed.event_number,
+            board.start_of(match),
+            None if fair is None or fair.is_live else fair,
+            board.usual_spread,
+        )
+
+    def _group(self) -> None:
+        """Count events as one match if a team plays in both at once: two tables may list it."""
+        events = {one.event_number: one.plan.match for one in self._followed.values()}
+        by_team: defaultdict[str, list[tuple[int, int]]] = defaultdict(list)
+        self._matches = {}
+        for event, match in events.items():
+            pairing = self._boards[match.table].pairings.get(match.id) if match else None
+            if pairing is None or pairing.line is None:
+                continue
+            names = (*pairing.line.names, *(one.name for one in pairing.fixture.teams))
+            teams, starts_ns = {*map(plain_name, names)}, pairing.fixture.starts_ns
+            others = (one for team in teams for one in by_team[team])
+            near = (group for at_ns, group in others if abs(at_ns - starts_ns) <= APART_MAX_NS)
+            self._matches[event] = min(near, default=event)
+            for team in teams:
+                by_team[team].append((starts_ns, self._matches[event]))

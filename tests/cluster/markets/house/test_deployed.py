@@ -1,0 +1,118 @@
+"""The house as `launch`, `apply` and `up` run it, with real processes."""
+
+import asyncio
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+from msgspec import structs
+from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
+
+from quorumbook.client import Client, RejectedError
+from quorumbook.client.history.location import history_address
+from quorumbook.cluster.launch.applying import apply
+from quorumbook.cluster.launch.upkeep.syncing import sync
+from quorumbook.cluster.output.failure import VotesMissingError
+from quorumbook.cluster.public_file.exchange_file import exchange_text
+from quorumbook.cluster.venue import clients
+from quorumbook.node.domain.codes import Code
+from tests.cluster.markets.house.running_house import FILLED, answer_to
+from tests.cluster.markets.test_up_markets import started
+from tests.support.markets import USDC
+from tests.support.reference.bettors import add_bettors, broker_of
+from tests.support.reference.differences import Differences
+from tests.support.reference.exchange import ReferenceExchange, reference_exchange
+from tests.support.reference.league import local_league
+
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
+LEGS = [ParlayLeg(one, is_yes=True, price=6_000) for one in (1, 2)]
+LIMITS = {"cash": 5_000, "leg_payout": 200}
+
+
+async def bet(client: Client, account: int) -> str:
+    """Stake 3.60 USDC for 10, and return the answer."""
+    with closing(await client.market_data.executions(account)) as events:
+        reply = await client.parlays.place(LEGS, parlay_price(LEGS), 1_000, account=account)
+        return await answer_to(events, reply.result)
+
+
+async def bet_through_kills(exchange: ReferenceExchange, accounts: list[int], leader: int) -> None:
+    """Bet until a limit is reached. The leader dies amid some bids, and later the maker."""
+    async with broker_of(exchange) as client:
+        kills = [("node", leader), ("maker", 1)]
+        answers: list[str | BaseException] = []
+        while kills or set(answers) != {"LIMIT 1"}:
+            bids = [asyncio.create_task(bet(client, one)) for one in accounts * 3]
+            done, _ = await asyncio.wait(bids, return_when=asyncio.FIRST_COMPLETED)
+            if kills and any(not one.exception() and one.result() == FILLED for one in done):
+                exchange.process(*kills.pop(0)).kill()
+            answers = await asyncio.gather(*bids, return_exceptions=True)
+            assert all(isinstance(one, str | RejectedError) for one in answers), answers
+            exchange.process("maker").keep_running()
+            await asyncio.sleep(0.5)
+
+
+def apply_parlays(exchange: ReferenceExchange, table: dict[str, int]) -> None:
+    """Let two operators sign a table, and the maker's server fetch it."""
+    file = exchange.folder / "changed.toml"
+    file.write_text(exchange_text(structs.replace(exchange.file, parlays=table)))
+    with pytest.raises(VotesMissingError, match="1 more of the operators"):
+        apply(file, exchange.as_operator("ana"), lambda: None)
+    version = apply(None, exchange.as_operator("ben"), lambda: None)
+    for host in (exchange.file.hosts.nodes[0], exchange.file.hosts.maker):
+        status = sync(exchange.machines[host], exchange.person(host))
+        assert (status.version, status.failed) == (version, [])
+
+
+@pytest.mark.timeout(900)
+def test_launched_house_keeps_its_limit_through_kills_and_follows_apply(tmp_path: Path) -> None:
+    with (
+        local_league(tmp_path, (0.5, 0.5)) as league,
+        reference_exchange(
+            tmp_path / "x", Differences(markets=league.file, parlays=LIMITS)
+        ) as exchange,
+    ):
+        accounts = add_bettors(exchange, 2, 1_000 * USDC)
+        league.await_legs(exchange.database)
+        assert [*exchange.read(lambda client: client.queries.rate_factors()).values()] == [20]
+        asyncio.run(bet_through_kills(exchange, accounts, exchange.command("status")["leader"]))
+        house = exchange.command("maker", "report")["house"]
+        assert (house["open_parlays"], house["cash"]) == (20, (5_000 - 128) * USDC)
+        assert [one["payout"] for one in house["legs"]] == [200 * USDC] * 2
+
+        async def one_more() -> str:
+            async with broker_of(exchange) as client:
+                try:
+                    return await bet(client, accounts[0])
+                except RejectedError as error:
+                    return error.code.name
+
+        apply_parlays(exchange, {})
+        assert asyncio.run(one_more()) == Code.NOT_PERMITTED.name
+        apply_parlays(exchange, LIMITS | {"leg_payout": 210})
+        exchange.wait(lambda: asyncio.run(one_more()) != FILLED)
+        exchange.wait(lambda: asyncio.run(one_more()) != "LIMIT 1")
+        assert exchange.command("maker", "report")["house"]["open_parlays"] == 21
+
+
+def test_play_exchange_gets_a_house_from_its_markets_file(tmp_path: Path) -> None:
+    with (
+        local_league(tmp_path, (0.5, 0.5), "cash = 700") as league,
+        started(tmp_path, league.file, "--play", "acorns") as terminal,
+    ):
+        league.await_legs(history_address(terminal.data))
+        account = terminal("account", "create", "alice", "--deposit", "50")["account"]
+        assert clients.trade(terminal.data, lambda client: bet(client, account)) == FILLED
+        (parlay,) = terminal("history", "parlays", "alice")["items"]
+        assert (parlay["state"], [one["market"] for one in parlay["legs"]]) == ("open", [1, 2])
+        for words, shown in (
+            (["history", "parlays", "alice"], "YES"),
+            (["maker", "report"], "6.40"),
+        ):
+            assert shown in terminal.invoke([*words, "--data", str(terminal.data)]).output
+
+        league.file.write_text(league.file.read_text().partition("[parlays]")[0])
+        terminal("up", "--detach")
+        house = clients.read(terminal.data, lambda client: client.queries.house())
+        assert house is not None
+        assert (house.most_open, house.open) == (0, 1)
