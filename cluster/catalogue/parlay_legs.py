@@ -49,6 +49,9 @@ class HouseTerms(NamedTuple):
     places: int
     """How many more parlays it takes."""
     expires_ns: int
+    reserved_room: int = 0
+    """The part of each leg's room that parlays at long odds cannot use."""
+    reserved_cash: int = 0
 
 
 class Offer(NamedTuple):
@@ -70,7 +73,8 @@ def _create(transaction: Transaction) -> None:
     transaction.execute(
         f"CREATE TABLE {_TERMS} (account BIGINT PRIMARY KEY, bet_payout BIGINT NOT NULL, "
         "owner_payout BIGINT NOT NULL, owner_parlays BIGINT NOT NULL, cash BIGINT NOT NULL, "
-        "places BIGINT NOT NULL, expires_ns BIGINT NOT NULL)"
+        "places BIGINT NOT NULL, expires_ns BIGINT NOT NULL, reserved_room BIGINT NOT NULL, "
+        "reserved_cash BIGINT NOT NULL)"
     )
 
 

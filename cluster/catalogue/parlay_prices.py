@@ -17,6 +17,11 @@ LEGS_MOST: Final = 8
 LEAST_STAKE: Final = MICRO_USDC_PER_USDC
 LEAST_PRICE: Final = 50
 """A parlay pays at most 200 times its stake."""
+_LONG_ODDS: Final = 1_000
+"""Below this price, tiny stakes could use up the limits, so a part of them is reserved."""
+_RISE_MAX: Final = 1_000
+"""In a cash-out, an open leg counts at most so much more than it has cost. A source may move a
+cancelled match to 0.50, while its leg will drop out at the price that was paid."""
 
 
 class Reason(StrEnum):
@@ -147,17 +152,19 @@ def check_bet(offer: Offer, bet: Bet, now_ns: int, held: Held = _NOTHING) -> Non
         raise ParlayRefusedError(Reason.STAKE_TOO_SMALL)
     if held.parlays >= terms.owner_parlays:
         raise ParlayRefusedError(Reason.OWNER_PARLAYS)
+    is_long = bet.price < _LONG_ODDS
     limits = [
         (Reason.BET_LIMIT, 0, terms.bet_payout),
         (Reason.OWNER_LIMIT, 0, terms.owner_payout - held.payout),
     ]
     for leg in bet.legs:
         row = offer.legs[leg.market]
-        limits.append((Reason.LEG_LIMIT, leg.market, row.yes_room if leg.is_yes else row.no_room))
+        room = row.yes_room if leg.is_yes else row.no_room
+        limits.append((Reason.LEG_LIMIT, leg.market, room - is_long * terms.reserved_room))
     reason, market, most = min(limits, key=lambda one: one[2])
     if bet.payout > most:
         raise ParlayRefusedError(reason, market, most)
-    if terms.places < 1 or bet.payout - bet.stake > terms.cash:
+    if terms.places < 1 or bet.payout - bet.stake > terms.cash - is_long * terms.reserved_cash:
         raise ParlayRefusedError(Reason.HOUSE_FULL)
 
 
@@ -168,7 +175,8 @@ def cash_out_price(offer: Offer, legs: Sequence[Leg], now_ns: int) -> int:
     for leg in (one for one in legs if not one.is_final):
         row = _current(offer, leg.market, now_ns)
         if_tied = row.tie_bid * leg.price // PRICE_SCALE  # Rounds down, as does the product.
-        values.append((row.yes_bid if leg.is_yes else row.no_bid) + if_tied)
+        value = (row.yes_bid if leg.is_yes else row.no_bid) + if_tied
+        values.append(min(value, leg.price + _RISE_MAX))
     price = PRICE_SCALE * prod(values) // prod(PRICE_SCALE for _ in values)
     if price < 1:
         raise ParlayRefusedError(Reason.WORTHLESS)

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from quorumbook.cluster.markets.directory import Listed
 from quorumbook.cluster.markets.maker.odds_board import FairValue, OddsBoard
 from quorumbook.cluster.markets.matches.pairing import APART_MAX_NS, plain_name
+from quorumbook.node.domain.units import PRICE_SCALE
 
 
 class LegValue(NamedTuple):
@@ -20,6 +21,8 @@ class LegValue(NamedTuple):
     """None unless the maker quotes there now, and the match has not begun."""
     usual_spread: int
     """The spread of `fair` while the odds are fresh."""
+    half_width: int = 0
+    """Half of the distance between the source's own bid and ask."""
 
 
 class LegValues:
@@ -48,6 +51,7 @@ class LegValues:
             return None
         board, group = self._boards[match.table], self._matches.get(listed.event_number)
         fair = board.fair_value(match, now_ns) if group and self._is_quoted(market) else None
+        line = board.pairings[match.id].line if fair else None
         return LegValue(
             market,
             listed.record.name,
@@ -55,6 +59,7 @@ class LegValues:
             board.start_of(match),
             None if fair is None or fair.is_live else fair,
             board.usual_spread,
+            round(line.width * PRICE_SCALE / 2) if line else 0,
         )
 
     def _group(self) -> None:

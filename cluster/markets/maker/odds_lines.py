@@ -46,6 +46,8 @@ class Line(NamedTuple):
     """When the source says that they were valid; 0 if it does not say."""
     fault: str = ""
     """Why it has no chances."""
+    width: float = 0.0
+    """Between the source's own bid and ask, if it is an exchange."""
 
     @property
     def title(self) -> str:
@@ -95,12 +97,12 @@ def _line(entry: object, odds: OddsSource) -> Line:
     try:
         # An empty time of update counts as very old.
         updated_ns = "updated" in provider.pointers and (time_at(entry, provider, "updated") or 1)
-        return line._replace(chances=_chances(entry, odds, line), updated_ns=int(updated_ns))
+        return _with_chances(entry, odds, line)._replace(updated_ns=int(updated_ns))
     except SourceFailedError as error:
         return line._replace(fault=f"{provider.name} {error}")
 
 
-def _chances(entry: object, odds: OddsSource, line: Line) -> tuple[float, ...]:
+def _with_chances(entry: object, odds: OddsSource, line: Line) -> Line:
     pointers, names = odds.provider.pointers, dict(zip((HOME, AWAY), line.names, strict=True))
 
     def chance(key: str) -> float:
@@ -117,9 +119,10 @@ def _chances(entry: object, odds: OddsSource, line: Line) -> tuple[float, ...]:
     shares = [chance(key) for key in ODDS if key in pointers]
     if not _SUM_MIN <= sum(shares) <= _SUM_MAX:
         raise SourceFailedError("has chances that are far from adding up to 1")
-    if "bid" in pointers and round(abs(chance("ask") - chance("bid")), 6) > _BOOK_SPREAD_MAX:
+    width = round(abs(chance("ask") - chance("bid")), 6) if "bid" in pointers else 0.0
+    if width > _BOOK_SPREAD_MAX:
         raise SourceFailedError(f"has a bid and an ask more than {_BOOK_SPREAD_MAX:.2f} apart")
-    return tuple(one / sum(shares) for one in shares[:2])
+    return line._replace(chances=tuple(one / sum(shares) for one in shares[:2]), width=width)
 
 
 def _american_chance(text: str, key: str) -> float:

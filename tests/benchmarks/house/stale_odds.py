@@ -134,7 +134,10 @@ class Replay:
         if len(legs) < self._legs or (self._is_picky and margin >= 0):
             return False
         limits = _SETTINGS.bet_payout, _SETTINGS.owner_payout, _SETTINGS.owner_parlays
-        offer = Offer(HouseTerms(1, *limits, self.cash, _SETTINGS.open_parlays, _NEVER), rows)
+        whole = self.cash + self._exposure.payout - self._exposure.stakes
+        reserved = _SETTINGS.leg_payout // 2, whole // 2
+        terms = HouseTerms(1, *limits, self.cash, _SETTINGS.open_parlays, _NEVER, *reserved)
+        offer = Offer(terms, rows)
         try:
             check_bet(offer, bet, old.at_ns, self._exposure.of_owner(wallet))
         except ParlayRefusedError:

@@ -48,7 +48,7 @@ class Exposure:
             self.remove(parlay)
 
     def keep_legs(self, bet: Bet) -> None:
-        """Go on counting the legs of a parlay that was cashed out at a profit.
+        """Go on counting the legs of a parlay that was cashed out at better odds.
 
         Otherwise, whoever can move the outside odds could buy and cash out without end.
         """

@@ -24,6 +24,7 @@ from quorumbook.cluster.catalogue.parlay_prices import (
     Reason,
     cash_out_price,
     check_bet,
+    price_of,
 )
 from quorumbook.cluster.markets.maker.house.cash import move_cash
 from quorumbook.cluster.markets.maker.house.exposure import Exposure
@@ -127,7 +128,8 @@ class House:
             exposure.add(event.parlay, event.owner, bet)
         elif not is_bid:
             exposure.remove(event.parlay)
-            if event.state == ParlayState.CASHED_OUT and event.final_price > event.price:
+            at_old_odds = price_of(one.price for one in bet.legs)
+            if event.state == ParlayState.CASHED_OUT and event.final_price > at_old_odds:
                 exposure.keep_legs(bet)
             return
         if not event.order_id or (is_bid and event.parlay in exposure):
@@ -220,6 +222,8 @@ class House:
             trouble = trouble or self._rejection
         self._note(trouble or self._publisher.trouble)
         places = min(house.most_open, settings.open_parlays) if settings.cash else 0
+        status, exposure = self._status, self._exposure
+        at_risk = exposure.payout - exposure.stakes
         self._terms = HouseTerms(
             account=number,
             bet_payout=settings.bet_payout,
@@ -228,10 +232,11 @@ class House:
             cash=account.cash_free,
             places=places,
             expires_ns=time.time_ns() + _TERMS_NS,
+            reserved_room=settings.leg_payout // 2,
+            reserved_cash=(account.cash_free + at_risk) // 2,
         )
-        status, exposure = self._status, self._exposure
         status.parlays, status.cash_free = len(exposure), account.cash_free
-        status.payout, status.at_risk = exposure.payout, exposure.payout - exposure.stakes
+        status.payout, status.at_risk = exposure.payout, at_risk
         status.largest_leg = exposure.largest_leg()
         status.used = places and max(1 - account.cash_free / settings.cash, len(exposure) / places)
 

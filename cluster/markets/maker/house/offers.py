@@ -20,11 +20,12 @@ def offered_leg(value: LegValue, settings: ParlaySettings, exposure: Exposure) -
     factor = BPS_SCALE + settings.margin_bps * fair.spread // value.usual_spread
     yes = fair.price - fair.tie // 2
     no = PRICE_SCALE - fair.tie - yes
+    half = value.half_width  # It sells by an exchange's ask, and buys back by its bid.
     return row._replace(
-        yes_price=_price(yes, no, factor),
-        no_price=_price(no, yes, factor),
-        yes_bid=yes * BPS_SCALE // factor,
-        no_bid=no * BPS_SCALE // factor,
+        yes_price=_price(yes + half, no - half, factor),
+        no_price=_price(no + half, yes - half, factor),
+        yes_bid=max(0, yes - half) * BPS_SCALE // factor,
+        no_bid=max(0, no - half) * BPS_SCALE // factor,
         tie_bid=fair.tie * BPS_SCALE // factor,
         yes_room=max(0, settings.leg_payout - exposure.of_leg(value.market, is_yes=True)),
         no_room=max(0, settings.leg_payout - exposure.of_leg(value.market, is_yes=False)),

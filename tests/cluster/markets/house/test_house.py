@@ -214,3 +214,13 @@ async def test_locked_cash_is_not_given_twice_and_a_stop_is_reported(
     assert await house.bet(BOB, house.legs(1, 2), 10) == "UNAVAILABLE 0"
     await house.wait(2)
     assert "ACCOUNT_STOPPED" in house.status.house.trouble
+
+
+@with_world
+async def test_wide_outside_book_is_sold_by_its_ask_and_bought_by_its_bid(
+    world: World, tmp_path: Path
+) -> None:
+    house = RunningHouse(world, tmp_path, MATCHES + 'bid = "/bid"\nask = "/ask"\n')
+    house.league.games[0] |= {"bid": 0.45, "ask": 0.55}
+    row = (await house.open(SMALL)).offer.legs[1]
+    assert (row.yes_price, row.no_price, row.yes_bid, row.no_bid) == (5_720, 5_720, 4_326, 4_326)

@@ -82,6 +82,8 @@ def test_refusal_names_the_leg(second: OfferedLeg, reason: Reason) -> None:
         (TERMS, 5_000, Held(970 * USDC, 1), Reason.OWNER_LIMIT),
         (TERMS, 5_000, Held(1, 50), Reason.OWNER_PARLAYS),
         (TERMS._replace(cash=26 * USDC), 5_000, Held(), Reason.HOUSE_FULL),
+        (TERMS._replace(reserved_room=2_400 * USDC), 1_000, Held(), Reason.LEG_LIMIT),
+        (TERMS._replace(reserved_cash=4_900 * USDC), 1_000, Held(), Reason.HOUSE_FULL),
         (TERMS._replace(places=0), 5_000, Held(), Reason.HOUSE_FULL),
     ],
 )
@@ -91,6 +93,11 @@ def test_limits_of_the_whole_bet(
     with pytest.raises(ParlayRefusedError) as refused:
         quote_bet(Offer(terms, {1: row(1, price), 2: row(2)}), LEGS, 10 * USDC, NOW, held)
     assert refused.value.reason is reason
+
+
+def test_outsider_whose_odds_go_to_a_half_is_not_bought_back_at_that_price() -> None:
+    legs = [Leg(1, is_yes=True, price=2_080), Leg(2, is_yes=True, price=10_000, is_final=True)]
+    assert cash_out_price(Offer(TERMS, {1: row(1)}), legs, NOW) == 3_080
 
 
 def test_high_price_for_a_leg_that_may_drop_out_must_be_paid() -> None:
