@@ -60,7 +60,7 @@ class LocalLeague(League):
             one["id"]: leg.market
             for one in self.games
             for leg in offer.legs.values()
-            if leg.yes_price and Team("", one["teams"][0]).digest in leg.market_name
+            if leg.yes_price and Team("", one["teams"][0].lower()).digest in leg.market_name
         }
 
     def await_legs(self, database: str) -> dict[int, int]:
