@@ -4,10 +4,9 @@ import asyncio
 from contextlib import closing
 from pathlib import Path
 
-from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
-
 from quorumbook.client.event_types.private_events import OrderClosed, OrderFilled, ParlayDeclined
 from quorumbook.client.history.database import open_database
+from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.catalogue.parlay_legs import Offer
@@ -18,6 +17,7 @@ from quorumbook.node.domain.terms import DeclineReason
 from quorumbook.node.wallet.registration import NO_VAULT
 from tests.cluster.markets.resolvers.world import World, now
 from tests.support.markets import USDC
+from tests.support.node.single_node import OPERATOR
 from tests.support.reference.league import MATCHES, LocalLeague, offer_in
 
 WALLET = Wallet(b"\7" * 32)
@@ -89,7 +89,8 @@ class RunningHouse:
 
     async def bet(self, account: int, legs: list[ParlayLeg], payout: int) -> str:
         """Bid for a payout in USDC, and return the answer."""
-        with closing(await self.client.market_data.executions(account)) as events:
+        reader = self.world.exchange.client(OPERATOR)  # One client follows an account only once.
+        with closing(await reader.market_data.executions(account)) as events:
             reply = await self.client.parlays.place(
                 legs, parlay_price(legs), 100 * payout, account=account
             )

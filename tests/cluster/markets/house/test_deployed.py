@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 from msgspec import structs
-from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.location import history_address
+from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
 from quorumbook.cluster.launch.applying import apply
 from quorumbook.cluster.launch.upkeep.syncing import sync
 from quorumbook.cluster.output.failure import VotesMissingError
@@ -42,7 +42,7 @@ async def bet_through_kills(exchange: ReferenceExchange, accounts: list[int], le
         kills = [("node", leader), ("maker", 1)]
         answers: list[str | BaseException] = []
         while kills or set(answers) != {"LIMIT 1"}:
-            bids = [asyncio.create_task(bet(client, one)) for one in accounts * 3]
+            bids = [asyncio.create_task(bet(client, one)) for one in accounts]
             done, _ = await asyncio.wait(bids, return_when=asyncio.FIRST_COMPLETED)
             if kills and any(not one.exception() and one.result() == FILLED for one in done):
                 exchange.process(*kills.pop(0)).kill()
@@ -72,7 +72,7 @@ def test_launched_house_keeps_its_limit_through_kills_and_follows_apply(tmp_path
             tmp_path / "x", Differences(markets=league.file, parlays=LIMITS)
         ) as exchange,
     ):
-        accounts = add_bettors(exchange, 2, 1_000 * USDC)
+        accounts = add_bettors(exchange, 6, 1_000 * USDC)
         league.await_legs(exchange.database)
         assert [*exchange.read(lambda client: client.queries.rate_factors()).values()] == [20]
         asyncio.run(bet_through_kills(exchange, accounts, exchange.command("status")["leader"]))
