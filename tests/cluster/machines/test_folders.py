@@ -315,6 +315,7 @@ def test_each_machine_gets_only_its_programs_database_logins_and_only_resolvers_
         "backup": {"10.0.0.1", "10.0.0.2"},
         "granter": set(),
         "payer": set(),
+        "maker": {"10.0.1.1"},
         "operator": set(),
     }
     for name in ("recorder", "publisher", "scheduler"):
