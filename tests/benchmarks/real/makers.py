@@ -53,7 +53,7 @@ class Load:
         parts = []
         for maker, name in enumerate(MAKERS):
             async with Client.local(self._data, name) as client:
-                self._accounts.append(client.account)
+                self._accounts.append(client.session.account)
             out = CommandFrames(1)
             for place in range(len(self._ids[maker])):
                 self._rest(out, maker, place)

@@ -149,7 +149,7 @@ def test_one_socket_follows_both_tokens_of_a_thousand_markets(exchange: Venue) -
                     *(client.admin.create_market(event, f"Bet {one}") for one in range(200))
                 )
                 await asyncio.gather(*(client.admin.open_market(one.result) for one in made))
-        return int(made[-1].result)
+            return len(await client.queries.markets())
 
     exchange.await_open(asyncio.run(open_markets()))
     names, cursor = set[str](), "MA=="
