@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from quorumbook.client import Client
+from quorumbook.client import Client, ClientError
 from quorumbook.client.parlay_legs import ParlayLeg
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue import clients
@@ -41,6 +41,8 @@ class ParlayPrices:
         legs: dict[int, Sequence[ParlayLeg]] = {}
         with suppress(DeploymentError):
             legs = clients.read(self._data, partial(_legs_in_venue, wanted))
+        if others := sorted(wanted - legs.keys()):
+            legs.update(_legs_in_history(self._data, others))
         markets = sorted({leg.market for one in legs.values() for leg in one})
         known = {**self._known, **_winners_in(vault, markets)}
         prices = {number: final_price(one, known) for number, one in legs.items()}
@@ -97,3 +99,20 @@ def _result(leg: ParlayLeg, yes_price: int | None) -> LegResult:
 
 async def _legs_in_venue(wanted: set[int], client: Client) -> dict[int, Sequence[ParlayLeg]]:
     return {one: found.legs for one in wanted if (found := await client.queries.parlay(one))}
+
+
+def _legs_in_history(data: Path, wanted: list[int]) -> Mapping[int, Sequence[ParlayLeg]]:
+    from quorumbook.cluster.deploy.history import open_history
+
+    try:
+        with open_history(data) as history:
+            legs = history.parlay_legs(wanted)
+    except (ClientError, DeploymentError) as error:
+        _warn(f"the history cannot be read: {error}")
+        return {}
+    if legs:
+        _warn(
+            f"parlays whose legs only the history gives: {len(legs):,}. If somebody may have "
+            "changed that database, rebuild it from the backups first"
+        )
+    return legs

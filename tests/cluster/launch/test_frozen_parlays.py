@@ -114,3 +114,9 @@ def test_holder_is_paid_after_a_freeze(tmp_path: Path, monkeypatch: pytest.Monke
         paid = [qb("settlement", "redeem", one, *wallet)[0]["paid"] for one in (WON, LOST)]
         assert paid == [20 * USDC, 0]
         assert qb("settlement", "escape", *wallet)["paid"] == 90 * USDC
+
+        for number in (1, 2, 3):  # The legs now come from the history.
+            exchange.process("node", number).kill()
+        last = ("--price", 1, 1, "--price", 3, 1, "--vault", exchange.vault)
+        prepared = qb("settlement", "prices", "prepare", tmp_path / "last.json", *last)
+        assert prepared["prices"] == [[UNDECIDED, 10_000]]
