@@ -1,5 +1,6 @@
 """The tool that closes positions. Its docstring is what a model learns about it."""
 
+import time
 from collections.abc import Awaitable, Callable
 from decimal import Decimal
 from typing import Annotated, Final
@@ -23,6 +24,7 @@ from quorumbook.client.agent.consent import Consent, check_consent, check_may_or
 from quorumbook.client.agent.exchange import Exchange
 from quorumbook.client.agent.market_answers import halt_in, read_pauses, titles
 from quorumbook.client.agent.reading import AnyMarket
+from quorumbook.client.agent.tickets import TICKET_SECONDS
 from quorumbook.client.agent.web_api import ApiError, Json
 
 SLIPPAGE: Final = 0.1
@@ -81,6 +83,7 @@ class ClosingTool:
 
     async def _close(self, market: int, slippage: Decimal, worst_price: Decimal) -> str:
         api = self._exchange.api
+        self._exchange.remainders.note_cancel(api, market)
         # Open sales lock shares, and open purchases would open the position again.
         cancelled = await api.send(
             "DELETE", "/v1/orders", query={"market": market}, idempotency_key=str(uuid4())
@@ -155,11 +158,12 @@ class ClosingTool:
         order = {"market": market, "side": "sell", "outcome": outcome, "time_in_force": "ioc"}
         # Only a reduce-only order may be smaller than the market's minimum.
         order |= {"shares": amount_text(shares), "reduce_only": True, "self_trade": "cancel_taker"}
+        exchange, now = self._exchange, int(time.time())
         while True:
             body = order | {"price": amount_text(prices[-1])}
             try:
-                return await self._exchange.api.send(
-                    "POST", "/v1/orders", body, idempotency_key=str(uuid4())
+                return await exchange.remainders.place(
+                    exchange.api, body, str(uuid4()), (now, now + TICKET_SECONDS)
                 )
             except ApiError as error:
                 if error.code not in {"price_outside_band", "price_off_tick"} or len(prices) == 1:

@@ -1,12 +1,13 @@
 """The exchange as the caller of a tool reaches it."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 import httpx2
 from mcp.server.auth.middleware.auth_context import get_access_token
 
 from quorumbook.client.agent.answers import answer, utc
 from quorumbook.client.agent.market_answers import halt_in, read_pauses
+from quorumbook.client.agent.remainders import Remainders
 from quorumbook.client.agent.web_api import ApiError, ApiKey, Json, WebApi
 
 NO_BUDGET = "key_without_budget"
@@ -21,6 +22,7 @@ class Exchange:
     """None over HTTP, where each request brings its key."""
     allows_real_money: bool = False
     requires_confirmation: bool = False
+    remainders: Remainders = field(default_factory=Remainders, compare=False, repr=False)
 
     @property
     def key(self) -> ApiKey:

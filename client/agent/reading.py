@@ -197,8 +197,7 @@ class ReadingTools:
 
     async def _payouts(self, market: int, limit: int) -> Json:
         """Return the fields about the newest payouts. A list must not wait for the history."""
-        exchange = self._exchange
-        api = WebApi(exchange.http, exchange.key, retry_seconds=0)
+        api = self._exchange.api.without_retries()
         try:
             found = await api.get("/v1/activity", kind="redeem", market=market, limit=limit)
             markets = await _markets_of(api, found["data"])

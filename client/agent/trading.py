@@ -37,7 +37,7 @@ _AMOUNT_MAX: Final = 1e9
 _STOPS_AT_OWN: Final = "An order stops where it meets one of your owner, or one of your own."
 _DELAYED: Final = (
     "The order waits {:g} s before it trades, and cannot be cancelled then. Offers can be "
-    "withdrawn meanwhile, so it may fill less."
+    "withdrawn meanwhile, so it may fill less. An unfilled part is sent once more, at this price."
 )
 _EXPIRED: Final = (
     "The ticket has expired, and this call has placed nothing. If you confirmed it before, look at "
@@ -127,9 +127,10 @@ class TradingTools:
                 if time.time() > order.valid_until:
                     raise ToolError(_EXPIRED)
                 check_consent(consent)
-                placed = await self._exchange.api.send(
-                    "POST", "/v1/orders", order.order(), idempotency_key=order.idempotency_key()
-                )
+            period = order.prepared_at or order.valid_until - TICKET_SECONDS, order.valid_until
+            placed = await self._exchange.remainders.place(
+                self._exchange.api, order.order(), order.idempotency_key(), period, placed
+            )
             return await self._describe(order, placed)
 
         return confirm_order
@@ -138,11 +139,13 @@ class TradingTools:
         self, order_id: Annotated[_OrderId, Field(description="From list_orders")]
     ) -> str:
         """Cancel an open order. This works whatever your budget is."""
+        self._exchange.remainders.note_cancel(self._exchange.api, order_id=str(order_id))
         await self._write("DELETE", f"/v1/orders/{order_id}")
         return answer(cancelled=str(order_id))
 
     async def cancel_all(self, market: AnyMarket = 0) -> str:
         """Cancel all your open orders, or those in one market."""
+        self._exchange.remainders.note_cancel(self._exchange.api, market)
         # The key of a whole account would cancel its owner's orders.
         await self._exchange.budget()
         done = await self._write("DELETE", "/v1/orders", market=market)
@@ -216,6 +219,7 @@ class TradingTools:
         return answer(
             order=ticket.describe(),
             order_id=placed["order_id"],
+            first_order_id=placed.get("first_order_id"),
             filled_shares=placed["filled"],
             **fills_money(placed),
             **await self._rest(ticket, placed),
@@ -235,7 +239,7 @@ class TradingTools:
             return fields | {"note": "The unfilled shares were cancelled. Nothing stays on offer."}
         if reason := placed.get("after_delay", {}).get("reason"):
             return fields | {"note": f"The rest was cancelled in the taker delay: {reason}."}
-        api = WebApi(self._exchange.http, self._exchange.key, retry_seconds=0)
+        api = self._exchange.api.without_retries()
         try:
             rest = await api.get(f"/v1/orders/{placed['order_id']}")
         except ApiError as error:

@@ -76,6 +76,13 @@ class WebApi:
         self._http = http
         self._key = key
         self._retry_seconds = retry_seconds
+        self.key_id: Final = key.id if key else ""
+        self.had_unknown_result = False
+        """Whether an attempt of a write has ended without a result."""
+
+    def without_retries(self) -> "WebApi":
+        """Return the same API, which sends each request only once."""
+        return WebApi(self._http, self._key, retry_seconds=0)
 
     async def get(self, path: str, **query: str | int | None) -> Json:
         """Read something. Raises ApiError."""
@@ -101,7 +108,7 @@ class WebApi:
                 return await self._send_once(method, target, content, idempotency_key)
             except ApiError as error:
                 if error.status == "unknown":
-                    unknown = error
+                    unknown, self.had_unknown_result = error, True
                 pause = max(error.wait_seconds, _PAUSE_SECONDS)
                 if error.status == "rejected" or time.monotonic() + pause > deadline:
                     # Only the engine's rejection shows that an earlier attempt did nothing either.

@@ -1,12 +1,13 @@
 """Every API, the tools for agents and the page tell the truth about an order that waits."""
 
+import asyncio
 import json
 import secrets
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Request, Route, expect
 
 from quorumbook.cluster.web.polymarket.identifiers import condition_text
 from tests.cluster.web.conftest import Venue
@@ -15,6 +16,7 @@ from tests.cluster.web.test_api import another_process
 from tests.cluster.web.test_forkast import Program as ForkastProgram
 from tests.cluster.web.test_page import Visitor, chromium
 from tests.cluster.web.test_page_events import operate
+from tests.cluster.web.test_page_on_a_phone import lose_answer
 from tests.cluster.web.test_page_trading import phone
 from tests.cluster.web.test_polymarket_api import Program, channel, tokens
 from tests.support.agents.conversation import Conversation
@@ -174,3 +176,60 @@ def test_page_names_the_delay_before_and_during_the_wait(phone: Visitor) -> None
     page.locator("#ticket .send").click()
     expect(page.locator("#ticket .send")).to_have_text("Waiting 3.5 s…")
     expect(page.locator("#ticket .answer")).to_contain_text("Bought 4 YES", timeout=30_000)
+
+
+def two_makers(venue: Venue) -> Delayed:
+    """Return a market in which a second maker offers 100 YES at 0.52."""
+    one = Delayed(venue, 5_000)
+    assert venue.trader()("POST", "/v1/orders", one.order(100, "no", price="0.48")).status == 200
+    return one
+
+
+@pytest.mark.parametrize(
+    ("cancels", "filled", "total"), [(False, "30", "15.6"), (True, "20", "10.4")]
+)
+def test_agent_sends_a_remainder_once_unless_it_has_cancelled(
+    desk: Desk, filled: str, total: str, *, cancels: bool
+) -> None:
+    one = two_makers(desk.venue)
+    desk.market = one.market
+
+    async def talk(tools: Conversation) -> None:
+        prepared = await tools("prepare_order", **desk.terms("buy", 0.55, 30, rest_minutes=0))
+        first = asyncio.create_task(tools("confirm_order", ticket=prepared["ticket"]))
+        await asyncio.to_thread(waiting, desk.program)
+        one.maker("DELETE", "/v1/orders")
+        if cancels:
+            await tools("cancel_all")
+        again, placed = await tools("confirm_order", ticket=prepared["ticket"]), await first
+        assert (placed["filled_shares"], placed["total_usdc"]) == (filled, total)
+        assert again == placed | {"placed_by_an_earlier_call": True}
+        assert (await tools("list_positions"))["positions"][0]["yes_shares"] == filled
+
+    desk.run(talk)
+
+
+@pytest.mark.parametrize(
+    ("lost", "count", "result"),
+    [(0, 2, "✓ Bought 29.61 YES"), (1, 1, "bought 20 YES"), (2, 2, "✓ Bought 29.61 YES")],
+)
+def test_page_sends_a_remainder_once_but_not_after_a_lost_answer(
+    phone: Visitor, lost: int, count: int, result: str
+) -> None:
+    one, page, sent = two_makers(phone.venue), phone.page, list[Request]()
+
+    def forward(route: Route) -> None:
+        sent.append(route.request)
+        (lose_answer if len(sent) == lost else Route.continue_)(route)
+
+    page.route("**/v1/orders", forward)
+    page.goto(f"/events/{one.event}?side=yes&amount=15.4")
+    page.get_by_role("button", name="Buy YES for $15.40").click()
+    expect(page.locator(".cash")).to_contain_text("$984.60")  # The order waits.
+    one.maker("DELETE", "/v1/orders")
+
+    expect(page.locator("#ticket .answer")).to_contain_text(result)
+    key, bodies = sent[0].headers["idempotency-key"], [one.post_data_json or {} for one in sent]
+    assert [one.headers["idempotency-key"] for one in sent] == [key, f"{key}-rest"][:count]
+    assert [one["spend"] for one in bodies] == ["15.4", "5"][:count]
+    assert len({one["price"] for one in bodies}) == 1

@@ -49,6 +49,8 @@ export const newKey = (): string =>
 /** Whether a request has failed only because the history has not caught up yet. */
 export const isHistoryBehind = (error: unknown): boolean => error instanceof Failure && error.code === 'history_behind';
 
+export const hasCancelledAllSince = (tappedAt: number): boolean => cancelledAllAt > tappedAt;
+
 /** Asks a busy server again, later each time. No request waits for another, and a cancel hardly waits at all. */
 async function request<T>(
   method: string,
@@ -77,7 +79,7 @@ async function request<T>(
       noteDelay('busy', pauseMs);
       if ((leastMs > longest && !isCancel) || path === '/v1/orders/preview') throw error;
       await sleep(pauseMs);
-      if (method === 'POST' && path === '/v1/orders' && cancelledAllAt > tappedAt) throw error;
+      if (method === 'POST' && path === '/v1/orders' && hasCancelledAllSince(tappedAt)) throw error;
     }
   }
 }

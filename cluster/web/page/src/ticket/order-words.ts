@@ -9,7 +9,9 @@ import { exchange } from '../state/exchange';
 import { withMarkup } from '../text/language';
 
 const WIDE_TOLERANCE = 0.1;
-const ROUNDING = 0.02; // of an amount to spend, because shares have two decimals
+/** Any other end of a taker delay is a cancel. */
+export const UNFILLED = ['immediate', 'spent'];
+export const ROUNDING = 0.02; // of an amount to spend, because shares have two decimals
 
 export interface Totals {
   count: number;
@@ -105,7 +107,7 @@ export function accepted(
   const [name, price] = [sideName(market, order.outcome), cents(order.price)];
   const end = placed.after_delay;
   const waits = order.time_in_force === 'gtc' && end?.rested !== '0';
-  const wasCancelled = Boolean(end?.reason) && !['immediate', 'spent'].includes(end!.reason!);
+  const wasCancelled = Boolean(end?.reason) && !UNFILLED.includes(end!.reason!);
   const rest = order.spend ? 0 : Number(order.shares) - Number(placed.filled);
   if (Number(placed.filled)) {
     const paid =

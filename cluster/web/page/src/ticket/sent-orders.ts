@@ -1,13 +1,14 @@
 // Orders from the tap until their result has been shown. Only a tap sends one. A lost answer is looked up.
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
-import { Failure, get, newKey, post, reason, SETTLED_MS } from '../state/api';
+import { Failure, get, hasCancelledAllSince, newKey, post, reason, SETTLED_MS } from '../state/api';
 import { elapsed, now, sleep } from '../state/clock';
 import type { Market, NewOrder, PlacedOrder } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { fullNameOf, sideName } from '../text/market-words';
 import { dollars, shares, shortTime } from '../text/numbers';
 import { accepted, sentence } from './order-words';
+import { remainderOf, together } from './remainder';
 import { linkReferrer } from '../portfolio/rewards';
 import { listIn, storedInTab } from '../state/storage';
 import { redrawNow } from '../parts/view';
@@ -25,6 +26,8 @@ export interface SentOrder {
   market: Market;
   account: number;
   key: string;
+  /** The answer that has left a remainder. `key` then belongs to the remainder. */
+  first?: PlacedOrder;
   firstSentAt: number;
   lastSentAt: number;
   state: 'sending' | 'unknown' | 'done';
@@ -76,6 +79,13 @@ function note(sent: SentOrder, state: SentOrder['state'], report?: Report): void
   save();
 }
 
+const noteAnswer = (sent: SentOrder, placed: PlacedOrder): void =>
+  note(sent, 'done', accepted(sent.order, together(sent.first, placed), sent.market));
+
+/** If only the remainder has failed, the first answer is the result. */
+const noteFailure = (sent: SentOrder, report: Report): void =>
+  note(sent, 'done', sent.first ? accepted(sent.order, sent.first, sent.market) : report);
+
 export function forgetOrder(sent: SentOrder): void {
   orders = orders.filter((other) => other !== sent);
   save();
@@ -112,12 +122,17 @@ async function transmit(sent: SentOrder, isFirst: boolean, tappedAt = elapsed())
   note(sent, 'sending');
   try {
     await linkReferrer(); // after the first trade, it is too late
-    const placed = await post<PlacedOrder>('/v1/orders', sent.order, sent.key, tappedAt);
-    note(sent, 'done', accepted(sent.order, placed, sent.market));
+    const order = sent.first ? remainderOf(sent.order, sent.first)! : sent.order;
+    const placed = await post<PlacedOrder>('/v1/orders', order, sent.key, tappedAt);
+    const isWanted = !hasCancelledAllSince(tappedAt) && sent.account === exchange.session?.account;
+    if (!isFirst || sent.first || !isWanted || !remainderOf(order, placed)) return noteAnswer(sent, placed);
+    Object.assign(sent, { first: placed, key: `${sent.key}-rest` });
+    return transmit(sent, true, tappedAt);
   } catch (error) {
     if (error instanceof Failure && error.code === 'texts_changed') dispatchEvent(new Event('texts-changed'));
     if (
       isFirst &&
+      !sent.first &&
       error instanceof Failure &&
       TOO_LARGE.includes(error.code) &&
       sent.order.spend &&
@@ -129,10 +144,7 @@ async function transmit(sent: SentOrder, isFirst: boolean, tappedAt = elapsed())
     }
     // That a repetition has failed says nothing about the first request.
     if (isFirst && error instanceof Failure && error.status !== 'unknown')
-      return note(
-        sent,
-        'done',
-        notPlaced(reason(error), error.status === 'refused' ? undefined : msg('Change the order')),
+      return noteFailure(sent,        notPlaced(reason(error), error.status === 'refused' ? undefined : msg('Change the order')),
       );
     note(sent, 'unknown', UNKNOWN);
     void lookUp(sent);
@@ -152,13 +164,14 @@ async function lookUp(sent: SentOrder): Promise<void> {
     const { lastSentAt } = sent;
     const age = now() - lastSentAt;
     try {
-      note(sent, 'done', accepted(sent.order, await get<PlacedOrder>(path), sent.market));
+      noteAnswer(sent, await get<PlacedOrder>(path));
     } catch (error) {
       misses = error instanceof Failure && error.code === 'not_found' ? misses + 1 : 0;
       if (misses < 2 || age < SETTLED_MS) continue;
       await exchange.checkLogin(); // another tab may have changed the account
-      if (mayAsk() && sent.lastSentAt === lastSentAt)
-        note(sent, 'done', age > REMEMBERED_MS ? NOT_FOUND : notPlaced(msg('The connection broke.')));
+      if (!mayAsk() || sent.lastSentAt !== lastSentAt) continue;
+      if (age > REMEMBERED_MS) note(sent, 'done', NOT_FOUND);
+      else noteFailure(sent, notPlaced(msg('The connection broke.')));
     }
   }
   lookedFor.delete(sent);
