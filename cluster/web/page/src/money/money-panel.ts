@@ -1,14 +1,13 @@
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { Failure, get, newKey, post, SETTLED_MS } from '../state/api';
-import { obtainApproval } from '../wallet/approval-dialog';
-import { approvals, loadApprovals, pageApproval } from '../wallet/approvals';
+import { get } from '../state/api';
+import { approvals, loadApprovals } from '../wallet/approvals';
 import { elapsed } from '../state/clock';
-import type { PaidWithdrawal, Schemas, Withdrawal } from '../state/contract';
+import type { Schemas, Withdrawal } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { codeOf, networkName } from '../wallet/network';
-import { decimal, dollars, fee, read, shares, shortAddress, typed } from '../text/numbers';
+import { decimal, dollars, read, shares, shortAddress, typed } from '../text/numbers';
 import { onDemand } from '../parts/on-demand';
 import { tabs } from '../parts/tabs';
 import { View } from '../parts/view';
@@ -26,18 +25,18 @@ import {
 } from './transfers';
 import {
   currentWallet,
+  hasPasskey,
   hasRealMoney,
   isContract,
   isTestWallet,
-  passkeyWallet,
   type Wallet,
   walletTrouble,
 } from '../wallet/wallet';
-import { withdrawWithKey } from './withdrawal-key';
+import { UNSURE, Withdrawals } from './withdrawals';
 import { isInUse } from '../state/attention';
 import { Unconfirmed } from './receipts';
 import { withMarkup } from '../text/language';
-import { arrival, limitView, openWithdrawals, paidWithdrawals } from './money-views';
+import { limitView, openWithdrawals, paidWithdrawals } from './money-views';
 import { translatable } from '../text/translatable';
 
 const STEPS = [
@@ -58,50 +57,13 @@ const BOOKING_PATIENCE_MS = 20_000;
 const TEST_AMOUNT = '200';
 
 const EVERY_MS = 2_000;
-const UNUSED_EVERY_MS = 30_000; // for money that is on its way while nobody uses the page
 const SERVER_EVERY_MS = 3_000;
 const SERVER_EVERY_MS_MAX = 30_000;
-const TERMS_EVERY_MS = 10_000;
 
 const FAST_RISK = msg(
   'Deposits count before they are final. If the network ever removes one, all trades since then are undone.',
 );
-const UNSURE = msg(
-  'The connection broke, and your withdrawal may have gone through. Check your cash before you try again.',
-);
-
-/** Until then, a withdrawal without an answer may still be executed. */
-let unsureUntil = 0;
-
 type Tab = 'deposit' | 'withdraw' | 'send';
-
-type Terms = Schemas['WithdrawalTerms'];
-
-/**
- * Asks the exchange to pay `amount` to the wallet. Returns false if its owner gives no approval for that. `check` runs
- * at the last moment, and may throw.
- */
-async function withdraw(wallet: Wallet, owner: string, amount: string, check: () => Promise<void>): Promise<boolean> {
-  let tappedAt = elapsed();
-  const { available } = await loadApprovals();
-  if (available && !pageApproval()?.may_withdraw) {
-    if (!(await obtainApproval())) return false;
-    tappedAt = elapsed();
-  }
-  await check();
-  try {
-    await (available
-      ? post('/v1/withdrawals', { amount }, newKey(), tappedAt)
-      : withdrawWithKey(wallet, owner, amount, tappedAt));
-  } catch (error) {
-    if (!(error instanceof Failure && error.status === 'unknown')) throw error;
-    unsureUntil = elapsed() + SETTLED_MS;
-    throw new Error(UNSURE, { cause: error });
-  }
-  return true;
-}
-
-const hasPasskey = (): boolean => currentWallet() === passkeyWallet;
 
 /** Deposits and withdrawals, step by step, with the wallet that has logged in. */
 @customElement('money-panel')
@@ -119,35 +81,25 @@ export class MoneyPanel extends View {
   @state() private done = '';
   #holds?: number;
   #isElsewhere = false; // the wallet is on another network
-  #isListOld = false;
-  #listedFor?: number; // the account, until it has news of a withdrawal
-  #terms?: Terms;
   #isContract?: boolean;
   #approvalsAt?: string; // the cash when they were read
-  #listDue = 0;
-  #termsDue = 0;
   #serverDue = 0;
   #serverLooks = 0;
   #holdsByServer?: number;
   #loadTrouble = '';
   #forms?: typeof import('./relay-forms');
-  #withdrawals: Withdrawal[] = [];
-  #paid: PaidWithdrawal[] = [];
+  readonly #withdrawals = new Withdrawals(this, () => {
+    if (this.tab === 'withdraw') this.done = '';
+  });
   #timer?: ReturnType<typeof setTimeout>;
-
-  readonly #heard = ({ kind }: { kind: string }): void => {
-    if (kind.startsWith('withdraw')) this.#listedFor = undefined;
-  };
 
   override connectedCallback(): void {
     super.connectedCallback();
-    exchange.listeners.add(this.#heard);
     void this.#look();
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    exchange.listeners.delete(this.#heard);
     clearTimeout(this.#timer);
   }
 
@@ -155,11 +107,11 @@ export class MoneyPanel extends View {
   async #look(): Promise<void> {
     await Promise.all([
       this.#readWallet().then(() => this.#askServer()),
-      this.#readWithdrawals(),
+      this.#withdrawals.readList(),
       this.#readApprovals(),
       this.#loadForms(),
       this.#awaitsAccount && !exchange.session?.account && isInUse() && exchange.checkLogin(),
-      (!this.#terms || (this.tab === 'withdraw' && isInUse() && elapsed() >= this.#termsDue)) && this.#readTerms(),
+      this.#withdrawals.refreshTerms(this.tab === 'withdraw'),
     ]);
     clearTimeout(this.#timer);
     if (this.isConnected) this.#timer = setTimeout(() => this.#look(), EVERY_MS);
@@ -220,20 +172,6 @@ export class MoneyPanel extends View {
     await loadApprovals().catch(() => undefined);
   }
 
-  async #readTerms(): Promise<void> {
-    if (!exchange.session?.account || !exchange.status?.vault) return;
-    this.#termsDue = elapsed() + TERMS_EVERY_MS;
-    this.#terms = await get<Terms>('/v1/withdrawal-terms').catch(() => this.#terms);
-    this.requestUpdate();
-  }
-
-  /** Throws if the fee is no longer the one that was shown. */
-  async #checkFee(shown: Terms): Promise<void> {
-    this.#terms = await get<Terms>('/v1/withdrawal-terms');
-    if (Number(this.#terms.fee) > Number(shown.fee))
-      throw new Error(msg(str`The fee has just risen to ${fee(this.#terms.fee)}. Nothing was withdrawn.`));
-  }
-
   /** Deposits with one signature if the exchange pays the gas for it. Returns whether it does. */
   async #relay(wallet: Wallet, amount: string): Promise<boolean> {
     await this.#loadForms();
@@ -245,26 +183,6 @@ export class MoneyPanel extends View {
       if (NOT_RELAYED.includes(String(codeOf(error)))) return false;
       throw error;
     }
-  }
-
-  /** Asks only while a withdrawal is open: the stream reports a new one, but not its way through the vault. */
-  async #readWithdrawals(): Promise<void> {
-    if (!exchange.session?.account || !exchange.status?.vault) return;
-    const { account } = exchange.session;
-    const isOpen =
-      this.#withdrawals.some((one) => isInUse() || one.automatic || one.state !== 'payable') || this.#isListOld;
-    const isDue = unsureUntil || (isOpen && (isInUse() || (!document.hidden && elapsed() >= this.#listDue)));
-    if (account === this.#listedFor && !isDue) return;
-    const askedAt = elapsed();
-    [this.#listedFor, this.#listDue] = [account, askedAt + UNUSED_EVERY_MS];
-    const list = await get<Schemas['Withdrawals']>('/v1/withdrawals').catch(() => undefined);
-    this.#withdrawals = list?.data ?? this.#withdrawals;
-    if (this.tab === 'withdraw' && list?.paid[0] && list.paid[0].id !== this.#paid[0]?.id) this.done = '';
-    this.#paid = list?.paid ?? this.#paid;
-    if (list && askedAt > unsureUntil) unsureUntil = 0;
-    this.#isListOld = !list;
-
-    this.requestUpdate();
   }
 
   protected override willUpdate(): void {
@@ -300,7 +218,7 @@ export class MoneyPanel extends View {
           ? ''
           : tabs('money', msg('Direction'), names as Record<Tab, string>, this.tab, (tab) => {
               this.tab = tab;
-              if (tab === 'withdraw') void this.#readTerms();
+              if (tab === 'withdraw') void this.#withdrawals.readTerms();
               this.trouble = this.done = '';
               this.#forms?.forgetNews();
             })
@@ -309,7 +227,7 @@ export class MoneyPanel extends View {
       ${this.needed ? (this.#isCovered ? '' : this.#form()) : html`<div id="money-panel" role="tabpanel" aria-labelledby="money-${this.tab}">${this.#form()}</div>`}
       ${this.#isElsewhere ? html`<small>${msg(str`Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.`)}</small>` : ''}
       ${this.#isContract && approvals()?.available === false ? html`<p>${withMarkup(str`A contract wallet cannot withdraw on this page. It withdraws all its cash by calling ${html`<code>requestExit</code>`} on the vault, ${status.vault.address}. Never send USDC to that address: it would be lost.`)}</p>` : ''}
-      ${this.#isListOld ? html`<small>${msg('The state of your withdrawals cannot be read at the moment.')}</small>` : ''}
+      ${this.#withdrawals.isListOld ? html`<small>${msg('The state of your withdrawals cannot be read at the moment.')}</small>` : ''}
       ${this.tab === 'deposit' && status.vault.fast_deposits ? html`<small>${translatable(FAST_RISK)}</small>` : ''}
       ${this.#showsAddress() ? this.#receiving() : ''} ${this.needed ? '' : this.#overview()}
     </section>`;
@@ -323,8 +241,8 @@ export class MoneyPanel extends View {
 
   #overview(): unknown[] {
     return [
-      openWithdrawals(this.#withdrawals, this.works, (one) => this.#claim(one)),
-      paidWithdrawals(this.#paid),
+      openWithdrawals(this.#withdrawals.open, this.works, (one) => this.#claim(one)),
+      paidWithdrawals(this.#withdrawals.paid),
       limitView((error) => (this.trouble = walletTrouble(error))),
     ];
   }
@@ -348,7 +266,7 @@ export class MoneyPanel extends View {
         ?disabled=${this.works}
         @input=${({ target }: InputEvent) => ([this.amount, this.#isEdited] = [(target as HTMLInputElement).value, true])}
       />
-      ${this.tab === 'deposit' ? this.#deposit() : this.#withdraw()}
+      ${this.tab === 'deposit' ? this.#deposit() : this.#withdrawals.view(read(this.amount) ?? 0, this.works)}
       <p class="note" role="status">${translatable(this.trouble || this.done)}</p>
     </form>`;
   }
@@ -405,37 +323,6 @@ export class MoneyPanel extends View {
       </div>`;
   }
 
-  #withdraw(): TemplateResult {
-    const cash = Number(exchange.balances?.cash ?? 0);
-    const [minimum, charge] = [Number(this.#terms?.minimum ?? 0), Number(this.#terms?.fee ?? 0)];
-    const wanted = read(this.amount) ?? 0;
-    const isAll = wanted >= cash && !Number(exchange.balances?.locked);
-    const obstacles: [boolean, string][] = [
-      [unsureUntil > 0, msg('Checking your last withdrawal…')],
-      [!wanted, msg('Enter an amount')],
-      [wanted > cash, msg('More than your cash')],
-      [wanted < minimum && !isAll, msg('Less than the minimum')],
-      [wanted <= charge, msg('Not more than the fee')],
-      // Such a withdrawal would wait for a claim, which needs ETH.
-      [
-        hasPasskey() && wanted - charge < Number(exchange.status!.vault!.claimed_from),
-        msg('Too little to arrive by itself'),
-      ],
-      [!currentWallet(), msg('Open the wallet first')],
-    ];
-    const obstacle = obstacles.find(([applies]) => applies)?.[1];
-    return html` <small>
-        ${msg(str`You can withdraw up to ${dollars(Math.floor(cash * 100) / 100)}.`)}
-        ${minimum ? msg(str`The minimum is ${fee(minimum)}, or all of your cash.`) : ''}
-        ${cash > 0 && cash < minimum ? msg(str`For all of it, enter ${typed(cash)}. Your agents must have none.`) : ''}
-        ${arrival(Math.max(0, wanted - charge))}
-      </small>
-      ${charge ? html`<p>${msg(str`The fee is ${fee(charge)}.`)}${obstacle ? '' : html` ${withMarkup(str`You receive ${html`<b>${dollars(wanted - charge)}</b>`}.`)}`}</p>` : ''}
-      <button class="main" ?disabled=${this.works || !this.#terms || Boolean(obstacle)}>
-        ${this.works ? msg('Confirm in your wallet') : (obstacle ?? msg(str`Withdraw ${dollars(wanted)}`))}
-      </button>`;
-  }
-
   readonly #submit = async (event: Event, amount = read(this.amount)): Promise<void> => {
     event.preventDefault();
     const wallet = currentWallet();
@@ -445,12 +332,11 @@ export class MoneyPanel extends View {
     this.works = true;
     try {
       if (this.tab === 'withdraw') {
-        const shown = this.#terms!;
-        if (await withdraw(wallet, session.address, decimal(amount), () => this.#checkFee(shown))) {
+        const withdrawals = this.#withdrawals;
+        if (await withdrawals.request(wallet, session.address, decimal(amount))) {
           this.amount = ''; // or one more click would withdraw it again
-          this.#listedFor = undefined;
-          await this.#readWithdrawals();
-          this.done = msg(str`${dollars(amount - Number(this.#terms?.fee ?? 0))} will be paid out.`);
+          await withdrawals.readList();
+          this.done = msg(str`${dollars(amount - withdrawals.fee)} will be paid out.`);
         }
       } else if (!(await this.#relay(wallet, decimal(amount)))) {
         const sent = await deposit(wallet, decimal(amount), (step) => (this.step = step), BOOKING_PATIENCE_MS);

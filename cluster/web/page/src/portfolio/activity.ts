@@ -6,6 +6,7 @@ import { exchange } from '../state/exchange';
 import { sideName, winnerOf } from '../text/market-words';
 import { bare, cents, decimal, gain, playCurrency, shortAddress, when } from '../text/numbers';
 import { marketLink, sharesView } from './open-orders';
+import './profit-chart';
 import './settlement-link';
 import { withMarkup } from '../text/language';
 

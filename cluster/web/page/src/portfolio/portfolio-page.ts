@@ -2,7 +2,7 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
-import { activityView } from './activity';
+import { lazyView } from '../parts/on-demand';
 import { type Agent, agents } from '../agents/agents';
 import { get } from '../state/api';
 import { approvals, loadApprovals } from '../wallet/approvals';
@@ -14,7 +14,6 @@ import '../money/money-panel';
 import { logOut } from '../frame/notices';
 import { bare, gain, playCurrency, shortAddress } from '../text/numbers';
 import { joining } from '../play/play';
-import './profit-chart';
 import './public-positions';
 import './rewards';
 import { entitle } from '../frame/routes';
@@ -30,7 +29,10 @@ type Tab = 'positions' | 'orders' | 'history';
 const WITHOUT_MONEY = ['order_opened', 'order_changed', 'order_closed', 'order_waiting', 'delay_ended'];
 const AGENTS_MS = 10_000; // the account's stream does not report what agents do
 
+let activity: typeof import('./activity');
+
 const valueOf = ({ subaccount }: Agent): number => Number(subaccount.cash) + Number(subaccount.positions_value);
+const loadActivity = async (): Promise<unknown> => (activity = await import('./activity'));
 const readAgents = (): void => void loadApprovals().catch(() => undefined);
 
 /** What sales and payouts have brought. Cancelled questions do not count. */
@@ -128,7 +130,7 @@ export class PortfolioPage extends View {
           ${this.#results.isBehind && this.tab !== 'history' ? html`<p class="note">${REJECTIONS.history_behind}</p>` : ''}
           ${tabs('portfolio', msg('Portfolio'), { positions: msg(str`Positions ${held.length || ''}`), orders: msg(str`Open orders ${orders.length || ''}`), history: msg('History') }, this.tab, (tab) => this.#show(tab))}
           <div id="portfolio-panel" role="tabpanel" tabindex="0" aria-labelledby="portfolio-${this.tab}">
-            ${{ positions: () => positionsView(held), orders: () => html`<open-orders></open-orders>`, history: () => this.#historyView() }[this.tab]()}
+            ${{ positions: () => positionsView(held), orders: () => html`<open-orders></open-orders>`, history: () => lazyView('history', loadActivity, () => this.#historyView()) }[this.tab]()}
           </div>
           ${this.tab === 'positions' && !playCurrency ? html`<public-positions></public-positions>` : ''}
           ${session?.address ? html`<p class="links">${playCurrency ? '' : html`<span>${msg(str`Wallet ${shortAddress(session.address)}`)}</span>`}<a href="/account">${msg('Your account')}</a><a href="/agents">${msg('Your agents')}</a><button class="plain link" @click=${logOut}>${msg('Log out')}</button></p>` : ''}
@@ -148,7 +150,7 @@ export class PortfolioPage extends View {
     if (!exchange.status?.history) return html`<p class="empty">${msg('This exchange keeps no history.')}</p>`;
     return this.#history.show(
       () =>
-        html`${activityView(this.#activity, this.#results.value?.refunds ?? [])}
+        html`${activity.activityView(this.#activity, this.#results.value?.refunds ?? [])}
         ${this.#next ? html`<p class="empty"><button @click=${() => this.#load(this.#next).catch(() => this.#history.start())}>${msg('Show more')}</button></p>` : ''}
         ${this.#results.value?.refunds.length ? '' : html`<profit-chart></profit-chart>`}`,
     );

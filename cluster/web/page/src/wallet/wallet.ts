@@ -160,3 +160,5 @@ export function walletTrouble(error: unknown): string {
     return msg('Your wallet has too little ETH for the network’s fee. No money was moved.');
   return message || msg('The wallet did not answer.');
 }
+
+export const hasPasskey = (): boolean => currentWallet() === passkeyWallet;
