@@ -58,7 +58,7 @@ class Remainders:
             if rest is None:
                 return first
             if first["repeated"]:
-                return together(first, await _look_up(api, rest_key, period[0]))
+                return together(first, await api.look_up("/v1/placed-order", rest_key, period[0]))
             is_cancelled = sending.cancelled & {_ALL, first["order_id"]}
             if api.had_unknown_result or is_cancelled or time.time() > period[1]:
                 return first
@@ -113,13 +113,3 @@ async def _send_once(api: WebApi, order: Json, key: str) -> Json | None:
         if error.status == "unknown":
             raise
         return None
-
-
-async def _look_up(api: WebApi, key: str, since: int) -> Json | None:
-    query: Json = {"idempotency_key": key, "from": since * 1_000}
-    try:
-        return await api.get("/v1/placed-order", **query)
-    except ApiError as error:
-        if error.code == "not_found":
-            return None
-        raise ApiError("unknown", "outcome_unknown", str(error)) from None

@@ -88,6 +88,19 @@ class WebApi:
         """Read something. Raises ApiError."""
         return await self.send("GET", path, query=query)
 
+    async def look_up(self, path: str, idempotency_key: str, since: int) -> Json | None:
+        """Return the answer to an earlier write, if it came since that second. Raises ApiError."""
+        query: Json = {"idempotency_key": idempotency_key, "from": since * 1_000}
+        try:
+            return await self.get(path, **query)
+        except ApiError as error:
+            if error.code == "not_found":
+                return None
+            if error.is_from_engine:
+                raise
+            # The write may have run, so "nothing happened" would be wrong.
+            raise ApiError("unknown", "outcome_unknown", str(error)) from None
+
     async def send(
         self,
         method: str,
