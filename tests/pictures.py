@@ -42,6 +42,18 @@ def photograph_front_page(page: Page, url: str | None) -> None:
             page.locator(".card img").first.wait_for()
             page.wait_for_timeout(5_000)  # Charts and the order latency come later.
             page.screenshot(path=ROOT / "docs" / f"{name}.png")
+        photograph_parlay(page)
+
+
+def photograph_parlay(page: Page) -> None:
+    """Save a slip with three matches, on the exchange that the page shows."""
+    page.set_viewport_size({"width": 1280, "height": 700})
+    page.get_by_role("link", name="Parlay", exact=True).click()
+    for place in range(3):
+        picks = page.locator(".parlays .picks").nth(place).get_by_role("button")
+        (picks.last if place == 1 else picks.first).click()
+    page.locator(".send:enabled").wait_for()
+    page.screenshot(path=ROOT / "docs" / "parlay.png")
 
 
 def main() -> None:

@@ -71,4 +71,6 @@ _BY_STATUS: Final = {
 def explain(error: ApiError) -> str:
     """Return what went wrong, and what to do next."""
     advice = _BY_CODE.get(error.code) or _BY_STATUS.get(error.status, _BY_STATUS["rejected"])
+    if error.code.startswith("parlay_") and error.status == "rejected":
+        advice = "No money moved. See list_parlay_legs or list_parlays, and prepare it again."
     return f"{error.code}: {visible(str(error)).rstrip('.')}. {advice}"

@@ -55,6 +55,7 @@ class ClosingTool:
 
             This trades without confirm_order, whatever your budget is. The answer says what was
             not sold, and why. Another call sells that, to the bids that are then the best.
+            Parlays stay open: see prepare_cash_out.
             """
             check_consent(consent)
             limits = (Decimal(decimal_text(one)) for one in (slippage, worst_price))

@@ -171,6 +171,7 @@ class ReadingTools:
         """List the shares that you hold, and your latest payouts.
 
         The value is what others bid for them now, before fees. Shares without a bid count as 0.
+        Parlays are in list_parlays.
         """
         if cursor and not cursor.isdecimal():
             raise ToolError("Pass `cursor` exactly as the last answer gave it, or leave it out.")
@@ -180,7 +181,7 @@ class ReadingTools:
             (one for one in held if one["market"] > after), key=lambda one: one["market"]
         )
         next_cursor = str(later[limit - 1]["market"]) if len(later) > limit else None
-        markets, pauses = await _markets_of(api, later[:limit]), await read_pauses(api)
+        markets, pauses = await markets_of(api, later[:limit]), await read_pauses(api)
         positions = [_position(one, markets.get(one["market"]), pauses) for one in later[:limit]]
         payouts = {} if cursor else await self._payouts(0, PAYOUTS_SHOWN)
         notice = UNTRUSTED_NOTICE if positions or "payouts" in payouts else None
@@ -200,7 +201,7 @@ class ReadingTools:
         api = self._exchange.api.without_retries()
         try:
             found = await api.get("/v1/activity", kind="redeem", market=market, limit=limit)
-            markets = await _markets_of(api, found["data"])
+            markets = await markets_of(api, found["data"])
         except ApiError as error:
             return {"payouts_unknown": f"They cannot be read now: {error.code}."}
         payouts = [
@@ -217,7 +218,7 @@ class ReadingTools:
         return present(payouts=payouts or None, more_payouts=bool(found["next_cursor"]) or None)
 
 
-async def _markets_of(api: WebApi, items: list[Json]) -> dict[int, Json]:
+async def markets_of(api: WebApi, items: list[Json]) -> dict[int, Json]:
     """Return the markets that these items name, by number."""
     if not items:
         return {}

@@ -14,6 +14,7 @@ from mcp_types import INVALID_PARAMS, CallToolResult, InputRequiredResult, Tool,
 from quorumbook.client.agent.advice import explain
 from quorumbook.client.agent.closing import ClosingTool
 from quorumbook.client.agent.exchange import Exchange
+from quorumbook.client.agent.parlays import ParlayTools
 from quorumbook.client.agent.reading import ReadingTools
 from quorumbook.client.agent.request_limits import TEXT_CHARACTERS_MAX
 from quorumbook.client.agent.trading import TradingTools
@@ -61,6 +62,15 @@ class AgentServer(MCPServer[None]):
             trading.cancel_all,
             trading.tighten_limits,
         )
+        parlays = ParlayTools(exchange)
+        self._add(
+            _READS,
+            parlays.list_parlay_legs,
+            parlays.list_parlays,
+            parlays.prepare_parlay,
+            parlays.prepare_cash_out,
+        )
+        self._add(_WRITES, parlays.confirm_parlay_tool())
         self._add(_SELLS, ClosingTool(exchange).close_position_tool())
 
     def _add(self, annotations: ToolAnnotations, *tools: Callable[..., Any]) -> None:

@@ -3,7 +3,7 @@
 import hmac
 import secrets
 from base64 import urlsafe_b64decode, urlsafe_b64encode
-from typing import Final, Self
+from typing import Final, Self, TypeVar
 
 import msgspec
 
@@ -14,6 +14,7 @@ TICKET_SECONDS: Final = 90
 OWNER_SECONDS: Final = 300
 """How long a ticket lasts if the owner must confirm it. Before it is placed, it is looked up."""
 _SIGNATURE_DIGITS: Final = 16
+_Form = TypeVar("_Form")
 
 
 class Ticket(msgspec.Struct, array_like=True, frozen=True):
@@ -58,22 +59,32 @@ class Ticket(msgspec.Struct, array_like=True, frozen=True):
 
     def write(self, key: ApiKey) -> str:
         """Return the ticket as a signed text."""
-        terms = urlsafe_b64encode(msgspec.msgpack.encode(self)).decode().rstrip("=")
-        return f"{terms}.{_signature(key, terms)}"
+        return signed_text(self, key)
 
     @classmethod
     def read(cls, text: str, key: ApiKey) -> Self | None:
         """Return the ticket in a text; None unless this key has signed exactly that text."""
-        terms, _, signature = text.strip().partition(".")
-        if not text.isascii() or not hmac.compare_digest(signature, _signature(key, terms)):
-            return None
-        return msgspec.msgpack.decode(urlsafe_b64decode(terms + "=="), type=cls)
+        return read_signed(text, key, cls)
 
     def idempotency_key(self) -> str:
         """Return what makes the web API execute this ticket's order once."""
         return f"ticket-{self.valid_until}-{self.nonce.hex()}"
 
 
-def _signature(key: ApiKey, terms: str) -> str:
+def signed_text(ticket: msgspec.Struct, key: ApiKey, kind: str = "ticket") -> str:
+    """Return a ticket as a text that is valid only for this key and this kind."""
+    terms = urlsafe_b64encode(msgspec.msgpack.encode(ticket)).decode().rstrip("=")
+    return f"{terms}.{_signature(key, kind, terms)}"
+
+
+def read_signed(text: str, key: ApiKey, form: type[_Form], kind: str = "ticket") -> _Form | None:
+    """Return the ticket of `signed_text`; None for any other text."""
+    terms, _, signature = text.strip().partition(".")
+    if not text.isascii() or not hmac.compare_digest(signature, _signature(key, kind, terms)):
+        return None
+    return msgspec.msgpack.decode(urlsafe_b64decode(terms + "=="), type=form)
+
+
+def _signature(key: ApiKey, kind: str, terms: str) -> str:
     # What a request signs begins with a digit, so this is never a request's signature.
-    return key.sign(f"ticket {terms}".encode())[:_SIGNATURE_DIGITS]
+    return key.sign(f"{kind} {terms}".encode())[:_SIGNATURE_DIGITS]

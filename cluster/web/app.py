@@ -24,6 +24,7 @@ from quorumbook.cluster.web.http.shared_answers import Content
 from quorumbook.cluster.web.moderation import members, public_record, questions, requests, webhook
 from quorumbook.cluster.web.openapi import make_document, with_play_money
 from quorumbook.cluster.web.pages import Pages, file_response
+from quorumbook.cluster.web.parlays import routes as parlays
 from quorumbook.cluster.web.polymarket.routes import clob_routes
 from quorumbook.cluster.web.reference import STYLE, make_page
 from quorumbook.cluster.web.routes import (
@@ -69,7 +70,7 @@ _TOPICS: Final = (
     *(orders, quoting, order_checks, queue_positions, order_groups, shares),
     *(public, past_operations, past_orders, statement, account, approvals, money, relays),
     *(privacy, session, series, scores, leaderboard, play, devices, rewards),
-    settlements,
+    *(settlements, parlays),
     *(requests, questions, members, webhook, public_record),
     *(access, breaks, catalogue_editing, development_wallet, operator, revenue, system),
 )

@@ -35,7 +35,7 @@ _BRIEFLY: Final = {**_HEADERS, "Cache-Control": "public, max-age=0, s-maxage=5"}
 _NEVER: Final = {**_HEADERS, "Cache-Control": "no-store"}
 _PAGES: Final = re.compile(
     r"(index\.html|(events|moderate|members)(/[^/]+)?|series/[^/]+"
-    r"|leaderboard|agents|portfolio|operator|login|account)?/?"
+    r"|leaderboard|agents|portfolio|parlay|operator|login|account)?/?"
 )
 """The paths that page/src/main.ts shows something for."""
 _TITLE: Final = b"<title>Quorumbook</title>"

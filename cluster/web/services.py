@@ -47,6 +47,7 @@ from quorumbook.cluster.web.login.unused_keys import UnusedKeys
 from quorumbook.cluster.web.login.wallet_kinds import keep_forgetting_empty_wallets
 from quorumbook.cluster.web.members.season_saving import keep_saving_season_totals
 from quorumbook.cluster.web.node_metrics import RecentLatency
+from quorumbook.cluster.web.parlays.house import House
 from quorumbook.cluster.web.play import Play
 from quorumbook.cluster.web.retries import Retries, follow_orders
 from quorumbook.cluster.web.rewards import Rewards
@@ -133,6 +134,7 @@ class Services:
             history, self.store, self.owners, self._reader, clock, threads=threads
         )
         self.markets: Final = Markets(client, clock, self.past)
+        self.house: Final = House(self.store, client.queries, self.markets, clock)
         self.pauses: Final = Pauses(client.queries, clock)
         self._adoption = Adoption(self.store, self._reader, self.permissions.refresh)
         self.catalogue: Final = Catalogue(self.store, clock, self._subjects, self._adoption.now)

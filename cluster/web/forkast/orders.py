@@ -4,6 +4,7 @@ from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec import Meta
+from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import ClientError, RejectedError
 from quorumbook.client.history.records import OrderState, PastOrder
@@ -158,7 +159,7 @@ async def list_orders(call: Call, query: OrdersQuery) -> OrdersAnswer:
         call.account,
         market,
         begin + query.limit,
-        is_wanted=lambda one: _token(one) == query.outcome_id,
+        is_wanted=lambda one: _token(one) == query.outcome_id and not is_parlay(market),
     )
     past = await services.past.try_ask(
         lambda history: history.orders(

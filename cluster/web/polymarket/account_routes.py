@@ -5,6 +5,7 @@ from typing import Annotated, Final, Literal, NamedTuple
 
 import msgspec
 from msgspec import Meta
+from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client.history import History
 from quorumbook.client.history.paging import cursor_of
@@ -99,7 +100,9 @@ class _Filter(NamedTuple):
     token: Token | None
 
     def has(self, one: OrderRecord | FillRecord) -> bool:
-        """Return whether the account's own order is for this token."""
+        """Return whether the account's own order is for this token. Parlays have no tokens."""
+        if is_parlay(one.market):
+            return False
         return self.token is None or token_of(one.intent, one.market) == self.token
 
 

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from itertools import groupby, islice
 from typing import Final, NamedTuple
 
+from quorumbook.client.parlay_legs import is_parlay
+
 from quorumbook.client.event_types.public_events import Fill
 from quorumbook.client.history import History
 from quorumbook.client.history.paging import all_items
@@ -109,7 +111,9 @@ class Search:
             is_next = not self.after or (
                 one.key > self.after if self.oldest_first else one.key < self.after
             )
-            is_there = self.markets is None or one.market in self.markets
+            is_there = not is_parlay(one.market) and (
+                self.markets is None or one.market in self.markets
+            )
             if is_next and is_there and since <= one.key[0] < until and self.accepts(one):
                 yield one
 

@@ -3,6 +3,8 @@
 import asyncio
 from typing import Any, NamedTuple
 
+from quorumbook.client.parlay_legs import is_parlay
+
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.history.own_trading import ClosedPosition
 from quorumbook.client.history.records import PositionCost
@@ -74,6 +76,7 @@ async def read_holdings(services: Services, account: int) -> list[Holding]:
     records, _ = await asyncio.gather(
         services.exchange.client.queries.positions(account), services.fresh()
     )
+    records = [one for one in records if not is_parlay(one.market)]
     is_behind = False
     try:
         if records:

@@ -5,6 +5,7 @@ from typing import Any, Final, NamedTuple
 
 from msgspec.json import encode
 from msgspec.structs import asdict
+from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import NotConnectedError
 from quorumbook.client.event_types import private_events
@@ -110,7 +111,9 @@ class UserChannel(AccountChannel):
         return events[-1].header.stream_sequence
 
     def _wants(self, market: int) -> bool:
-        return not self.markets or condition_text(market) in self.markets
+        return not is_parlay(market) and (
+            not self.markets or condition_text(market) in self.markets
+        )
 
     def _follow_delay(self, event: Event) -> tuple[int, _Order, str] | None:
         """Return the cancellation of a delayed order, whose sender may not know its result."""

@@ -5,6 +5,7 @@ import time
 from typing import Final
 
 import msgspec
+from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import ClientError, RejectedError, Reply
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
@@ -124,13 +125,21 @@ async def answer_since(
 
     Raises ClientError, or Problem if the account's events do not reach back far enough.
     """
+    past = await order_since(exchange, feed, name, since_ns)
+    if past is None or is_parlay(past.market):
+        return None
+    return (await _with_result(exchange, feed, past)).answer(name)
+
+
+async def order_since(
+    exchange: Exchange, feed: OrderFeed, name: int, since_ns: int
+) -> PastOrder | None:
+    """Return that order as its events show it so far. Raises the same."""
     await feed.learn_all()
     past = feed.recent_orders.get(name)
     if past is None and time.time_ns() - since_ns > WINDOW_SECONDS * NANOSECONDS_PER_SECOND:
         past = await _older_order(exchange, feed, name, since_ns)
-    if past is None:
-        return None
-    return (await _with_result(exchange, feed, past)).answer(name)
+    return past
 
 
 async def _with_result(

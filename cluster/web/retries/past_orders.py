@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 import msgspec
+from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import (
@@ -14,6 +15,7 @@ from quorumbook.client.event_types.private_events import (
     OrderDelayed,
     OrderFilled,
     OrderRested,
+    ParlayDeclined,
 )
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.views.delay_results import DelayEnd, after_delay
@@ -25,6 +27,7 @@ _ON_ARRIVAL: Final = frozenset(
 )
 """Why an order can be closed before it has rested or filled."""
 _OrderEvent = OrderRested | OrderFilled | OrderClosed
+_HouseAnswer = OrderFilled | OrderClosed | ParlayDeclined
 
 
 class PastOrder(msgspec.Struct, gc=False):
@@ -45,6 +48,9 @@ class PastOrder(msgspec.Struct, gc=False):
     delay_ns: int = 0
     """Its taker delay, while it waits."""
     delay_end: DelayEnd | None = None
+    has_ended: bool = False
+    """Only a parlay's order is followed until it fills or closes."""
+    declined: ParlayDeclined | None = None
 
     @classmethod
     def of_open_order(cls, one: OrderRecord, log_index: int) -> "PastOrder":
@@ -78,6 +84,8 @@ class PastOrders:
         self._orders: OrderedDict[int, PastOrder] = OrderedDict()
         self._amended = 0, 0
         """An order and a log index. The events after an amendment look like an arrival."""
+        self._early_answers: list[_HouseAnswer] = []
+        """To the orders of parlays that were waiting when these events began."""
         self.add(events)
 
     def __len__(self) -> int:
@@ -113,7 +121,24 @@ class PastOrders:
                 arrived.append((event.client_order_id, self._begin_delay(event)))
             elif isinstance(event, DelayEnded):
                 self._end_delay(event)
+            elif isinstance(event, _HouseAnswer) and is_parlay(event.market):
+                self._answered(event)
         return arrived
+
+    def _answered(self, event: _HouseAnswer) -> None:
+        order = self._orders.get(event.client_order_id)
+        if order is None or order.order_id != event.order_id:
+            self._early_answers.append(event)
+        elif isinstance(event, ParlayDeclined):
+            order.declined = event
+        else:
+            order.has_ended = True
+            if isinstance(event, OrderFilled):
+                order.filled, order.value, order.fee = (
+                    event.lots,
+                    event.lots * event.price,
+                    event.fee,
+                )
 
     def _begin_delay(self, event: OrderDelayed) -> PastOrder:
         header, name = event.header, event.client_order_id
@@ -131,6 +156,8 @@ class PastOrders:
     def add_earlier(self, earlier: "PastOrders") -> None:
         """Take the orders that arrived before these."""
         self._orders = earlier._orders | self._orders  # noqa: SLF001 - of the same class
+        answers, self._early_answers = self._early_answers, []
+        self.add(answers)
 
     def remove_before(self, stamp_ns: int) -> None:
         """Forget the orders that arrived before this time."""

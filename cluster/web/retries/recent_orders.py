@@ -84,6 +84,10 @@ class RecentOrders:
         if self._sweep is None:
             self._plan_sweep()
 
+    def note_failed(self, client_order_id: int) -> None:
+        """Note that no event of such an order will come."""
+        self._sent.pop(client_order_id, None)
+
     def add(self, events: Iterable[Event]) -> None:
         """Take the next events."""
         for client_order_id, order in self._orders.add(events):

@@ -5,6 +5,7 @@ from functools import partial
 from typing import Final, NamedTuple
 
 import msgspec
+from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import ClientError
 from quorumbook.client.record_types.records import AccountRecord, PositionRecord
@@ -97,7 +98,7 @@ async def read_balances(services: Services, account: int, *, linearizable: bool)
 async def read_positions(services: Services, account: int, *, linearizable: bool) -> list[Position]:
     """Return the shares of an account."""
     found = await services.exchange.client.queries.positions(account, linearizable=linearizable)
-    held = [one for one in found if has_shares(one)]
+    held = [one for one in found if is_listed(one)]
     costs = await _costs(services, account, held)
     return await map_in_parts(lambda one: valued_position(services, one, costs[one.market]), held)
 
@@ -108,7 +109,7 @@ async def read_agent_positions(
     """Return the same at prices that the account cannot move."""
     queries = services.exchange.client.queries
     worth = await worth_of(queries, [account], linearizable=linearizable, kept=kept)
-    held = worth[account].positions
+    held = [one for one in worth[account].positions if is_listed(one.position)]
     costs = await _costs(services, account, [one.position for one in held])
     return [
         msgspec.structs.replace(
@@ -141,6 +142,11 @@ def balances_of(record: AccountRecord, withdrawing: int) -> Balances:
 def has_shares(one: PositionRecord) -> bool:
     """Return whether a position has any shares. One with only open orders has none."""
     return bool(one.yes_free or one.yes_locked or one.no_free or one.no_locked)
+
+
+def is_listed(one: PositionRecord) -> bool:
+    """Return whether a position is shown. Programs look up its market, and a parlay has none."""
+    return has_shares(one) and not is_parlay(one.market)
 
 
 def valued_position(services: Services, one: PositionRecord, cost: int | None) -> Position:

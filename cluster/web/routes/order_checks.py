@@ -44,6 +44,11 @@ class PlacedQuery(msgspec.Struct, frozen=True, rename={"since": "from"}):
     idempotency_key: Annotated[str, Meta(pattern="^[!-~]{1,64}$")]
     since: Time
 
+    @property
+    def since_ns(self) -> int:
+        """The earliest time at which it can have arrived."""
+        return (self.since - _CLOCK_ERROR_MS) * MS
+
 
 @operations.get("/v1/pauses", knows_caller=True)
 async def list_pauses(call: Call, query: PausesQuery) -> PauseList:
@@ -85,8 +90,9 @@ async def get_placed_order(call: Call, query: PlacedQuery) -> Placed:
 
     404 means that it was not placed since `from`.
     """
-    since_ns = (query.since - _CLOCK_ERROR_MS) * MS
-    found = await call.services.retries.order_of_key(call.account, query.idempotency_key, since_ns)
+    found = await call.services.retries.order_of_key(
+        call.account, query.idempotency_key, query.since_ns
+    )
     if found is None:
         raise not_found("order")
     return found

@@ -6,6 +6,7 @@ from typing import Annotated, Any, Final
 
 import msgspec
 from msgspec import Meta
+from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import ClientError, NewOrder
 from quorumbook.client.queries import Queries
@@ -148,7 +149,12 @@ async def preview_order(call: Call, body: OrderRequest) -> Previewed:
 async def list_orders(call: Call, query: OrdersQuery) -> Page[OpenOrder]:
     """List open orders, the newest first."""
     found, waiting = await newest_live_orders(
-        _queries(call), call.account, query.market or 0, query.limit + 1, before=query.cursor or 0
+        _queries(call),
+        call.account,
+        query.market or 0,
+        query.limit + 1,
+        before=query.cursor or 0,
+        is_wanted=lambda one: not is_parlay(one.market),
     )
     return paginate(
         found,

@@ -5,6 +5,7 @@ from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec import Meta
+from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client.history import History
 from quorumbook.client.history.queries import FOREVER_NS
@@ -34,6 +35,7 @@ _WIDTHS: Final = {
     "6h": 360 * _MINUTE_MS,
     "1d": 1_440 * _MINUTE_MS,
 }
+_PARLAY_KINDS: Final = {Side.BUY: "parlay_bet", Side.SELL: "parlay_cash_out", None: "parlay_payout"}
 _SPARKLINE_MS: Final = 30 * _WIDTHS["1d"]
 _SPARKLINE_STEPS: Final = 47
 Interval = Literal["1s", "10s", "1m", "5m", "15m", "1h", "6h", "1d"]
@@ -63,9 +65,9 @@ class PastQuery(msgspec.Struct, frozen=True, rename={"since": "from", "until": "
 
 
 class ActivityQuery(PastQuery, frozen=True, rename={"since": "from", "until": "to"}):
-    """The same; with `kind=redeem` only the payouts of markets."""
+    """The same; `redeem` has only the payouts of markets, and `payout` those of parlays too."""
 
-    kind: Literal["all", "redeem"] = "all"
+    kind: Literal["all", "redeem", "payout"] = "all"
 
 
 class CandlesQuery(msgspec.Struct, frozen=True, rename={"since": "from", "until": "to"}):
@@ -141,7 +143,10 @@ class OwnFill(msgspec.Struct, frozen=True):
 
 
 class Activity(msgspec.Struct, frozen=True):
-    """A change of the account's cash or shares. `amount` is what the cash changed by."""
+    """A change of the account's cash or shares. `amount` is what the cash changed by.
+
+    The kinds `parlay_bet`, `parlay_cash_out` and `parlay_payout` have a `parlay` and no `market`.
+    """
 
     kind: str
     time: int
@@ -154,6 +159,7 @@ class Activity(msgspec.Struct, frozen=True):
     fee: str | None
     amount: str
     order_id: str | None = None
+    parlay: int | msgspec.UnsetType = msgspec.UNSET
 
 
 @operations.get("/v1/markets/{market}/candles")
@@ -216,7 +222,8 @@ async def list_fills(call: Call, query: PastQuery) -> Page[OwnFill]:
             limit=query.limit,
         )
     )
-    return Page([_fill(one) for one in page.items], page.cursor or None)
+    shown = [_fill(one) for one in page.items if not is_parlay(one.market)]
+    return Page(shown, page.cursor or None)
 
 
 @operations.get("/v1/activity", Access.READ)
@@ -230,7 +237,7 @@ async def list_activity(call: Call, query: ActivityQuery) -> Page[Activity]:
     page = await call.services.past.ask(
         lambda history: history.entries(
             call.account,
-            kind=EntryType.REDEEM if query.kind == "redeem" else 0,
+            kind=0 if query.kind == "all" else EntryType.REDEEM,
             market=query.market or 0,
             since_ns=since_ns,
             until_ns=until_ns,
@@ -238,7 +245,8 @@ async def list_activity(call: Call, query: ActivityQuery) -> Page[Activity]:
             limit=query.limit,
         )
     )
-    return Page([_activity(one) for one in page.items], page.cursor or None)
+    wanted = [one for one in page.items if query.kind != "redeem" or not is_parlay(one.market)]
+    return Page([_activity(one) for one in wanted], page.cursor or None)
 
 
 async def _candles(
@@ -306,7 +314,7 @@ def _fill(one: FillRecord) -> OwnFill:
 def _activity(one: StatementEntry) -> Activity:
     side, outcome = SIDES.get(one.intent, (None, None))
     known = one.kind in EntryType.__members__.values()
-    return Activity(
+    shown = Activity(
         EntryType(one.kind).name.lower() if known else "other",
         one.stamp_ns // MS,
         one.log_index,
@@ -319,3 +327,7 @@ def _activity(one: StatementEntry) -> Activity:
         money_text(one.amount),
         order_id=str(one.order_id) if one.kind == EntryType.FILL else None,
     )
+    if not is_parlay(one.market):
+        return shown
+    kind = _PARLAY_KINDS[side] if shown.kind in {"fill", "redeem"} else shown.kind
+    return msgspec.structs.replace(shown, kind=kind, market=None, parlay=one.market)

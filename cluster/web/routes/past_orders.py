@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import Final, Literal
 
 import msgspec
+from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client.history import History
 from quorumbook.client.history.records import OrderState, PastOrder
@@ -78,7 +79,8 @@ async def list_past_orders(call: Call, query: PastOrdersQuery) -> Page[RecordedO
             limit=query.limit,
         )
     )
-    return Page([_shown(one) for one in page.items], page.cursor or None)
+    shown = [_shown(one) for one in page.items if not is_parlay(one.market)]
+    return Page(shown, page.cursor or None)
 
 
 @operations.get("/v1/past-orders/by-client-id/{client_order_id}", Access.READ)

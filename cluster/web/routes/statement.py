@@ -8,6 +8,8 @@ from typing import Annotated, Final
 
 import msgspec
 from msgspec import Meta
+from quorumbook.client.history.parlays import read_legs
+from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
@@ -54,7 +56,9 @@ async def get_statement(call: Call, query: StatementQuery) -> StatementLines:
             StatementEntry, account=int(account), limit=query.limit, cursor=cursor
         )
     )
-    names = await services.store.read(partial(_names, [*{one.market for one in page.items}]))
+    names = await services.store.read(
+        partial(_names, int(account), [*{one.market for one in page.items}])
+    )
     comma = query.decimal_comma
     rows = [] if query.cursor else [[*csv_text.head(StatementEntry), "event_name", "market_name"]]
     rows += await map_in_parts(
@@ -75,7 +79,24 @@ async def _own_accounts(call: Call) -> list[str]:
     return [*map(str, (own, *sorted(one.account for one in links if one.owner == own)))]
 
 
-def _names(markets: list[int], transaction: Transaction) -> dict[int, tuple[str, ...]]:
+def _names(
+    account: int, markets: list[int], transaction: Transaction
+) -> dict[int, tuple[str, ...]]:
+    """Return the names of each market's event and its own. A parlay is named by its legs."""
+    parlays = [*filter(is_parlay, markets)]
+    legs = read_legs(transaction, account, parlays)
+    of_legs = (leg.market for own in legs.values() for leg in own)
+    names = _market_names([*{*markets, *of_legs}], transaction)
+    for parlay in parlays:
+        sides = (
+            f"{'YES' if one.is_yes else 'NO'} in {': '.join(names[one.market])}"
+            for one in legs.get(parlay, ())
+        )
+        names[parlay] = "parlay", " + ".join(sides)
+    return names
+
+
+def _market_names(markets: list[int], transaction: Transaction) -> dict[int, tuple[str, ...]]:
     return {
         market: tuple(map(csv_text.safe_text, names))
         for places, some in in_lists(markets)

@@ -62,6 +62,7 @@ class Status(msgspec.Struct, frozen=True):
     vault: VaultView | None
     passkeys: bool = False
     play: PlayMoney | None = None
+    parlays: bool = False
 
 
 class WithdrawalTerms(msgspec.Struct, frozen=True):
@@ -115,6 +116,7 @@ async def get_status(call: Call) -> Status:
         vault=view,
         passkeys=settings.passkeys is not False if currency else settings.offers_passkeys,
         play=PlayMoney(currency) if currency else None,
+        parlays=await services.house.is_active(),
     )
 
 

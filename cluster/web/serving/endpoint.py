@@ -31,11 +31,11 @@ from quorumbook.cluster.web.tracing import RequestTracer
 Headers = list[tuple[bytes, bytes]]
 _KEY: Final = re.compile(rb"[!-~]{1,64}")
 _BEFORE_ORDERS: Final = re.compile(
-    r"/v1/time|/v1/placed-order|/forkast/rpc|/polymarket/"
+    r"/v1/time|/v1/placed-(order|parlay)|/forkast/rpc|/polymarket/"
     r"(time|version|auth/.+|(tick-size|neg-risk|fee-rate|clob-markets|markets-by-token)(/.+)?)"
 )
 """Reads that clients need to sign a command or to learn its result. They never queue."""
-_OF_ORDERS: Final = re.compile(r"/(orders?|quotes?|cancel-[a-z-]+|trigger)(/|$)")
+_OF_ORDERS: Final = re.compile(r"/(orders?|quotes?|parlays|cancel-[a-z-]+|trigger)(/|$)")
 """In the paths of all three APIs that place, change or cancel orders."""
 _IN_USDC: Final = re.compile(r"\w+ /(forkast|polymarket)/.*|POST /v1/(deposit|relay|withdrawal).*")
 """Not with play money. The formats of other exchanges would call it USDC."""

@@ -32,13 +32,13 @@ SHARED_PATHS: Final = frozenset(
         *("/v1/markets/{market}/trades", "/v1/markets/{market}/candles"),
         *("/v1/candles", "/v1/sparklines", "/v1/fees", "/v1/leaderboard", "/v1/status"),
         *("/v1/scores", "/v1/play", "/v1/play/questions", "/v1/play/questions/{event}/history"),
-        "/v1/series/{name}/prices",
+        *("/v1/series/{name}/prices", "/v1/parlay-legs"),
     }
 )
 """Every other answer of the APIs is `no-store`."""
 _FOR_TRADING: Final = frozenset(
     {
-        *("/v1/status", "/v1/events/{event}"),
+        *("/v1/status", "/v1/events/{event}", "/v1/parlay-legs"),
         *("/v1/markets", "/v1/markets/{market}", "/v1/markets/{market}/book"),
     }
 )

@@ -6,6 +6,7 @@ from itertools import chain, repeat
 from typing import Final, Protocol
 
 from msgspec import UNSET
+from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import ClientError
 from quorumbook.client.event_types.events import Event
@@ -116,6 +117,7 @@ class AccountChannel:
         sequence = feed.sequence
         queries = self._services.exchange.client.queries
         orders, ends = await live_orders(queries, self._account, linearizable=False)
+        orders = [one for one in orders if not is_parlay(one.market)]
         balances, positions = await self._read_all(feed)
         shown = await map_in_parts(open_order, [one for one in orders if one.order_id not in ends])
         waiting = [open_order(one, ends[one.order_id]) for one in orders if one.order_id in ends]

@@ -7,6 +7,8 @@ import asyncio
 from collections.abc import Collection, Sequence
 from typing import Final
 
+from quorumbook.client.parlay_legs import is_parlay
+
 from quorumbook.client.event_types import private_events as private
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.record_types.owner_records import parse_withdrawals
@@ -17,7 +19,7 @@ from quorumbook.cluster.web.routes.account import (
     Holdings,
     Position,
     balances_of,
-    has_shares,
+    is_listed,
     valued_position,
 )
 from quorumbook.cluster.web.services import Services
@@ -34,6 +36,8 @@ _ONLY_CASH = (
     | private.Transferred
     | private.WithdrawalChanged
     | private.OrderGroupChanged
+    | private.ParlayChanged
+    | private.ParlayDeclined
 )
 _NEW_ORDER = private.OrderRested | private.OrderDelayed
 _CHANGED_ORDER = (
@@ -86,6 +90,7 @@ class KeptHoldings:
                 markets.add(event.market)
             elif not isinstance(event, _ONLY_CASH | private.Redeemed):
                 return None
+        markets = {one for one in markets if not is_parlay(one)}
         return markets if len(markets) <= _MARKETS_MAX else None
 
     async def _read(
@@ -95,7 +100,7 @@ class KeptHoldings:
         cash = self._ask(ACCOUNT)
         account, *answers = await asyncio.gather(cash, *positions) if positions else [await cash]
         found = {one.market: one for some in answers for one in parse_positions(some.records)}
-        found = {market: one for market, one in found.items() if has_shares(one)}
+        found = {market: one for market, one in found.items() if is_listed(one)}
         asked = {*(self._held if markets is None else markets), *paid}
         gone = sorted((asked - found.keys()) & self._held.keys())
         for market in asked - found.keys():

@@ -10,6 +10,8 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from typing import Final, NamedTuple
 
+from quorumbook.client.parlay_legs import is_parlay
+
 from quorumbook.client import ClientError
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord, PositionRecord
@@ -151,6 +153,8 @@ class _Reading:
         return [one for orders in await asyncio.gather(*asked) for one in orders]
 
     async def _prices(self, number: int) -> _Prices:
+        if is_parlay(number):  # It has no bids, and can be deleted between two queries.
+            return _Prices(None, Counter(), Counter())
         market, depth, proposal = await asyncio.gather(
             self._queries.market(number, linearizable=self._linearizable),
             self._queries.depth(number, linearizable=self._linearizable),

@@ -5,6 +5,8 @@ A cost that belongs to another number of shares, or to a history that is behind,
 
 from collections.abc import Iterable, Sequence
 
+from quorumbook.client.parlay_legs import is_parlay
+
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import (
     Converted,
@@ -92,6 +94,8 @@ class PositionCosts:
         for event in events:
             if event.header.stream_sequence > self.sequence:
                 self.sequence = event.header.stream_sequence
+                if isinstance(event, OrderFilled) and is_parlay(event.market):
+                    continue
                 if isinstance(event, OrderFilled) and event.market not in self._costs:
                     self._costs[event.market] = _Cost()
                 _count(event, self._costs)

@@ -111,7 +111,15 @@ class TransferEvent(_Event, tag="transfer", kw_only=True):
 
 
 class OtherEvent(_Event, tag="other", kw_only=True):
-    """Anything else. The message has the balances and positions after it."""
+    """Anything else. The message has the balances and positions after it.
+
+    All events of a `parlay` are of this kind. A change has its `parlay_state`: `bid`, `unsold`,
+    `open`, `won`, `lost` or `cashed_out`. Its payout has the amount as `paid`.
+    """
+
+    parlay: int | UnsetType = UNSET
+    parlay_state: str | UnsetType = UNSET
+    paid: str | UnsetType = UNSET
 
 
 ACCOUNT_EVENTS: Final = (

@@ -3,13 +3,15 @@
 from collections.abc import Iterable, Mapping
 from typing import Any, Final, NamedTuple
 
+from quorumbook.client.parlay_legs import is_parlay
+
 from quorumbook.client.event_types import private_events
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.web.views.market_views import MS
 from quorumbook.cluster.web.views.order_views import SIDES, liquidity_name, open_order
-from quorumbook.node.domain.terms import CloseReason, WithdrawalState
+from quorumbook.node.domain.terms import CloseReason, ParlayState, WithdrawalState
 
 _REASONS: Final = {int(one): one.name.lower() for one in CloseReason}
 _WITHDRAWALS: Final = {int(one): one.name.lower() for one in WithdrawalState}
@@ -35,7 +37,8 @@ def describe(
     """Return events for a message. `states` has their orders, by the events' sequences."""
     described = []
     for event in found:
-        said = _describe(event, (states or {}).get(event.header.stream_sequence, _UNKNOWN))
+        state = (states or {}).get(event.header.stream_sequence, _UNKNOWN)
+        said = _describe_parlay(event) or _describe(event, state)
         header = {"time": event.header.stamp_ns // MS, "log_index": event.header.log_index}
         described.append({**said, **header})
     return described
@@ -81,6 +84,18 @@ def _describe(event: Event, state: OrderState) -> dict[str, Any]:
             "remaining": shares_text(event.leaves),
         }
     return _describe_delay(event) or _describe_money(event)
+
+
+def _describe_parlay(event: Event) -> dict[str, Any]:
+    """Return `other`, so that a program that knows no parlays does not take one for a market."""
+    if isinstance(event, private_events.ParlayChanged):
+        state = ParlayState(event.state).name.lower()
+        return {"kind": "other", "parlay": event.parlay, "parlay_state": state}
+    if not is_parlay(number := getattr(event, "market", 0)):
+        return {}
+    if isinstance(event, private_events.Redeemed):
+        return {"kind": "other", "parlay": number, "paid": money_text(event.amount)}
+    return {"kind": "other", "parlay": number}
 
 
 def _describe_delay(event: Event) -> dict[str, Any]:

@@ -5,7 +5,7 @@ import { customElement, state } from 'lit/decorators.js';
 import { get } from '../state/api';
 import type { Activity, List, Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { answerOf, fullNameOf, payoutWords } from '../text/market-words';
+import { answerOf, fullNameOf, parlayResult, payoutWords } from '../text/market-words';
 import { playCurrency } from '../text/numbers';
 import { refundWords } from '../state/refunds';
 import { onWake, resumptions } from '../state/resuming';
@@ -19,7 +19,7 @@ const ASK_AGAIN_MS = 5_000;
 
 /** A refund needs no payout: the shares may have been sold, or paid out days before. */
 type Kind = 'payouts' | 'refunds';
-type Result = Pick<Activity, 'market' | 'amount' | 'time'> & { kind: Kind };
+type Result = Pick<Activity, 'market' | 'parlay' | 'amount' | 'time'> & { kind: Kind };
 
 const fromName = (kind: Kind): string => `${kind} from ${exchange.session?.address}`;
 const shownName = (): string => `payouts shown ${exchange.session?.address}`;
@@ -32,10 +32,10 @@ export function noteShown(market: number): void {
 /** Returns what this browser has not shown. On a first visit there is nothing. */
 async function newOfKind(kind: Kind, address: string): Promise<Result[]> {
   const from = stored[fromName(kind)];
-  const path = kind === 'refunds' ? '/v1/play/refunds/me?' : `/v1/activity?kind=redeem&limit=${from ? MOST_READ : 1}&`;
+  const path = kind === 'refunds' ? '/v1/play/refunds/me?' : `/v1/activity?kind=payout&limit=${from ? MOST_READ : 1}&`;
   const { data } = await get<List<Activity> | Schemas['OwnRefunds']>(`${path}from=${Number(from) || 0}`);
   if (address !== exchange.session?.address) return [];
-  const all = data.map((one) => ({ ...one, kind }));
+  const all = data.map((one) => ({ ...one, kind, market: one.market ?? (one as Activity).parlay! }));
   const shown = kind === 'payouts' ? listIn(stored[shownName()]) : [];
   const found = from ? all.filter(({ market }) => !shown.includes(market)) : [];
   stored[fromName(kind)] ||= '0';
@@ -103,7 +103,7 @@ export class LastVisit extends View {
     if (!this.results.length) return '';
     const all = lastOfEach(this.results);
     const shown = all.slice(0, MOST_SHOWN);
-    exchange.learn(shown.map(({ market }) => market!)).catch(() => undefined);
+    exchange.learn(shown.flatMap(({ market, parlay }) => (parlay ? [] : market!))).catch(() => undefined);
     return html`<section class="panel last-visit" aria-labelledby="last-visit">
       <div class="bar">
         <h2 id="last-visit">${msg('Since your last visit')}</h2>
@@ -117,7 +117,8 @@ export class LastVisit extends View {
   }
 }
 
-function resultView({ market: id, amount, kind }: Result): TemplateResult {
+function resultView({ market: id, parlay, amount, kind }: Result): TemplateResult {
+  if (parlay) return html`<li><a href="/portfolio">${parlayResult(amount)}</a></li>`;
   const market = exchange.markets.get(id!);
   const answer = kind === 'refunds' ? msg('Cancelled') : market?.result && answerOf(market);
   const words = kind === 'refunds' ? refundWords(amount) : payoutWords(amount, market);

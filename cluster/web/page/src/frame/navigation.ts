@@ -8,6 +8,7 @@ import { playCurrency } from '../text/numbers';
 /** The name of each page, the outline of its icon, and the other pages that belong to it. */
 const PAGES = {
   events: [msg('Events'), 'M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h6v6h-6z', 'series'],
+  parlay: [msg('Parlay'), 'M5 3h14v18l-3.5-2-3.5 2-3.5-2L5 21zM9 8h6M9 12h6'],
   leaderboard: [msg('Leaders'), 'M9 20V5h6v15M3 20v-9h6M15 14h6v6H3'],
   portfolio: [msg('Portfolio'), 'M3 8h18v12H3zM8 8V4h8v4M3 13h18', 'account'],
   operator: [msg('Operator'), 'M3 12h4l3-7 4 14 3-7h4'],
@@ -26,7 +27,7 @@ export function navigationView(current: string): TemplateResult {
     >`;
   };
   return html`<nav aria-label=${msg('Main')}>
-    ${link('events')} ${exchange.status?.history ? link('leaderboard') : ''}
+    ${link('events')} ${exchange.status?.parlays && !isOperator ? link('parlay') : ''} ${exchange.status?.history ? link('leaderboard') : ''}
     ${link(isOperator ? 'operator' : 'portfolio')} ${isOperator || playCurrency ? '' : link('agents')}
     ${isModerator() ? link('moderate') : ''}
   </nav>`;

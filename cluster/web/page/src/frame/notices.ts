@@ -3,10 +3,10 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { reason } from '../state/api';
 import { now } from '../state/clock';
-import type { Schemas } from '../state/contract';
+import type { AccountEvent } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { type LastVisit, noteShown } from './last-visit';
-import { fullNameOf, payoutWords } from '../text/market-words';
+import { fullNameOf, parlayResult, payoutWords } from '../text/market-words';
 import { reloadNotice } from '../parts/on-demand';
 import { orderNotices } from '../ticket/sent-orders';
 import { canStore } from '../state/storage';
@@ -17,7 +17,7 @@ const SHOWN_MS = 20_000;
 const OLD_MS = 30_000;
 const MOST_SHOWN = 3;
 
-type Payout = Schemas['PayoutEvent'];
+type Payout = { market: number; amount: string; isParlay?: boolean };
 
 let logoutTrouble = '';
 
@@ -72,6 +72,11 @@ function delayNotice(): TemplateResult | string {
     : '';
 }
 
+function payoutIn(event: AccountEvent): Payout | undefined {
+  if (event.kind === 'other' && event.paid) return { market: event.parlay!, amount: event.paid, isParlay: true };
+  return event.kind === 'payout' ? event : undefined;
+}
+
 /** What the user must learn on whichever page is open: results of orders, payouts, and what needs a tap. */
 @customElement('page-notices')
 export class PageNotices extends View {
@@ -80,11 +85,11 @@ export class PageNotices extends View {
   override connectedCallback(): void {
     super.connectedCallback();
     exchange.listeners.add((event) => {
-      if (event.kind !== 'payout') return;
+      const payout = payoutIn(event);
+      if (!payout) return;
       // Nobody would see the notice, or the stream repeats what happened during sleep.
       if (exchange.status?.history && (document.hidden || now() - event.time > OLD_MS))
         return document.querySelector<LastVisit>('last-visit')?.readAgain();
-      const payout = event;
       noteShown(payout.market);
       this.payouts = [...this.payouts, payout].slice(-MOST_SHOWN);
       setTimeout(() => this.#drop(payout), SHOWN_MS);
@@ -99,11 +104,11 @@ export class PageNotices extends View {
     return html`<div class="notices" role="status">
       ${delayNotice()}${reloadNotice()}${loginNotice()}${logoutNotice()}${orderNotices()}
       ${this.payouts.map((payout) => {
-        exchange.learn([payout.market]).catch(() => undefined);
+        if (!payout.isParlay) exchange.learn([payout.market]).catch(() => undefined);
         const market = exchange.markets.get(payout.market);
         return html`<div class="panel">
           <p>
-            <b>${payoutWords(payout.amount, market)}</b>
+            <b>${payout.isParlay ? parlayResult(payout.amount) : payoutWords(payout.amount, market)}</b>
             ${market ? html`<a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>` : ''}
           </p>
           <button class="close" aria-label=${msg('Dismiss')} @click=${() => this.#drop(payout)}>✕</button>

@@ -43,6 +43,11 @@ export class Loading<T> {
     return this.#ask(false);
   }
 
+  /** Asks again. A failure does not replace a value that is shown. */
+  refresh(): Promise<void> {
+    return this.#ask(true);
+  }
+
   /** With `isQuiet`, a failure does not replace a value that is shown. */
   async #ask(isQuiet: boolean): Promise<void> {
     const mine = ++this.#latest;

@@ -3,7 +3,7 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Activity, Market, Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { sideName, winnerOf } from '../text/market-words';
+import { parlayResult, sideName, winnerOf } from '../text/market-words';
 import { bare, cents, decimal, gain, playCurrency, shortAddress, when } from '../text/numbers';
 import { marketLink, sharesView } from './open-orders';
 import './profit-chart';
@@ -86,6 +86,8 @@ const OTHER_KINDS: Record<string, string> = {
   get deposit() {
     return playCurrency ? msg('Play money') : msg('Deposit');
   },
+  parlay_bet: msg('Parlay placed'),
+  parlay_cash_out: msg('Parlay cashed out'),
   refund: msg('Refunded'),
   fee_received: msg('Fee received'),
   transfer: msg('Transfer'),
@@ -114,6 +116,7 @@ function activityWords({
       ? msg(str`Withdrawal to ${shortAddress(exchange.session.address)}`)
       : msg('Withdrawal');
   }
+  if (kind === 'parlay_payout') return parlayResult(sum);
   if (kind === 'redeem') return html`${payoutWords(market, price, count, sum)} ${marketLink(market)}`;
   if (kind === 'fill' && outcome && count && price)
     return html`${side === 'buy' ? html`${withMarkup(str`Bought ${sharesView(market, outcome, count)} at ${cents(price)}`)}` : html`${withMarkup(str`Sold ${sharesView(market, outcome, count)} at ${cents(price)}`)}`}

@@ -13,6 +13,7 @@ import { Loading } from '../parts/loading';
 import '../money/money-panel';
 import { logOut } from '../frame/notices';
 import { bare, gain, playCurrency, shortAddress } from '../text/numbers';
+import type { ParlayTotals } from '../parlay/own-parlays';
 import { joining } from '../play/play';
 import './public-positions';
 import './rewards';
@@ -48,6 +49,7 @@ async function loadResults(): Promise<{ realized: number; refunds: Schemas['OwnR
 @customElement('portfolio-page')
 export class PortfolioPage extends View {
   @state() private tab: Tab = 'positions';
+  @state() private parlays?: ParlayTotals & { account: number };
   #agentsTimer?: ReturnType<typeof setInterval>;
   #activity: Activity[] = [];
   #next: string | null = null;
@@ -121,16 +123,18 @@ export class PortfolioPage extends View {
     const named = [...positions, ...orders, ...this.#activity].flatMap(({ market }) => market ?? []);
     void exchange.learn(named).catch(() => undefined);
     const held = positions.flatMap(holdings);
+    const parlays = this.#parlayTotals;
     const results = this.#results.current();
     return html`<div class="split">
       <div>
         <section>
           <h1>${msg('Portfolio')}</h1>
-          ${totalsView(held, this.#results.isKnown ? results?.realized : undefined)}
+          ${totalsView(held, parlays, this.#results.isKnown ? results?.realized : undefined)}
           ${this.#results.isBehind && this.tab !== 'history' ? html`<p class="note">${REJECTIONS.history_behind}</p>` : ''}
           ${tabs('portfolio', msg('Portfolio'), { positions: msg(str`Positions ${held.length || ''}`), orders: msg(str`Open orders ${orders.length || ''}`), history: msg('History') }, this.tab, (tab) => this.#show(tab))}
           <div id="portfolio-panel" role="tabpanel" tabindex="0" aria-labelledby="portfolio-${this.tab}">
-            ${{ positions: () => positionsView(held), orders: () => html`<open-orders></open-orders>`, history: () => lazyView('history', loadActivity, () => this.#historyView()) }[this.tab]()}
+            ${{ positions: () => (held.length || !parlays.stake ? positionsView(held) : ''), orders: () => html`<open-orders></open-orders>`, history: () => lazyView('history', loadActivity, () => this.#historyView()) }[this.tab]()}
+${this.#parlaysView()}
           </div>
           ${this.tab === 'positions' && !playCurrency ? html`<public-positions></public-positions>` : ''}
           ${session?.address ? html`<p class="links">${playCurrency ? '' : html`<span>${msg(str`Wallet ${shortAddress(session.address)}`)}</span>`}<a href="/account">${msg('Your account')}</a><a href="/agents">${msg('Your agents')}</a><button class="plain link" @click=${logOut}>${msg('Log out')}</button></p>` : ''}
@@ -139,6 +143,21 @@ export class PortfolioPage extends View {
       ${playCurrency ? html`<play-panel></play-panel>` : html`<money-panel></money-panel>`}
       ${session?.account ? keyed(session.account, html`<rewards-panel></rewards-panel>`) : ''}
     </div>`;
+  }
+
+  /** Their worth is not a number until they are loaded. */
+  get #parlayTotals(): ParlayTotals {
+    const account = exchange.status?.parlays && exchange.session?.account;
+    return account && this.parlays?.account === account ? this.parlays : { stake: 0, worth: account ? NaN : 0 };
+  }
+
+  /** They are only hidden in the other tabs, because the totals need them. */
+  #parlaysView(): unknown {
+    const account = exchange.status?.parlays && exchange.session?.account;
+    if (!account) return '';
+    const note = ({ detail }: CustomEvent<ParlayTotals>): unknown => (this.parlays = { ...detail, account });
+    const view = (): TemplateResult => html`<own-parlays ?hidden=${this.tab !== 'positions'} @totals=${note}></own-parlays>`;
+    return keyed(account, lazyView('parlays', () => import('../parlay/own-parlays'), view));
   }
 
   #show(tab: Tab): void {
@@ -158,10 +177,10 @@ export class PortfolioPage extends View {
 }
 
 /** The one profit figure adds what is realized to the gain on the shares that are still held. */
-function totalsView(held: Holding[], realized?: number): TemplateResult {
+function totalsView(held: Holding[], parlays: ParlayTotals, realized?: number): TemplateResult {
   const { session, balances, status } = exchange;
-  const worth = held.reduce((sum, one) => sum + (one.worth ?? NaN), 0);
-  const open = held.reduce((sum, one) => sum + (gainOf(one) ?? 0), 0);
+  const worth = held.reduce((sum, one) => sum + (one.worth ?? NaN), parlays.worth);
+  const open = held.reduce((sum, one) => sum + (gainOf(one) ?? 0), parlays.worth - parlays.stake);
   const isKnown = realized !== undefined && !Number.isNaN(worth);
   const profit = isKnown ? gain(realized + open, bare) : { text: '–', tone: '' };
   const withAgents = (agents() ?? []).reduce((sum, agent) => sum + valueOf(agent), 0);
@@ -177,6 +196,7 @@ function totalsView(held: Holding[], realized?: number): TemplateResult {
     ${total(msg('All together'), Number.isNaN(worth) ? '–' : bare(cash + locked + leaving + worth + withAgents), 'live')}
     ${status?.history ? total(msg('Profit'), profit.text, `${profit.tone} live`) : ''}
     ${total(msg('Cash to trade with'), bare(cash))} ${locked ? total(msg('Set aside in orders'), bare(locked)) : ''}
+    ${parlays.stake ? total(msg('In parlays'), bare(parlays.worth)) : ''}
     ${withAgents ? total(msg('With your agents'), bare(withAgents)) : ''}
   </dl>`;
 }

@@ -17,6 +17,7 @@ export class Failure extends Error {
     readonly code: string,
     message: string,
     readonly retryAfterMs = 0,
+    readonly field = '',
   ) {
     super(message);
   }
@@ -79,7 +80,7 @@ async function request<T>(
       noteDelay('busy', pauseMs);
       if ((leastMs > longest && !isCancel) || path === '/v1/orders/preview') throw error;
       await sleep(pauseMs);
-      if (method === 'POST' && path === '/v1/orders' && hasCancelledAllSince(tappedAt)) throw error;
+      if (method === 'POST' && /^\/v1\/(orders|parlays)$/.test(path) && hasCancelledAllSince(tappedAt)) throw error;
     }
   }
 }
@@ -136,7 +137,7 @@ function failureOf(
 ): Failure {
   const waitMs = answer?.retry_after_ms ?? (Number(headers.get('Retry-After')) * 1_000 || 0);
   const kind = (['rejected', 'refused', 'unknown'] as const).find((one) => one === answer?.status);
-  if (answer && kind) return new Failure(kind, answer.code, refusalWords(answer.code, answer.message), waitMs);
+  if (answer && kind) return new Failure(kind, answer.code, refusalWords(answer.code, answer.message), waitMs, answer.field);
   if (status === 429) return new Failure('refused', 'http_429', REJECTIONS.too_many_requests!, waitMs);
   return new Failure(lost, `http_${status}`, msg('The exchange did not answer.'), waitMs);
 }

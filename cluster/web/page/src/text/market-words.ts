@@ -145,6 +145,9 @@ export function payoutWords(amount: string, market?: Market): string {
   return Number(amount) ? msg(str`${dollars(amount)} was paid into your cash`) : msg('Your shares did not win');
 }
 
+export const parlayResult = (paid: string): string =>
+  Number(paid) ? msg(str`Your parlay paid ${dollars(paid)}`) : msg('Your parlay did not win');
+
 export function chanceView(market: Market): TemplateResult {
   if (isOver(market)) return html`<p class="chance"><b>${answerOf(market)}</b></p>`;
   const price = chanceOf(market);

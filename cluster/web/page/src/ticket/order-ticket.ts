@@ -13,12 +13,11 @@ import { type Draft, firstPrice, type Kind, orderOf, type Unit, withSpareSize } 
 import { joining, mayJoin } from '../play/play';
 import { go } from '../frame/routes';
 import { delayOf, sentence } from './order-words';
-import { forgetOrder, maySendAgain, type Report, reportOf, sendAgain, sendOrder, type SentOrder } from './sent-orders';
+import { forgetOrder, JOINING_MS, maySendAgain, type Report, reportOf, sendAgain, sendOrder, type SentOrder } from './sent-orders';
 import { periodView } from '../event/series';
 import { draftOf, keepDraft, stored } from '../state/storage';
-import { choice } from '../parts/tabs';
 import { readEdits } from '../event/text-changes';
-import { amountField, type Entered, headingView, priceField, sendingView, sidesField } from './ticket-fields';
+import { amountField, type Entered, headingView, kindsField, priceField, sendingView, sidesField } from './ticket-fields';
 import { needsApproval, TicketPreview } from './ticket-preview';
 import { needsDeposit, type Ticket } from './ticket-words';
 import { redrawNow, View } from '../parts/view';
@@ -31,7 +30,6 @@ import { translatable } from '../text/translatable';
 
 const OPEN = 'open ticket';
 const PLAY_AMOUNT = '100';
-const JOINING_MS = 60_000; // after a longer wait, the order needs a new tap
 
 type LeftOpen = { path: string; bet: string; side: Side; isGuiding: boolean; entered: Entered };
 
@@ -290,7 +288,7 @@ export class OrderTicket extends View {
       @submit=${(event: SubmitEvent) => this.#submit(event, ticket)}
     >
       ${heading} ${market.series ? periodView(market, market) : ''}
-      ${isDetailed || side === 'sell' ? this.#kinds() : ''}
+      ${isDetailed || side === 'sell' ? kindsField(ticket, (one) => this.#turn(one), this.#enter) : ''}
       ${sidesField(ticket, (detail) => this.dispatchEvent(new CustomEvent('outcome', { detail })))}
       ${amountField(ticket, this.#enter)} ${isDetailed ? priceField(ticket, this.#enter) : ''}
       <div class="end">
@@ -317,14 +315,6 @@ export class OrderTicket extends View {
     else if (!exchange.session.account) go('/portfolio');
     else if (needsApproval(preview)) void this.#approve(ticket);
     else this.#show(sendOrder(accepted, this.market));
-  }
-
-  #kinds(): TemplateResult {
-    const kinds = { market: msg('Market'), limit: msg('Limit') };
-    return html`<div class="bar">
-      ${choice<Side>('side', msg('Buy or sell'), { buy: msg('Buy'), sell: msg('Sell') }, this.side, (side) => this.#turn(side))}
-      ${this.isDetailed ? choice<Kind>('kind', msg('Kind of order'), kinds, this.kind, (kind) => this.#enter({ kind })) : ''}
-    </div>`;
   }
 
   #summary(ticket: Ticket): TemplateResult {

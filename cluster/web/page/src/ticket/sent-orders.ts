@@ -36,25 +36,26 @@ export interface SentOrder {
   isInTicket: boolean;
 }
 
-const LOOK_EVERY_MS = 1_500;
+export const LOOK_EVERY_MS = 1_500;
+export const JOINING_MS = 60_000; // after a longer wait, the order needs a new tap
 const REPEATABLE_MS = 100_000; // the server recognises a repetition for two minutes
-const REMEMBERED_MS = 600_000; // nodes may have dropped older events
+export const REMEMBERED_MS = 600_000; // nodes may have dropped older events
 const TOO_LARGE = ['size_out_of_range', 'order_too_large', 'position_limit_exceeded', 'reduce_only'];
-const UNKNOWN: Report = {
+export const UNKNOWN: Report = {
   title: `? ${msg('We don’t know yet')}`,
   text: msg(
     'The connection broke before the answer came. Your order may have gone through. We keep asking until we know.',
   ),
   next: msg('Keep asking in the background'),
 };
-const NOT_FOUND: Report = {
+export const NOT_FOUND: Report = {
   title: `✕ ${msg('Order not found')}`,
   text: msg(
     'The connection broke when you sent it, and it was not sent again. Your portfolio shows all that you hold.',
   ),
 };
 
-const notPlaced = (why: string, next = msg('Try again')): Report => ({
+export const notPlaced = (why: string, next = msg('Try again')): Report => ({
   title: `✕ ${msg('Not placed')}`,
   text: `${sentence(why)} ${msg('Nothing was traded and no money moved.')}`,
   next,

@@ -1,13 +1,15 @@
 // The fields of the order ticket. Each reports what a person has changed.
 import { msg, str } from '@lit/localize';
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Market, Outcome } from '../state/contract';
+import type { Market, Outcome, Side } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { eventNameOf, nameOf, offerText, priceText, sideName } from '../text/market-words';
 import { cents, dollars, fee, playCurrency, shares, typed } from '../text/numbers';
-import { type Draft, stepPrice, type Unit } from './order-draft';
+import { type Draft, type Kind, stepPrice, type Unit } from './order-draft';
 import { choice } from '../parts/tabs';
 import { noteOf, obstacleOf, offerOf, type Ticket } from './ticket-words';
+import { now } from '../state/clock';
+import { lazyView } from '../parts/on-demand';
 import { Sheet } from './sheet';
 import { detailsView, payoutView, totals } from './order-words';
 import { hasRealMoney } from '../wallet/wallet';
@@ -19,6 +21,8 @@ export type Entered = Partial<Pick<Draft, 'kind' | 'unit' | 'amount' | 'price'>>
 type Enter = (changes: Entered) => void;
 
 const textOf = ({ target }: InputEvent): string => (target as HTMLInputElement).value;
+
+export const moneyUnit = (): string => playCurrency || (language === 'en' ? '$' : 'US$');
 
 export const sidesField = (
   { market, outcome, side, isDetailed }: Ticket,
@@ -43,7 +47,7 @@ export function amountField(
   enter: Enter,
 ): TemplateResult {
   const [buys, cash] = [side === 'buy', exchange.balances?.cash];
-  const units = { money: playCurrency || (language === 'en' ? '$' : 'US$'), shares: msg('Shares') };
+  const units = { money: moneyUnit(), shares: msg('Shares') };
   const most: Entered = buys
     ? { unit: 'money', amount: typed(Math.floor(Number(cash ?? 0) * 100) / 100) }
     : { unit: 'shares', amount: typed(held) };
@@ -117,5 +121,17 @@ export function sendingView(ticket: Ticket, worst: string): TemplateResult {
       ${withMarkup(str`Worst price ${html`<b>${worst ? cents(worst) : '–'}</b>`} · Fee ${html`<b>${fee(sum?.fee ?? 0)}</b>`}`)}
     </p>
     <button class="send" ?disabled=${Boolean(stop)}>${stop || offerOf(ticket, sum?.total ?? 0)}</button>
-    <p class="note" role="status">${typeof note === 'string' ? translatable(note) : note}</p>`;
+    <p class="note" role="status">${typeof note === 'string' ? translatable(note) : note}</p>
+    ${parlayButton(ticket)}`;
 }
+
+function parlayButton({ market, outcome, side }: Ticket): TemplateResult | string {
+  if (!exchange.status?.parlays || side === 'sell' || market.series || (market.starts_at ?? 0) <= now()) return '';
+  return lazyView('add to parlay', () => import('../parlay/add-button'), () => html`<add-to-parlay .leg=${{ market: market.id, outcome }}></add-to-parlay>`);
+}
+
+export const kindsField = ({ side, kind, isDetailed }: Ticket, turn: (side: Side) => void, enter: Enter): TemplateResult =>
+  html`<div class="bar">
+    ${choice<Side>('side', msg('Buy or sell'), { buy: msg('Buy'), sell: msg('Sell') }, side, turn)}
+    ${isDetailed ? choice<Kind>('kind', msg('Kind of order'), { market: msg('Market'), limit: msg('Limit') }, kind, (one) => enter({ kind: one })) : ''}
+  </div>`;

@@ -13,7 +13,7 @@ import { untouchedMs } from '../state/attention';
 
 const TOUCH_LASTS_MS = 3_000;
 const TYPING_MS = 250;
-const READING_MS = 300; // nobody has accepted a price that was shown for less than this
+export const READING_MS = 300; // nobody has accepted a price that was shown for less than this
 export const UNAPPROVED = ['approval_missing', 'approval_ended'];
 export const ABOVE_LIMIT = ['agent_spend_exceeded', 'agent_order_too_large', 'agent_market_not_allowed'];
 

@@ -122,8 +122,13 @@ export function budgetFor(market: Market, order: NewOrder): number {
 
 /** The budget that has room for this order and, after a purchase of `count` shares, for their sale at any price. */
 export function sufficientBudget(market: Market, order: NewOrder, count: number): number {
+  const sale = count * (1 + Math.max(feeEach(market, 0.5), feeEach(market, 1)));
+  return budgetWith(sale + (order.side === 'buy' ? budgetFor(market, order) : 0));
+}
+
+/** The budget that has room for this much more. */
+export function budgetWith(amount: number): number {
   const own = approvals()?.data.find(({ slot }) => slot === 0);
   const used = Number(own?.spent ?? 0) + Number(own?.reserved ?? 0);
-  const sale = count * (1 + Math.max(feeEach(market, 0.5), feeEach(market, 1)));
-  return Math.ceil((used + sale + (order.side === 'buy' ? budgetFor(market, order) : 0)) / BUDGET_STEP) * BUDGET_STEP;
+  return Math.ceil((used + amount) / BUDGET_STEP) * BUDGET_STEP;
 }

@@ -1,0 +1,177 @@
+import { msg, str } from '@lit/localize';
+import { html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { repeat } from 'lit/directives/repeat.js';
+import { ActingView } from '../parts/acting-view';
+import { Loading } from '../parts/loading';
+import { get } from '../state/api';
+import { isInUse } from '../state/attention';
+import type { AccountEvent, List, Schemas } from '../state/contract';
+import { exchange, RECORDED_MS } from '../state/exchange';
+import { scoreOf } from '../state/live-prices';
+import { withJitter } from '../state/overload';
+import { bare, dollars, shortTime } from '../text/numbers';
+import { now } from '../state/clock';
+import { answerView, isSending, requestOf, send } from './requests';
+import { learnMarkets, marketOf, oddsOf, pickName } from './words';
+
+type Parlay = Schemas['Parlay'];
+
+/** Of all open parlays. Each counts as its cash-out, or as its stake while there is none. */
+export interface ParlayTotals {
+  stake: number;
+  worth: number;
+}
+
+const OFFERS_MS = 5_000;
+const ENDED_AT_ONCE = 5;
+const MOST = 500;
+const STATES: Record<string, [name: string, look: string]> = {
+  open: [msg('Undecided'), 'soft'],
+  won: [`✓ ${msg('Won')}`, 'up'],
+  lost: [`✕ ${msg('Lost')}`, 'down'],
+  dropped: [msg('Dropped out'), 'soft'],
+  cashed_out: [msg('Cashed out'), 'soft'],
+  refunded: [msg('Refunded'), 'soft'],
+};
+
+/** The account's parlays in its portfolio. While the page is untouched, only the history is asked for their changes. */
+@customElement('own-parlays')
+export class OwnParlays extends ActingView {
+  /** The offer that waits for the user's confirmation. */
+  @state() private selling?: Parlay;
+  #endedShown = ENDED_AT_ONCE;
+  readonly #open = new Loading(() => get<List<Parlay>>(`/v1/parlays?limit=${MOST}`));
+  readonly #past = new Loading(() => get<List<Parlay>>(`/v1/past-parlays?limit=${this.#pastLimit}`));
+  readonly #ended = new Set<number>();
+  #offersTimer?: ReturnType<typeof setInterval>;
+  #pastTimer?: ReturnType<typeof setTimeout>;
+  #reported = '';
+
+  readonly #heard = (event: AccountEvent): void => {
+    if (event.kind !== 'other' || !event.parlay_state || ['bid', 'unsold'].includes(event.parlay_state)) return;
+    if (event.parlay_state !== 'open') this.#ended.add(event.parlay!);
+    this.#pastTimer ??= setTimeout(() => {
+      this.#pastTimer = undefined;
+      this.#readPast();
+      if (isInUse()) void this.#open.refresh();
+    }, withJitter(RECORDED_MS));
+  };
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    exchange.listeners.add(this.#heard);
+    void this.#open.start().then(() => this.#readPast());
+    this.#offersTimer = setInterval(() => isInUse() && this.#held.some(maySell) && this.#open.refresh(), OFFERS_MS);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    exchange.listeners.delete(this.#heard);
+    clearInterval(this.#offersTimer);
+    clearTimeout(this.#pastTimer);
+  }
+
+  get #pastLimit(): number {
+    return Math.min(MOST, (this.#open.value?.data.length ?? 0) + this.#endedShown);
+  }
+
+  #readPast(): void {
+    if (exchange.status?.history) void this.#past.refresh();
+  }
+
+  /** Of the nodes' and the history's form of a parlay, the one with more results is newer. */
+  get #all(): Parlay[] {
+    const results = (one: Parlay): number => [one, ...one.legs].filter((part) => part.state !== 'open').length;
+    const newest = new Map<number, Parlay>();
+    for (const one of [...(this.#open.current()?.data ?? []), ...(this.#past.current()?.data ?? [])])
+      if (!newest.has(one.id) || results(one) > results(newest.get(one.id)!)) newest.set(one.id, one);
+    return [...newest.values()].sort((a, b) => b.id - a.id);
+  }
+
+  get #held(): Parlay[] {
+    return this.#all.filter((one) => one.state === 'open' && !this.#ended.has(one.id));
+  }
+
+  protected override updated(): void {
+    const sum = (value: (one: Parlay) => string): number => this.#held.reduce((all, one) => all + Number(value(one)), 0);
+    const detail: ParlayTotals = { stake: sum((one) => one.stake), worth: sum((one) => offerFor(one) ?? one.stake) };
+    if (!this.#open.value || this.#reported === JSON.stringify(detail)) return;
+    this.#reported = JSON.stringify(detail);
+    this.dispatchEvent(new CustomEvent('totals', { detail }));
+  }
+
+  protected override render(): TemplateResult {
+    return this.#open.show(() => {
+      const parlays = [...this.#held, ...this.#all.filter((one) => one.state !== 'open')];
+      if (!parlays.length && !requestOf('sale') && !isSending('bet')) return html``;
+      learnMarkets(parlays.flatMap(({ legs }) => legs));
+      const more = (): void => {
+        this.#endedShown *= 2;
+        this.#readPast();
+      };
+      return html`<section class="parlays">
+        <h2>${msg('Your parlays')}</h2>
+        ${isSending('bet') ? answerView('bet', 3) : ''} ${answerView('sale', 3)} ${this.alert()}
+        ${repeat(parlays, ({ id }) => id, (one) => this.#card(one))}
+        ${this.#past.value?.next_cursor && this.#pastLimit < MOST ? html`<button @click=${more}>${msg('Show more')}</button>` : ''}
+      </section>`;
+    }, 0);
+  }
+
+  #card(one: Parlay): TemplateResult {
+    const [isOpen, stake] = [one.state === 'open', dollars(one.stake)];
+    return html`<article class="panel">
+      <header>
+        <h3>${isOpen ? msg(str`${stake} pays ${bare(one.payout)}`) : msg(str`${stake} paid ${bare(one.returned)}`)}</h3>
+        ${isOpen ? html`<small>${shortTime(one.placed_at)}</small>` : stateView(one.state)}
+      </header>
+      <ul class="legs">${one.legs.map((leg) => legView(leg, isOpen))}</ul>
+      ${isOpen ? this.#cashOut(one) : ''}
+    </article>`;
+  }
+
+  #cashOut(one: Parlay): TemplateResult {
+    const [{ selling }, offer] = [this, offerFor(one)];
+    if (selling?.id === one.id)
+      return html`<div class="bar">
+        <p>${msg(str`Take ${dollars(selling.cash_out!)} now, and end this parlay?`)}</p>
+        <p>${this.button(msg('Keep it'), async () => (this.selling = undefined))} ${this.button(msg('Confirm'), () => this.#sell(selling), 'main')}</p>
+      </div>`;
+    if (!offer)
+      return html`<small>${maySell(one) ? msg('There is no offer to cash out at the moment.') : msg('You cannot cash out until the matches that have started are decided.')}</small>`;
+    const ask = async (): Promise<void> => {
+      await this.#open.refresh(); // an untouched page has an old offer
+      this.selling = this.#held.find(({ id, cash_out: amount }) => id === one.id && amount);
+    };
+    return html`<button ?disabled=${this.isBusy || isSending('sale')} @click=${this.act(ask)}>${msg(str`Cash out for ${dollars(offer)}`)}</button>`;
+  }
+
+  async #sell({ id, cash_out: amount, legs, stake, price }: Parlay): Promise<void> {
+    await send('sale', `/v1/parlays/${id}/cash-out`, { amount }, legs, Number(stake) / Number(price));
+    this.selling = undefined;
+    await this.#open.refresh();
+    this.querySelector('.answer')?.scrollIntoView({ block: 'nearest' });
+  }
+}
+
+const maySell = ({ legs }: Parlay): boolean =>
+  legs.every((leg) => leg.state !== 'open' || (marketOf(leg)?.starts_at ?? Infinity) > now());
+
+const offerFor = (one: Parlay): string | null => (maySell(one) ? one.cash_out : null);
+
+const stateView = (name: string): TemplateResult => html`<b class=${STATES[name]![1]}>${STATES[name]![0]}</b>`;
+
+function legView(leg: Parlay['legs'][number], isOpen: boolean): TemplateResult {
+  const market = marketOf(leg);
+  const score = market && scoreOf(market.event);
+  const goals = score && score.home_score !== null && `${score.home_score} – ${score.away_score}`;
+  const detail = goals || (isOpen && leg.state === 'open' && market?.starts_at && shortTime(market.starts_at));
+  return html`<li>
+    <p>
+      <b>${pickName(leg)}</b> ${oddsOf(leg.price)}
+      <small>${market && html`<a href="/events/${market.event}">${market.event_name}</a>`}</small>
+    </p>
+    <p>${isOpen || leg.state !== 'open' ? stateView(leg.state) : ''}<small>${detail || ''}</small></p>
+  </li>`;
+}
