@@ -18,6 +18,8 @@ _UNFILLED: Final = frozenset({"immediate", "spent"})
 """Every other reason is a cancel, by the owner or by the exchange."""
 _ROUNDING: Final = Decimal("0.02")
 """Less than this stays of a fully spent amount, because shares have two decimals."""
+_SETTLED_SECONDS: Final = 45
+"""After this, a request without an answer has been executed or never will be."""
 _ALL: Final = "all"
 _PRICE_STEP: Final = Decimal("0.000001")
 
@@ -36,6 +38,8 @@ class Remainders:
 
     def __init__(self) -> None:
         self._sending: WeakValueDictionary[tuple[str, str], _Sending] = WeakValueDictionary()
+        self._unanswered: set[str] = set()
+        """The keys of remainders that may still be on their way."""
 
     def note_cancel(self, api: WebApi, market: int = 0, order_id: str = _ALL) -> None:
         """Send no remainder of an agent's waiting orders: all, those of a market, or one."""
@@ -58,11 +62,32 @@ class Remainders:
             if rest is None:
                 return first
             if first["repeated"]:
-                return together(first, await api.look_up("/v1/placed-order", rest_key, period[0]))
+                return together(first, await self._look_up(api, rest_key, period[0]))
             is_cancelled = sending.cancelled & {_ALL, first["order_id"]}
             if api.had_unknown_result or is_cancelled or time.time() > period[1]:
                 return first
-            return together(first, await _send_once(api, rest, rest_key))
+            return together(first, await self._send_once(api, rest, rest_key))
+
+    async def _send_once(self, api: WebApi, order: Json, key: str) -> Json | None:
+        """Send without retries, which could come after a cancel or after the deadline."""
+        self._unanswered.add(key)
+        asyncio.get_running_loop().call_later(_SETTLED_SECONDS, self._unanswered.discard, key)
+        try:
+            return await api.without_retries().send(
+                "POST", "/v1/orders", order, idempotency_key=key
+            )
+        except ApiError as error:
+            if error.status == "unknown":
+                raise
+        self._unanswered.discard(key)
+        return None
+
+    async def _look_up(self, api: WebApi, key: str, since: int) -> Json | None:
+        found = await api.look_up("/v1/placed-order", key, since)
+        if found is None and key in self._unanswered:
+            message = "the unfilled part was sent again, and its result is not known yet"
+            raise ApiError("unknown", "outcome_unknown", message)
+        return found
 
 
 def remainder_of(order: Json, placed: Json) -> Json | None:
@@ -103,13 +128,3 @@ def together(first: Json, second: Json | None) -> Json:
         | money
         | {"filled": amount_text(added("filled")), "first_order_id": first["order_id"]}
     )
-
-
-async def _send_once(api: WebApi, order: Json, key: str) -> Json | None:
-    """Send without retries, which could come after a cancel or after the deadline."""
-    try:
-        return await api.without_retries().send("POST", "/v1/orders", order, idempotency_key=key)
-    except ApiError as error:
-        if error.status == "unknown":
-            raise
-        return None

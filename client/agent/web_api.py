@@ -96,7 +96,7 @@ class WebApi:
         except ApiError as error:
             if error.code == "not_found":
                 return None
-            if error.is_from_engine:
+            if error.status != "refused":
                 raise
             # The write may have run, so "nothing happened" would be wrong.
             raise ApiError("unknown", "outcome_unknown", str(error)) from None

@@ -2,9 +2,12 @@
 
 import asyncio
 from collections.abc import Callable, Hashable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
+from math import isinf
 from typing import Final
 
+import structlog
+from quorumbook.client.record_types.parlay_records import HouseRecord
 from quorumbook.cluster.catalogue.parlay_legs import Offer, OfferedLeg, read_offer
 
 from quorumbook.client import ClientError
@@ -15,6 +18,7 @@ from quorumbook.cluster.web.http.problems import Problem, refused
 from quorumbook.cluster.web.venue.markets import Markets
 from quorumbook.node.domain.terms import MarketState
 
+_log = structlog.get_logger()
 _OFFER_SECONDS: Final = 0.25
 """The maker writes twice a second."""
 _RECORD_SECONDS: Final = 10.0
@@ -39,17 +43,13 @@ class House:
         self._clock = clock
         self._reading: asyncio.Task[Offer] | None = None
         self._offer_at = self._record_at = float("-inf")
-        self._is_active = False
+        self._record: HouseRecord | None = None
         self._pending: set[Hashable] = set()
 
     async def is_active(self) -> bool:
-        """Return whether parlays are switched on, or some are still open."""
-        if self._clock() - self._record_at > _RECORD_SECONDS:
-            with suppress(ClientError):  # The page needs the status even then.
-                found = await self._queries.house(linearizable=False)
-                self._is_active = found is not None and bool(found.most_open or found.open)
-            self._record_at = self._clock()
-        return self._is_active
+        """Return whether parlays are switched on, or some are still open. Raises ClientError."""
+        found = await self._current_record()
+        return found is not None and bool(found.most_open or found.open)
 
     async def offer(self) -> Offer:
         """Return the offer. Raises ClientError, DatabaseError."""
@@ -74,7 +74,27 @@ class House:
     async def _read(self) -> Offer:
         terms, legs = await self._store.read(read_offer)
         await self._markets.fresh()
+        if self._has_fee(await self._current_record()):
+            return Offer()
         return Offer(terms, {market: one for market, one in legs.items() if self._is_real(one)})
+
+    async def _current_record(self) -> HouseRecord | None:
+        """While the nodes do not answer, the last reading stays."""
+        if self._clock() - self._record_at > _RECORD_SECONDS:
+            try:
+                self._record = await self._queries.house(linearizable=False)
+            except ClientError:
+                if isinf(self._record_at):
+                    raise
+            self._record_at = self._clock()
+            if self._has_fee(self._record):
+                _log.warning("parlays_off", reason="the house's fee schedule charges bettors")
+        return self._record
+
+    def _has_fee(self, record: HouseRecord | None) -> bool:
+        """Return whether a bet would cost more than the stake that its bettor has accepted."""
+        schedule = self._markets.schedules.get(record.schedule) if record else None
+        return schedule is not None and schedule.maker_bps > 0
 
     def _is_real(self, leg: OfferedLeg) -> bool:
         """Return whether the leg's market trades, under the name that two nodes have confirmed."""

@@ -9,7 +9,7 @@ from quorumbook.cluster.catalogue.parlay_prices import ParlayRefusedError, Reaso
 from quorumbook.client import RejectedError
 from quorumbook.client.errors import LegRejectedError
 from quorumbook.client.event_types.private_events import ParlayDeclined
-from quorumbook.cluster.web.http.problems import Problem, problem_of
+from quorumbook.cluster.web.http.problems import Problem, explain, problem_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import DeclineReason
 
@@ -32,7 +32,7 @@ def naming_legs(markets: Sequence[int]) -> Iterator[None]:
     except LegRejectedError as error:
         problem, place = problem_of(error), error.leg - 1
         problem.field = f"legs[{place}]"
-        problem.message = f"market {markets[place]}: {problem.message}"
+        problem.message = f"market {markets[place]}: {explain(error.code)}"
         raise problem from None
     except RejectedError as error:
         if error.code not in _REJECTED:

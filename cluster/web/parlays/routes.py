@@ -8,7 +8,6 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 from quorumbook.client.parlay_legs import ParlayLeg, is_parlay
-from quorumbook.client.record_types.parlay_records import ParlayRecord
 from quorumbook.cluster.catalogue.parlay_legs import Offer
 
 from quorumbook.client.history.database import DatabaseError
@@ -21,19 +20,18 @@ from quorumbook.cluster.web.parlays.refusals import naming_legs
 from quorumbook.cluster.web.parlays.sending import (
     Command,
     HouseOrder,
-    ended_order,
+    earlier_trade,
     parlays_of_owner,
     send_once,
-    trade_of,
 )
-from quorumbook.cluster.web.retries import order_id_for_key
-from quorumbook.cluster.web.retries.earlier_orders import order_since
+from quorumbook.cluster.web.retries.past_orders import PastOrder
 from quorumbook.cluster.web.routes.order_checks import PlacedQuery
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.trading.acting import require_admission
+from quorumbook.cluster.web.trading.edited_texts import read_texts, refusal_after_edit
 from quorumbook.cluster.web.views.amounts import MONEY_PLACES, money_text, price_text
 from quorumbook.cluster.web.views.order_views import Outcome, read_units
-from quorumbook.node.domain.terms import ParlayState
+from quorumbook.node.domain.terms import Intent, ParlayState
 from quorumbook.node.domain.units import PRICE_SCALE
 
 operations: Final = Operations("Parlays", takes_budget_keys=True)
@@ -74,9 +72,8 @@ async def preview_parlay(call: Call, body: views.ParlayChoice) -> views.ParlayPr
     """
     stake = read_units("stake", body.stake, MONEY_PLACES)
     legs = [prices.Leg(one.market, one.outcome is Outcome.YES) for one in body.legs]
-    held = await parlays_of_owner(call) if call.caller.account else []
     with naming_legs([one.market for one in legs]):
-        return views.preview_of(await _quote(call, legs, stake, held), body.legs)
+        return views.preview_of(await _quote(call, legs, stake, to_send=False), body.legs)
 
 
 @operations.post("/v1/parlays")
@@ -92,14 +89,21 @@ async def place_parlay(call: Call, body: views.ParlayRequest) -> views.ParlayTra
     markets = [one.market for one in legs]
     action = f"bet {body.stake} on a parlay of markets {', '.join(map(str, markets))}"
 
-    async def prepare(held: list[ParlayRecord]) -> Command:
+    async def prepare() -> Command:
         await require_admission(call, action)
-        bet = await _quote(call, legs, stake, held)
+        if body.last_edit is not None:
+            await _require_unedited(call, markets, body.last_edit)
+        bet = await _quote(call, legs, stake, to_send=True)
         priced = {one.market: ParlayLeg(one.market, one.is_yes, one.price) for one in bet.legs}
         terms = [priced[market] for market in markets], bet.price, bet.lots
-        return lambda entry, name: entry.place(*terms, client_order_id=name, account=call.account)
+        return lambda entry, more: entry.place(*terms, **more)
 
-    return await send_once(call, HouseOrder(action, prepare, markets))
+    def is_like(past: PastOrder) -> bool:
+        has_legs = {one[:2] for one in past.legs} == {one[:2] for one in legs}
+        has_stake = past.lots == prices.lots_for(stake, past.price or PRICE_SCALE)
+        return has_legs and has_stake and past.intent == Intent.BUY_YES
+
+    return await send_once(call, HouseOrder(action, prepare, markets, is_like))
 
 
 @operations.post("/v1/parlays/{parlay:int}/cash-out")
@@ -111,8 +115,8 @@ async def cash_out_parlay(call: Call, body: views.CashOutRequest) -> views.Parla
     number, least = call.path["parlay"], read_units("amount", body.amount, MONEY_PLACES)
     markets: list[int] = []
 
-    async def prepare(held: list[ParlayRecord]) -> Command:
-        is_held = any(one.parlay == number for one in held)
+    async def prepare() -> Command:
+        is_held = any(one.parlay == number for one in await parlays_of_owner(call, to_send=True))
         # Two nodes confirm these legs. The list is one node's word.
         queries = call.services.exchange.client.queries
         parlay = await queries.parlay(number, call.account) if is_held else None
@@ -122,11 +126,12 @@ async def cash_out_parlay(call: Call, body: views.CashOutRequest) -> views.Parla
         price = views.house_bid(await call.services.house.offer(), parlay)
         if price * parlay.lots < least:
             raise prices.ParlayRefusedError(prices.Reason.PRICE_CHANGED)
-        return lambda entry, name: entry.cash_out(
-            number, price, client_order_id=name, account=call.account
-        )
+        return lambda entry, more: entry.cash_out(number, price, **more)
 
-    return await send_once(call, HouseOrder(f"cash out parlay {number}", prepare, markets, number))
+    def is_like(past: PastOrder) -> bool:
+        return is_parlay(number) and (past.market, past.intent) == (number, Intent.SELL_YES)
+
+    return await send_once(call, HouseOrder(f"cash out parlay {number}", prepare, markets, is_like))
 
 
 @operations.get("/v1/parlays", Access.READ)
@@ -156,16 +161,21 @@ async def get_placed_parlay(call: Call, query: PlacedQuery) -> views.ParlayTrade
 
     404 means that it has not reached the house since `from`.
     """
-    feed = await call.services.account_feeds.of(call.account)
-    name = order_id_for_key(call.account, query.idempotency_key, 0)
-    past = await order_since(call.services.exchange, feed, name, query.since_ns)
-    if past is None or not is_parlay(past.market):
-        raise not_found("parlay")
-    return trade_of(past if past.has_ended else await ended_order(feed, name), (), repeated=True)
+    return await earlier_trade(call, query.idempotency_key, query.since_ns)
 
 
-async def _quote(
-    call: Call, legs: list[prices.Leg], stake: int, held: list[ParlayRecord]
-) -> prices.Bet:
+async def _quote(call: Call, legs: list[prices.Leg], stake: int, *, to_send: bool) -> prices.Bet:
+    offer = await call.services.house.offer()
+    bet = prices.quote_bet(offer, legs, stake, time.time_ns())  # A wrong slip asks no node.
+    held = await parlays_of_owner(call, to_send=to_send) if call.caller.account else []
     sums = prices.Held(sum(one.lots for one in held) * PRICE_SCALE, len(held))
-    return prices.quote_bet(await call.services.house.offer(), legs, stake, time.time_ns(), sums)
+    prices.check_bet(offer, bet, time.time_ns(), sums)
+    return bet
+
+
+async def _require_unedited(call: Call, markets: list[int], last_edit: int) -> None:
+    await read_texts(call.services, markets)
+    for place, market in enumerate(markets):
+        if refusal := refusal_after_edit(call.services, market, last_edit):
+            refusal.field = f"legs[{place}]"
+            raise refusal

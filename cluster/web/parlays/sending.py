@@ -14,27 +14,33 @@ from quorumbook.client.commands.parlays import Parlays
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.parlay_records import ParlayRecord
 
-from quorumbook.client import ClientError, OutcomeUnknownError, Reply
+from quorumbook.client import ClientError, OutcomeUnknownError, RejectedError, Reply
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem
+from quorumbook.client.history.queries import FOREVER_NS
+from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, not_found
 from quorumbook.cluster.web.parlays.house import already_pending
 from quorumbook.cluster.web.parlays.refusals import naming_legs, unfilled
 from quorumbook.cluster.web.parlays.views import ParlayTrade
+from quorumbook.cluster.web.retries import order_id_for_key
 from quorumbook.cluster.web.retries.answers import key_reused
+from quorumbook.cluster.web.retries.earlier_orders import order_since
 from quorumbook.cluster.web.retries.order_feed import OrderFeed
 from quorumbook.cluster.web.retries.past_orders import PastOrder
 from quorumbook.cluster.web.routes.orders import default_client_order_id
 from quorumbook.cluster.web.serving.operations import Call
 from quorumbook.cluster.web.trading.acting import act
+from quorumbook.cluster.web.views.about import MS
 from quorumbook.cluster.web.views.amounts import money_text, price_text
 from quorumbook.cluster.web.views.order_views import Money, total_of
-from quorumbook.node.domain.terms import PARLAY_OFFER_NS, Intent
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.terms import PARLAY_OFFER_NS
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 _ANSWER_SECONDS: Final = PARLAY_OFFER_NS / NANOSECONDS_PER_SECOND + 3
 """The order has ended by then, and the page and the agents' server still wait."""
-Command = Callable[[Parlays, int], Awaitable[Reply]]
-"""Sends an order with a client order ID."""
+_LATE_NS: Final = 5 * NANOSECONDS_PER_SECOND
+Command = Callable[[Parlays, dict[str, int]], Awaitable[Reply]]
+"""Sends an order with these keyword arguments."""
 
 
 @dataclass
@@ -43,31 +49,36 @@ class HouseOrder:
 
     action: str
     """What an agent's owner reads if it is rejected."""
-    prepare: Callable[[list[ParlayRecord]], Awaitable[Command]]
+    prepare: Callable[[], Awaitable[Command]]
     """Checks it against the house's offer and the owner's open parlays."""
     legs: list[int]
-    sold: int = 0
-    """The parlay of a sale."""
-
-    def is_like(self, past: PastOrder) -> bool:
-        """Return whether this can be a retry of an earlier order."""
-        if self.sold:
-            return (past.market, past.intent) == (self.sold, Intent.SELL_YES)
-        return is_parlay(past.market) and past.intent == Intent.BUY_YES
+    is_like: Callable[[PastOrder], bool]
+    """Returns whether an earlier order has its terms."""
 
 
-async def parlays_of_owner(call: Call) -> list[ParlayRecord]:
-    """Return the bids and open parlays of all accounts of the caller's owner."""
-    queries = call.services.exchange.client.queries
-    accounts = {call.account, *call.services.owners.accounts_with(call.account)}
-    found = await asyncio.gather(*map(queries.parlays, accounts))
-    return [one for some in found for one in some if one.account in accounts]
+async def parlays_of_owner(call: Call, *, to_send: bool) -> list[ParlayRecord]:
+    """Return the bids and open parlays of all accounts of the caller's owner.
+
+    With `to_send`, raises Problem if one waits for the house. Another process may have sent it.
+    """
+    services = call.services
+    accounts = {call.account, *services.owners.accounts_with(call.account)}
+    if terms := (await services.house.offer()).terms:
+        accounts.discard(terms.account)  # It has everybody's.
+    answers = await asyncio.gather(*map(services.exchange.client.queries.parlays, accounts))
+    found = [one for some in answers for one in some if one.account in accounts]
+    if to_send and any(one.order_id for one in found):
+        raise already_pending()
+    return found
 
 
 async def send_once(call: Call, order: HouseOrder) -> ParlayTrade:
     """Return the trade, also to a retry. Raises ClientError, DatabaseError, Problem."""
-    services, name = call.services, default_client_order_id(call)
-    feed = await services.account_feeds.of(call.account)
+    services, retries = call.services, call.services.retries
+    if call.signature:  # It does not cover the idempotency key, so a copy may have another one.
+        call.idempotency_key = await retries.shared_key(call.signature) or call.idempotency_key
+        retries.share_key(call.signature, call.idempotency_key)
+    name, feed = default_client_order_id(call), await services.account_feeds.of(call.account)
     if call.idempotency_key:
         await feed.learn_enough()
     past = feed.recent_orders.get(name)
@@ -75,30 +86,41 @@ async def send_once(call: Call, order: HouseOrder) -> ParlayTrade:
         try:
             with services.house.only_order_of(services.shares.of_account(call.account).name):
                 await _send(call, feed, order, name)
-                past = await ended_order(feed, name)
+                past = await _ended(feed, name)
         except (ClientError, DatabaseError, Problem) as error:
             past = await _first_attempt(call, feed, name, error)
         else:
-            return trade_of(past, order.legs, repeated=False)
+            return _trade(past, order.legs, repeated=False)
     if not order.is_like(past):
         raise key_reused()
-    return trade_of(await ended_order(feed, name), order.legs, repeated=True)
+    return _trade(past if past.has_ended else await _ended(feed, name), order.legs, repeated=True)
+
+
+async def earlier_trade(call: Call, key: str, since_ns: int) -> ParlayTrade:
+    """Return the answer to the request with an idempotency key. Raises ClientError, Problem."""
+    feed = await call.services.account_feeds.of(call.account)
+    name = order_id_for_key(call.account, key, 0)
+    past = await order_since(call.services.exchange, feed, name, since_ns)
+    if past is None or not is_parlay(past.market):
+        raise _unknown() if feed.recent_orders.is_on_its_way(name) else not_found("parlay")
+    return _trade(past if past.has_ended else await _ended(feed, name), (), repeated=True)
 
 
 async def _send(call: Call, feed: OrderFeed, order: HouseOrder, name: int) -> None:
     if call.unsent is not None and call.unsent.refusal is not None:
         raise call.unsent.refusal.copy()
-    held = await parlays_of_owner(call)
-    if any(one.order_id for one in held):  # Another process has sent it.
-        raise already_pending()
+    # The page gives a request up soon after its deadline, so the exchange must not run it later.
+    deadline_ms = int(call.headers.get(b"x-not-after", 0)) if call.caller.csrf_token else 0
+    accept_by_ns = deadline_ms and min(deadline_ms * MS + _LATE_NS, FOREVER_NS)
+    terms = {"client_order_id": name, "accept_by_ns": accept_by_ns, "account": call.account}
     with naming_legs(order.legs):
-        command = await order.prepare(held)
-        # The signature does not cover the idempotency key, so a copy could come with another one.
+        command = await order.prepare()
+        # A copy may reach another process before that can know the key of the signature.
         async with call.services.retries.claim(call.account, [call.signature]):
             was_sent_before = feed.recent_orders.is_on_its_way(name)
             feed.recent_orders.note_sent(name)
             try:
-                await act(call, lambda orders: command(Parlays(orders.sender), name), order.action)
+                await act(call, lambda orders: command(Parlays(orders.sender), terms), order.action)
             except (ClientError, Problem) as error:
                 if not (was_sent_before or isinstance(error, OutcomeUnknownError)):
                     feed.recent_orders.note_failed(name)
@@ -116,12 +138,16 @@ async def _first_attempt(call: Call, feed: OrderFeed, name: int, error: Exceptio
     if not (call.unsent and call.unsent.refusal):  # In overload, a refusal must ask no node.
         await feed.learn_all()
     past = feed.recent_orders.get(name)
+    is_used = isinstance(error, RejectedError) and error.code is Code.CLIENT_ORDER_ID_IN_USE
+    if past is None and is_used:
+        with suppress(ClientError, Problem):
+            past = await order_since(call.services.exchange, feed, name, 0)
     if past is None:
-        raise _unknown() if feed.recent_orders.is_on_its_way(name) else error
+        raise _unknown() if is_used or feed.recent_orders.is_on_its_way(name) else error
     return past
 
 
-async def ended_order(feed: OrderFeed, name: int) -> PastOrder:
+async def _ended(feed: OrderFeed, name: int) -> PastOrder:
     """Return a recent order once it has filled or closed. Raises Problem if that takes too long."""
     news = asyncio.Event()
     feed.listeners[news] = news.set
@@ -138,10 +164,10 @@ async def ended_order(feed: OrderFeed, name: int) -> PastOrder:
     raise _unknown()
 
 
-def trade_of(past: PastOrder, legs: Sequence[int], *, repeated: bool) -> ParlayTrade:
+def _trade(past: PastOrder, legs: Sequence[int], *, repeated: bool) -> ParlayTrade:
     """Return the answer to an order that has ended. Raises Problem unless it has filled."""
     if not past.filled:
-        raise unfilled(past.declined, legs, past.log_index)
+        raise unfilled(past.declined, legs or [one.market for one in past.legs], past.log_index)
     total = total_of(past.intent or 0, Money(past.filled, past.value, past.fee))
     money = money_text(past.filled * PRICE_SCALE), money_text(past.fee), money_text(total)
     return ParlayTrade(past.market, price_text(past.value // past.filled), *money, repeated)

@@ -91,10 +91,14 @@ class ParlayChoice(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class ParlayRequest(msgspec.Struct, forbid_unknown_fields=True):
-    """A parlay at these prices or better, or not at all."""
+    """A parlay at these prices or better, or not at all.
+
+    With `last_edit`, it is rejected if the texts of a leg were edited after that time.
+    """
 
     legs: Annotated[list[PricedLeg], _COUNT]
     stake: Amount
+    last_edit: Annotated[int, Meta(ge=0)] | None = None
 
 
 class ParlayPreview(msgspec.Struct, frozen=True):

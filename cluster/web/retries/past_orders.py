@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 import msgspec
-from quorumbook.client.parlay_legs import is_parlay
+from quorumbook.client.parlay_legs import ParlayLeg, is_parlay
 
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import (
@@ -15,6 +15,7 @@ from quorumbook.client.event_types.private_events import (
     OrderDelayed,
     OrderFilled,
     OrderRested,
+    ParlayChanged,
     ParlayDeclined,
 )
 from quorumbook.client.record_types.records import OrderRecord
@@ -50,6 +51,7 @@ class PastOrder(msgspec.Struct, gc=False):
     delay_end: DelayEnd | None = None
     has_ended: bool = False
     """Only a parlay's order is followed until it fills or closes."""
+    legs: tuple[ParlayLeg, ...] = ()
     declined: ParlayDeclined | None = None
 
     @classmethod
@@ -123,6 +125,10 @@ class PastOrders:
                 self._end_delay(event)
             elif isinstance(event, _HouseAnswer) and is_parlay(event.market):
                 self._answered(event)
+            elif isinstance(event, ParlayChanged) and self._orders:
+                newest = next(self.newest_first())  # The event follows its order at once.
+                if newest.order_id == event.order_id:
+                    newest.legs = event.legs
         return arrived
 
     def _answered(self, event: _HouseAnswer) -> None:

@@ -1,19 +1,21 @@
 """Operations about the past: candles, and what an account has done."""
 
 import time
+from functools import partial
 from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec import Meta
 from quorumbook.client.parlay_legs import is_parlay
 
-from quorumbook.client.history import History
+from quorumbook.client.history import History, paging
 from quorumbook.client.history.queries import FOREVER_NS
 from quorumbook.client.history.records import Candle, EntryType, FillRecord, StatementEntry
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.fairness.long_work import map_in_parts, next_turn
 from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page
 from quorumbook.cluster.web.http.problems import invalid, not_found
+from quorumbook.cluster.web.parlays.other_lists import without_parlays
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.views.amounts import money_text, optional_price, price_text, shares_text
 from quorumbook.cluster.web.views.choices import row_of
@@ -213,17 +215,19 @@ async def list_fills(call: Call, query: PastQuery) -> Page[OwnFill]:
     since_ns, until_ns = query.period()
     await call.services.history_lag.require_account(call.account)
     page = await call.services.past.ask(
-        lambda history: history.fills(
-            call.account,
-            market=query.market or 0,
-            since_ns=since_ns,
-            until_ns=until_ns,
-            cursor=query.cursor,
-            limit=query.limit,
+        lambda history: without_parlays(
+            partial(
+                history.fills,
+                call.account,
+                market=query.market or 0,
+                since_ns=since_ns,
+                until_ns=until_ns,
+            ),
+            query.cursor,
+            query.limit,
         )
     )
-    shown = [_fill(one) for one in page.items if not is_parlay(one.market)]
-    return Page(shown, page.cursor or None)
+    return Page([_fill(one) for one in page.items], page.cursor or None)
 
 
 @operations.get("/v1/activity", Access.READ)
@@ -234,19 +238,22 @@ async def list_activity(call: Call, query: ActivityQuery) -> Page[Activity]:
     """
     since_ns, until_ns = query.period()
     await call.services.history_lag.require_account(call.account)
-    page = await call.services.past.ask(
-        lambda history: history.entries(
+
+    def read(history: History) -> paging.Page[StatementEntry]:
+        entries = partial(
+            history.entries,
             call.account,
             kind=0 if query.kind == "all" else EntryType.REDEEM,
             market=query.market or 0,
             since_ns=since_ns,
             until_ns=until_ns,
-            cursor=query.cursor,
-            limit=query.limit,
         )
-    )
-    wanted = [one for one in page.items if query.kind != "redeem" or not is_parlay(one.market)]
-    return Page([_activity(one) for one in wanted], page.cursor or None)
+        if query.kind == "redeem":
+            return without_parlays(entries, query.cursor, query.limit)
+        return entries(cursor=query.cursor, limit=query.limit)
+
+    page = await call.services.past.ask(read)
+    return Page([_activity(one) for one in page.items], page.cursor or None)
 
 
 async def _candles(

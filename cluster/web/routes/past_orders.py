@@ -1,15 +1,16 @@
 """Operations that say what became of an account's orders."""
 
 from collections.abc import Callable
+from functools import partial
 from typing import Final, Literal
 
 import msgspec
-from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client.history import History
 from quorumbook.client.history.records import OrderState, PastOrder
 from quorumbook.cluster.web.http.lists import Page
 from quorumbook.cluster.web.http.problems import not_found
+from quorumbook.cluster.web.parlays.other_lists import without_parlays
 from quorumbook.cluster.web.routes.past_operations import PastQuery
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.views.account_events import reason_name
@@ -69,18 +70,20 @@ async def list_past_orders(call: Call, query: PastOrdersQuery) -> Page[RecordedO
     since_ns, until_ns = query.period()
     await call.services.history_lag.require_account(call.account)
     page = await call.services.past.ask(
-        lambda history: history.orders(
-            call.account,
-            market=query.market or 0,
-            state=OrderState[query.state.upper()] if query.state else 0,
-            since_ns=since_ns,
-            until_ns=until_ns,
-            cursor=query.cursor,
-            limit=query.limit,
+        lambda history: without_parlays(
+            partial(
+                history.orders,
+                call.account,
+                market=query.market or 0,
+                state=OrderState[query.state.upper()] if query.state else 0,
+                since_ns=since_ns,
+                until_ns=until_ns,
+            ),
+            query.cursor,
+            query.limit,
         )
     )
-    shown = [_shown(one) for one in page.items if not is_parlay(one.market)]
-    return Page(shown, page.cursor or None)
+    return Page([_shown(one) for one in page.items], page.cursor or None)
 
 
 @operations.get("/v1/past-orders/by-client-id/{client_order_id}", Access.READ)

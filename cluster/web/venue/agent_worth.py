@@ -15,7 +15,7 @@ from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client import ClientError
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord, PositionRecord
-from quorumbook.node.domain.terms import Intent, MarketState, ResolutionStage
+from quorumbook.node.domain.terms import Intent, MarketState, ParlayState, ResolutionStage
 from quorumbook.node.domain.units import PRICE_SCALE
 
 KEPT_SECONDS: Final = 1.0
@@ -153,8 +153,11 @@ class _Reading:
         return [one for orders in await asyncio.gather(*asked) for one in orders]
 
     async def _prices(self, number: int) -> _Prices:
-        if is_parlay(number):  # It has no bids, and can be deleted between two queries.
-            return _Prices(None, Counter(), Counter())
+        if is_parlay(number):  # It has no bids, so it counts at the price that the house has set.
+            parlay = await self._queries.parlay(number, linearizable=self._linearizable)
+            is_open = parlay is not None and parlay.state == ParlayState.OPEN
+            price = (parlay.price if is_open else parlay.final_price) if parlay else 0
+            return _Prices(price, Counter(), Counter())
         market, depth, proposal = await asyncio.gather(
             self._queries.market(number, linearizable=self._linearizable),
             self._queries.depth(number, linearizable=self._linearizable),

@@ -55,20 +55,25 @@ def test_parlay_is_placed_once_and_cashed_out_once_across_a_restart(site: Bookma
     sold = user(*sale, {"amount": "7"}, Idempotency_Key="sale").json
     assert 7 < Decimal(sold["total"]) < 10
 
+    second = user(*PLACE, bet, Idempotency_Key="2").json
+
     site.exchange.restart(["web"])
 
-    assert signed.send(site.url, {"Idempotency-Key": "copy"})["status"] != "accepted"
+    assert (
+        user(*PLACE, site.bet(2, 1, stake="100"), Idempotency_Key="2").json["code"]
+        == "idempotency_key_reused"
+    )
+    assert signed.send(site.url, {"Idempotency-Key": "copy"}) == placed | {"repeated": True}
     assert user(*PLACE, bet, Idempotency_Key="bet").json == placed | {"repeated": True}
-    assert user(*PLACE, bet, Idempotency_Key="sale").json["code"] == "idempotency_key_reused"
     assert user("GET", "/v1/placed-parlay?idempotency_key=sale&from=1").json == sold | {
         "repeated": True
     }
     assert user("GET", "/v1/placed-parlay?idempotency_key=other&from=1").status == 404
-    cash = 10_000 - Decimal(placed["total"]) + Decimal(sold["total"])
+    cash = 10_000 - Decimal(placed["total"]) - Decimal(second["total"]) + Decimal(sold["total"])
     assert Decimal(user("GET", "/v1/balances").json["cash"]) == cash
-    (past,) = rows(user, "/v1/past-parlays")
+    _, past = rows(user, "/v1/past-parlays")
     assert (past["state"], past["returned"]) == ("cashed_out", sold["total"])
-    assert rows(user, "/v1/parlays") == []
+    assert [one["id"] for one in rows(user, "/v1/parlays")] == [second["parlay"]]
 
 
 def test_each_refusal_names_its_leg_and_costs_nothing(site: Bookmaker) -> None:
@@ -134,9 +139,10 @@ def test_other_routes_and_streams_never_show_a_parlay_as_a_market(site: Bookmake
     assert [one["market"] for one in update["positions"]] == [market]
     assert {one["kind"] for one in events if one.get("parlay") == parlay} == {"other"}
 
-    for path in ("/v1/positions", "/v1/fills", "/v1/past-orders"):
+    assert user(*PLACE, site.bet(1, 2)).status == 200
+    for path in ("/v1/positions", "/v1/fills?limit=1", "/v1/past-orders?limit=1"):
         assert [one["market"] for one in rows(user, path)] == [market]
-    _, bet, _ = rows(user, "/v1/activity")
+    _, _, bet, _ = rows(user, "/v1/activity")
     assert (bet["kind"], bet["market"], bet["parlay"]) == ("parlay_bet", None, parlay)
     assert any("Owls 1" in line and "Owls 2" in line for line in rows(user, "/v1/statement"))
     assert len(bot("GET", "/data/trades").json["data"]) == 1
@@ -172,6 +178,7 @@ def test_agent_places_and_cashes_out_with_its_owners_consent(site: Bookmaker) ->
             ticket = (await tools("prepare_parlay", **bet))["ticket"]
             assert "agent_spend_exceeded" in await tools.error("confirm_parlay", ticket=ticket)
             assert (await tools("list_positions"))["positions"] == []
+            assert (await tools("get_budget"))["result_usdc"] == "0"
             (held,) = (await tools("list_parlays"))["parlays"]
             ticket = (await tools("prepare_cash_out", parlay=held["parlay"]))["ticket"]
             assert float((await tools("confirm_parlay", ticket=ticket))["received_usdc"]) > 7

@@ -19,6 +19,9 @@ const MOST_SHOWN = 3;
 
 type Payout = { market: number; amount: string; isParlay?: boolean };
 
+/** Those of parts that are loaded on demand. */
+export const moreNotices: (() => unknown)[] = [];
+
 let logoutTrouble = '';
 
 function tellOfLogout(trouble = ''): void {
@@ -102,7 +105,7 @@ export class PageNotices extends View {
 
   protected override render(): TemplateResult {
     return html`<div class="notices" role="status">
-      ${delayNotice()}${reloadNotice()}${loginNotice()}${logoutNotice()}${orderNotices()}
+      ${delayNotice()}${reloadNotice()}${loginNotice()}${logoutNotice()}${orderNotices()}${moreNotices.map((view) => view())}
       ${this.payouts.map((payout) => {
         if (!payout.isParlay) exchange.learn([payout.market]).catch(() => undefined);
         const market = exchange.markets.get(payout.market);

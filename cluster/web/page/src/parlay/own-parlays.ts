@@ -47,6 +47,7 @@ export class OwnParlays extends ActingView {
   #offersTimer?: ReturnType<typeof setInterval>;
   #pastTimer?: ReturnType<typeof setTimeout>;
   #reported = '';
+  #hasChanged = false;
 
   readonly #heard = (event: AccountEvent): void => {
     if (event.kind !== 'other' || !event.parlay_state || ['bid', 'unsold'].includes(event.parlay_state)) return;
@@ -54,7 +55,8 @@ export class OwnParlays extends ActingView {
     this.#pastTimer ??= setTimeout(() => {
       this.#pastTimer = undefined;
       this.#readPast();
-      if (isInUse()) void this.#open.refresh();
+      this.#hasChanged = true;
+      this.#readOpen();
     }, withJitter(RECORDED_MS));
   };
 
@@ -62,7 +64,7 @@ export class OwnParlays extends ActingView {
     super.connectedCallback();
     exchange.listeners.add(this.#heard);
     void this.#open.start().then(() => this.#readPast());
-    this.#offersTimer = setInterval(() => isInUse() && this.#held.some(maySell) && this.#open.refresh(), OFFERS_MS);
+    this.#offersTimer = setInterval(() => this.#readOpen(), OFFERS_MS);
   }
 
   override disconnectedCallback(): void {
@@ -74,6 +76,12 @@ export class OwnParlays extends ActingView {
 
   get #pastLimit(): number {
     return Math.min(MOST, (this.#open.value?.data.length ?? 0) + this.#endedShown);
+  }
+
+  #readOpen(): void {
+    if (!isInUse() || !(this.#hasChanged || this.#held.some(maySell))) return;
+    this.#hasChanged = false;
+    void this.#open.refresh();
   }
 
   #readPast(): void {
@@ -104,7 +112,7 @@ export class OwnParlays extends ActingView {
   protected override render(): TemplateResult {
     return this.#open.show(() => {
       const parlays = [...this.#held, ...this.#all.filter((one) => one.state !== 'open')];
-      if (!parlays.length && !requestOf('sale') && !isSending('bet')) return html``;
+      if (!parlays.length && !requestOf('sale')) return html``;
       learnMarkets(parlays.flatMap(({ legs }) => legs));
       const more = (): void => {
         this.#endedShown *= 2;
@@ -112,7 +120,7 @@ export class OwnParlays extends ActingView {
       };
       return html`<section class="parlays">
         <h2>${msg('Your parlays')}</h2>
-        ${isSending('bet') ? answerView('bet', 3) : ''} ${answerView('sale', 3)} ${this.alert()}
+        ${answerView('sale', 3)} ${this.alert()}
         ${repeat(parlays, ({ id }) => id, (one) => this.#card(one))}
         ${this.#past.value?.next_cursor && this.#pastLimit < MOST ? html`<button @click=${more}>${msg('Show more')}</button>` : ''}
       </section>`;

@@ -3,6 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { entitle } from '../frame/routes';
+import { grouped } from '../parts/grouped';
 import { bars } from '../parts/loading';
 import { View } from '../parts/view';
 import type { Outcome } from '../state/contract';
@@ -37,15 +38,16 @@ export class ParlayPage extends View {
   }
 
   #matches(offer: Offer): TemplateResult {
-    const matches = new Map<number, Match>();
-    for (const row of offer.data) matches.set(row.match, [...(matches.get(row.match) ?? []), row]);
-    if (!matches.size) return html`<p class="empty panel">${msg('No matches are on offer at the moment.')}</p>`;
-    const first = [...matches.values()].slice(0, this.shown);
-    learnMarkets(first.flat());
+    const matches = grouped(offer.data, ({ match }) => match);
+    if (!matches.length) return html`<p class="empty panel">${msg('No matches are on offer at the moment.')}</p>`;
+    const first = matches.slice(0, this.shown).flat();
+    learnMarkets(first);
+    // The house counts events with a common team as one match.
+    const events = grouped(first, (row) => marketOf(row)?.event ?? -row.match);
     return html`<ul class="parlays">
-        ${repeat(first, ([row]) => row!.match, (match) => html`<li class="panel">${matchView(offer, match)}</li>`)}
+        ${repeat(events, ([row]) => row!.market, (match) => html`<li class="panel">${matchView(offer, match)}</li>`)}
       </ul>
-      ${matches.size > this.shown ? html`<button @click=${() => (this.shown += MATCHES_AT_ONCE)}>${msg('Show more')}</button>` : ''}`;
+      ${matches.length > this.shown ? html`<button @click=${() => (this.shown += MATCHES_AT_ONCE)}>${msg('Show more')}</button>` : ''}`;
   }
 }
 

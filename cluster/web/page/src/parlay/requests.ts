@@ -2,6 +2,8 @@
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { askTerms, NEEDS_TERMS } from '../frame/access';
+import { moreNotices } from '../frame/notices';
+import { parts } from '../frame/routes';
 import { redrawNow } from '../parts/view';
 import { linkReferrer } from '../portfolio/rewards';
 import { Failure, get, newKey, post, SETTLED_MS } from '../state/api';
@@ -18,7 +20,7 @@ import { askApproval, obtainApproval } from '../wallet/approval-dialog';
 import { budgetWith, loadApprovals } from '../wallet/approvals';
 import type { Leg } from './offer';
 import { removeLegs } from './slip';
-import { refusalOf } from './words';
+import { forgetMarkets, refusalOf } from './words';
 
 type Trade = Schemas['ParlayTrade'];
 type Kind = 'bet' | 'sale';
@@ -31,6 +33,8 @@ interface Sent {
   sentAt: number;
   isDone?: boolean;
   report?: Report;
+  /** Whether its own page has shown the result. */
+  isShown?: boolean;
 }
 
 let requests: Sent[] = listIn<Sent>(storedInTab.sentParlays).map((one) => ({ ...one, report: UNKNOWN }));
@@ -88,6 +92,7 @@ export async function send(kind: Kind, path: string, body: object, legs: Leg[], 
       return void lookUp(sent);
     }
     noteFailure(sent, refusalOf(error, legs));
+    if (error.code === 'texts_changed') forgetMarkets();
     if (![NEEDS_TERMS, ...UNAPPROVED, ...ABOVE_LIMIT].includes(error.code)) return;
     await askPermission(error.code, counted);
     dismiss(kind);
@@ -119,6 +124,7 @@ async function lookUp(sent: Sent): Promise<void> {
 export function answerView(kind: Kind, level: number): TemplateResult | string {
   const { report, isDone } = requestOf(kind) ?? {};
   if (!report) return '';
+  requestOf(kind)!.isShown = isDone;
   return html`<div class="answer" role="alert">
     <h3 aria-level=${level}>${translatable(report.title)}</h3>
     <p>${translatable(report.text)}</p>
@@ -126,3 +132,15 @@ export function answerView(kind: Kind, level: number): TemplateResult | string {
     ${kind === 'bet' && report.title.startsWith('✓') ? html`<a class="button" href="/portfolio" @click=${() => dismiss(kind)}>${msg('Your parlays')}</a>` : ''}
   </div>`;
 }
+
+/** The same for a user who has left that page before the result came. */
+function noticeOf(kind: Kind, page: string): TemplateResult | string {
+  const { report, isDone, isShown } = requestOf(kind) ?? {};
+  if (!report || isShown || parts()[0] === page) return '';
+  return html`<div class="panel">
+    <p><b>${report.title}</b> ${report.text} <a href="/${page}">${msg('Your parlay')}</a></p>
+    ${isDone ? html`<button class="close" aria-label=${msg('Dismiss')} @click=${() => dismiss(kind)}>✕</button>` : ''}
+  </div>`;
+}
+
+moreNotices.push(() => [noticeOf('bet', 'parlay'), noticeOf('sale', 'portfolio')]);

@@ -6,7 +6,7 @@ import { listIn, storedInTab } from '../state/storage';
 import { decimal, dollars, fixed, read, typed } from '../text/numbers';
 import { hasRealMoney } from '../wallet/wallet';
 import { type Leg, type Offer, termsOf } from './offer';
-import { legName, missingPriceWords, sameMatchWords } from './words';
+import { legName, missingPriceWords, namesReadAt, sameMatchWords } from './words';
 
 export interface Quote {
   request: Schemas['ParlayRequest'];
@@ -69,6 +69,7 @@ function productOf(prices: string[]): number {
 
 /** The slip at the house's prices, or a sentence that says what it lacks. */
 export function quoteOf(offer: Offer): Quote | string {
+  if (!Number(offer.max_payout)) return msg('The exchange cannot take this parlay at the moment.');
   const missing = chosenLegs().find((one) => !termsOf(offer, one));
   if (missing) return missingPriceWords(missing);
   const legs = chosenLegs().map((one) => ({ ...one, ...termsOf(offer, one)! }));
@@ -84,10 +85,11 @@ export function quoteOf(offer: Offer): Quote | string {
   const tightest = legs.reduce((one, other) => (other.most < one.most ? other : one));
   const most = Math.min(tightest.most, Number(offer.max_payout));
   const largest = dollars(Math.floor((most * units) / 100) / 100);
+  if ((most * units) / 1e4 < least) return msg(str`${legName(tightest)}: this pick takes no more bets.`);
   if (payout > most)
     return most < Number(offer.max_payout)
       ? msg(str`With ${legName(tightest)}, you can bet up to ${largest}.`)
       : msg(str`You can bet up to ${largest} on this parlay.`);
   const priced = legs.map(({ market, outcome, price }) => ({ market, outcome, price }));
-  return { request: { legs: priced, stake: decimal(stake) }, payout };
+  return { request: { legs: priced, stake: decimal(stake), last_edit: namesReadAt() }, payout };
 }

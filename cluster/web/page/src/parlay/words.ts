@@ -1,7 +1,7 @@
 // How legs are named, and why the house has said no.
 import { msg, str } from '@lit/localize';
 import type { Failure } from '../state/api';
-import { now } from '../state/clock';
+import { elapsed, now } from '../state/clock';
 import type { Market } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { betName } from '../text/market-words';
@@ -11,6 +11,17 @@ import type { Leg } from './offer';
 /** Loads the markets of legs that are about to be shown. */
 export const learnMarkets = (legs: { market: number }[]): void =>
   void exchange.learn(legs.map(({ market }) => market)).catch(() => undefined);
+
+let forgottenAt = 0;
+
+/** No name on the screen is older than this time. */
+export const namesReadAt = (): number => Math.floor(now() - elapsed() + forgottenAt);
+
+/** After an edit, names are loaded again. */
+export function forgetMarkets(): void {
+  forgottenAt = elapsed();
+  exchange.markets.clear();
+}
 
 export const marketOf = (leg: { market: number }): Market | undefined => exchange.markets.get(leg.market);
 

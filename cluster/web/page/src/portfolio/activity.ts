@@ -2,6 +2,7 @@
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Activity, Market, Schemas } from '../state/contract';
+import { grouped } from '../parts/grouped';
 import { exchange } from '../state/exchange';
 import { parlayResult, sideName, winnerOf } from '../text/market-words';
 import { bare, cents, decimal, gain, playCurrency, shortAddress, when } from '../text/numbers';
@@ -16,15 +17,10 @@ const CLOCKS_DIFFER_MS = 5_000;
 const sumOf = <T>(rows: T[], value: (row: T) => unknown): number =>
   rows.reduce((sum, row) => sum + Number(value(row)), 0);
 
-function groups<T>(rows: T[], keyOf: (row: T) => unknown): T[][] {
-  const found = new Map<unknown, T[]>();
-  for (const row of rows) found.set(keyOf(row), [...(found.get(keyOf(row)) ?? []), row]);
-  return [...found.values()];
-}
 
 /** Joins the fills of each order, at their average price. */
 function withWholeOrders(entries: Activity[]): Activity[] {
-  return groups(entries, (entry) => entry.order_id ?? entry).map((fills) => {
+  return grouped(entries, (entry) => entry.order_id ?? entry).map((fills) => {
     if (fills.length === 1) return fills[0]!;
     const shares = sumOf(fills, (fill) => fill.shares);
     const price = sumOf(fills, (fill) => Number(fill.price) * Number(fill.shares)) / shares;
@@ -43,7 +39,7 @@ function withWholeRefunds(entries: Activity[], refunds: Refund[]): Activity[] {
     const known = exchange.markets.get(market);
     return known && known.event_kind !== 'independent' ? `event ${known.event}` : `market ${market}`;
   };
-  return groups(refunds.slice().reverse(), questionOf).reduce((rows, parts) => {
+  return grouped(refunds.slice().reverse(), questionOf).reduce((rows, parts) => {
     const [{ market, time }, due] = [parts[0]!, decimal(sumOf(parts, (part) => part.amount))];
     const payment = rows.findLast(
       (row) => ['deposit', 'withdrawal'].includes(row.kind) && row.amount === due && row.time > time - CLOCKS_DIFFER_MS,

@@ -240,6 +240,7 @@ class Exchange {
     if (message.type === 'snapshot') this.orders = message.orders;
     for (const event of message.type === 'update' ? message.events : []) {
       this.orders = followed(this.orders, event);
+      if ('parlay' in event && this.status) this.status.parlays = true; // they were switched on since the page loaded
       this.listeners.forEach((listener) => listener(event));
     }
     redraw();

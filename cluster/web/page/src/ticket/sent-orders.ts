@@ -171,7 +171,8 @@ async function lookUp(sent: SentOrder): Promise<void> {
       if (misses < 2 || age < SETTLED_MS) continue;
       await exchange.checkLogin(); // another tab may have changed the account
       if (!mayAsk() || sent.lastSentAt !== lastSentAt) continue;
-      if (age > REMEMBERED_MS) note(sent, 'done', NOT_FOUND);
+      const title = sent.first && Number(sent.first.filled) && accepted(sent.order, sent.first, sent.market).title;
+      if (age > REMEMBERED_MS) note(sent, 'done', { ...NOT_FOUND, title: title || NOT_FOUND.title });
       else noteFailure(sent, notPlaced(msg('The connection broke.')));
     }
   }
