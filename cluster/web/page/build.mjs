@@ -3,7 +3,7 @@ import { build } from 'esbuild';
 import { transform } from 'lightningcss';
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { findTexts, mistakesOf } from './texts.mjs';
 
 const DIST = 'dist';
@@ -35,12 +35,35 @@ if (mistakes.length) {
   process.exitCode = 1;
 }
 
+/**
+ * esbuild makes a file for each set of parts that share code, and many small files compress badly. If every part that
+ * is loaded on demand imports main.ts, which has run by then, all that a first visit needs stays together.
+ */
+const oneSharedFile = {
+  name: 'one shared file',
+  setup({ onLoad }) {
+    const sources = readdirSync('src', { recursive: true }).filter(
+      (name) => name.endsWith('.ts') && name !== 'start.ts',
+    );
+    const onDemand = sources.flatMap((name) =>
+      [...readFileSync(`src/${name}`, 'utf8').matchAll(/import\('(\..*?)'\)/g)].map(([, path]) =>
+        resolve('src', dirname(name), `${path}.ts`),
+      ),
+    );
+    const line = `import ${JSON.stringify(resolve('src/main.ts'))};`;
+    onLoad({ filter: /\.ts$/ }, ({ path }) =>
+      onDemand.includes(path) ? { contents: readFileSync(path, 'utf8') + line, loader: 'ts' } : undefined,
+    );
+  },
+};
+
 const { outputFiles, metafile } = await build({
   entryPoints: ['src/start.ts', 'src/page.css'],
   entryNames: '[name]-[hash]', // another name for other content: browsers may keep each file for ever
   outdir: 'assets',
   bundle: true,
   splitting: true, // what `import()` names is loaded on demand
+  plugins: [oneSharedFile],
   metafile: true,
   minify: true,
   legalComments: 'none', // licenses.txt has them whole

@@ -126,7 +126,12 @@ export class Page extends View {
         () => html`<leaderboard-page></leaderboard-page>`,
       );
     if (page === 'portfolio') return html`<portfolio-page></portfolio-page>`;
-    if (page === 'parlay') return lazyView(page, () => import('./parlay/parlay-page'), () => html`<parlay-page></parlay-page>`);
+    if (page === 'parlay')
+      return lazyView(
+        page,
+        () => import('./parlay/parlay-page'),
+        () => html`<parlay-page></parlay-page>`,
+      );
     if (page === 'agents')
       return lazyView(
         page,

@@ -27,8 +27,8 @@ export function navigationView(current: string): TemplateResult {
     >`;
   };
   return html`<nav aria-label=${msg('Main')}>
-    ${link('events')} ${exchange.status?.parlays && !isOperator ? link('parlay') : ''} ${exchange.status?.history ? link('leaderboard') : ''}
-    ${link(isOperator ? 'operator' : 'portfolio')} ${isOperator || playCurrency ? '' : link('agents')}
-    ${isModerator() ? link('moderate') : ''}
+    ${link('events')} ${exchange.status?.parlays && !isOperator ? link('parlay') : ''}
+    ${exchange.status?.history ? link('leaderboard') : ''} ${link(isOperator ? 'operator' : 'portfolio')}
+    ${isOperator || playCurrency ? '' : link('agents')} ${isModerator() ? link('moderate') : ''}
   </nav>`;
 }

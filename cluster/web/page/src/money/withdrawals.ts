@@ -59,7 +59,10 @@ export class Withdrawals implements ReactiveController {
   paid: PaidWithdrawal[] = [];
 
   /** `arrived` is called when another withdrawal has reached the wallet. */
-  constructor(private readonly host: LitElement, private readonly arrived: () => void) {
+  constructor(
+    private readonly host: LitElement,
+    private readonly arrived: () => void,
+  ) {
     host.addController(this);
   }
 
@@ -109,8 +112,7 @@ export class Withdrawals implements ReactiveController {
   async readList(): Promise<void> {
     if (!exchange.session?.account || !exchange.status?.vault) return;
     const { account } = exchange.session;
-    const isOpen =
-      this.open.some((one) => isInUse() || one.automatic || one.state !== 'payable') || this.isListOld;
+    const isOpen = this.open.some((one) => isInUse() || one.automatic || one.state !== 'payable') || this.isListOld;
     const isDue = unsureUntil || (isOpen && (isInUse() || (!document.hidden && elapsed() >= this.#listDue)));
     if (account === this.#listedFor && !isDue) return;
     const askedAt = elapsed();
@@ -155,5 +157,4 @@ export class Withdrawals implements ReactiveController {
         ${isBusy ? msg('Confirm in your wallet') : (obstacle ?? msg(str`Withdraw ${dollars(wanted)}`))}
       </button>`;
   }
-
 }

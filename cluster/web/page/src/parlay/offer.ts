@@ -29,7 +29,10 @@ export function currentOffer(isUrgent = false): Loading<Offer> {
 }
 
 /** The house's terms for a leg, if it sells that now. */
-export function termsOf(offer: Offer | undefined, { market, outcome }: Leg): { price: string; match: number; most: number } | undefined {
+export function termsOf(
+  offer: Offer | undefined,
+  { market, outcome }: Leg,
+): { price: string; match: number; most: number } | undefined {
   const row = offer?.data.find((one) => one.market === market);
   const price = row && (!row.starts_at || row.starts_at > now()) && row[`${outcome}_price`];
   return price ? { price, match: row.match, most: Number(row[`${outcome}_max_payout`]) } : undefined;

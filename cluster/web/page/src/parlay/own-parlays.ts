@@ -102,7 +102,8 @@ export class OwnParlays extends ActingView {
   }
 
   protected override updated(): void {
-    const sum = (value: (one: Parlay) => string): number => this.#held.reduce((all, one) => all + Number(value(one)), 0);
+    const sum = (value: (one: Parlay) => string): number =>
+      this.#held.reduce((all, one) => all + Number(value(one)), 0);
     const detail: ParlayTotals = { stake: sum((one) => one.stake), worth: sum((one) => offerFor(one) ?? one.stake) };
     if (!this.#open.value || this.#reported === JSON.stringify(detail)) return;
     this.#reported = JSON.stringify(detail);
@@ -121,7 +122,11 @@ export class OwnParlays extends ActingView {
       return html`<section class="parlays">
         <h2>${msg('Your parlays')}</h2>
         ${answerView('sale', 3)} ${this.alert()}
-        ${repeat(parlays, ({ id }) => id, (one) => this.#card(one))}
+        ${repeat(
+          parlays,
+          ({ id }) => id,
+          (one) => this.#card(one),
+        )}
         ${this.#past.value?.next_cursor && this.#pastLimit < MOST ? html`<button @click=${more}>${msg('Show more')}</button>` : ''}
       </section>`;
     }, 0);
@@ -134,7 +139,9 @@ export class OwnParlays extends ActingView {
         <h3>${isOpen ? msg(str`${stake} pays ${bare(one.payout)}`) : msg(str`${stake} paid ${bare(one.returned)}`)}</h3>
         ${isOpen ? html`<small>${shortTime(one.placed_at)}</small>` : stateView(one.state)}
       </header>
-      <ul class="legs">${one.legs.map((leg) => legView(leg, isOpen))}</ul>
+      <ul class="legs">
+        ${one.legs.map((leg) => legView(leg, isOpen))}
+      </ul>
       ${isOpen ? this.#cashOut(one) : ''}
     </article>`;
   }
@@ -144,15 +151,22 @@ export class OwnParlays extends ActingView {
     if (selling?.id === one.id)
       return html`<div class="bar">
         <p>${msg(str`Take ${dollars(selling.cash_out!)} now, and end this parlay?`)}</p>
-        <p>${this.button(msg('Keep it'), async () => (this.selling = undefined))} ${this.button(msg('Confirm'), () => this.#sell(selling), 'main')}</p>
+        <p>
+          ${this.button(msg('Keep it'), async () => (this.selling = undefined))}
+          ${this.button(msg('Confirm'), () => this.#sell(selling), 'main')}
+        </p>
       </div>`;
     if (!offer)
-      return html`<small>${maySell(one) ? msg('There is no offer to cash out at the moment.') : msg('You cannot cash out until the matches that have started are decided.')}</small>`;
+      return html`<small
+        >${maySell(one) ? msg('There is no offer to cash out at the moment.') : msg('You cannot cash out until the matches that have started are decided.')}</small
+      >`;
     const ask = async (): Promise<void> => {
       await this.#open.refresh(); // an untouched page has an old offer
       this.selling = this.#held.find(({ id, cash_out: amount }) => id === one.id && amount);
     };
-    return html`<button ?disabled=${this.isBusy || isSending('sale')} @click=${this.act(ask)}>${msg(str`Cash out for ${dollars(offer)}`)}</button>`;
+    return html`<button ?disabled=${this.isBusy || isSending('sale')} @click=${this.act(ask)}>
+      ${msg(str`Cash out for ${dollars(offer)}`)}
+    </button>`;
   }
 
   async #sell({ id, cash_out: amount, legs, stake, price }: Parlay): Promise<void> {

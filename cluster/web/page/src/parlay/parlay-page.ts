@@ -29,7 +29,9 @@ export class ParlayPage extends View {
       <div>
         <section>
           <h1>${msg('Build a parlay')}</h1>
-          <p class="soft">${msg('Pick a result in two or more matches. The odds multiply, and every pick must win.')}</p>
+          <p class="soft">
+            ${msg('Pick a result in two or more matches. The odds multiply, and every pick must win.')}
+          </p>
         </section>
         ${offer.show((found) => this.#matches(found))}
       </div>
@@ -45,7 +47,11 @@ export class ParlayPage extends View {
     // The house counts events with a common team as one match.
     const events = grouped(first, (row) => marketOf(row)?.event ?? -row.match);
     return html`<ul class="parlays">
-        ${repeat(events, ([row]) => row!.market, (match) => html`<li class="panel">${matchView(offer, match)}</li>`)}
+        ${repeat(
+          events,
+          ([row]) => row!.market,
+          (match) => html`<li class="panel">${matchView(offer, match)}</li>`,
+        )}
       </ul>
       ${matches.length > this.shown ? html`<button @click=${() => (this.shown += MATCHES_AT_ONCE)}>${msg('Show more')}</button>` : ''}`;
   }

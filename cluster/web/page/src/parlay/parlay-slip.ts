@@ -18,7 +18,16 @@ import { connect } from '../wallet/connect-dialog';
 import { testWalletOnOffer, walletTrouble } from '../wallet/wallet';
 import { type Leg, type Offer, termsOf } from './offer';
 import { answerView, askPermission, isSending, requestOf, send } from './requests';
-import { chosenAmount, chosenLegs, followLink, linkedChoices, type Quote, quoteOf, removeLegs, setAmount } from './slip';
+import {
+  chosenAmount,
+  chosenLegs,
+  followLink,
+  linkedChoices,
+  type Quote,
+  quoteOf,
+  removeLegs,
+  setAmount,
+} from './slip';
 import { learnMarkets, marketOf, oddsOf, pickName } from './words';
 
 /** What the button says, and what it does unless it is disabled. */
@@ -57,7 +66,14 @@ export class ParlaySlip extends View {
     const answer = answerView('bet', isOpen ? 2 : 3);
     const sums = typeof quote === 'string' ? '' : msg(str`${dollars(quote.request.stake)} pays ${bare(quote.payout)}`);
     return html`${isOpen ? html`<span class="backdrop" @click=${close}></span>` : ''}
-      <section class="ticket slip" id="ticket" tabindex="-1" aria-label=${msg('Your parlay')} ?data-open=${isOpen} ?data-answer=${Boolean(answer)}>
+      <section
+        class="ticket slip"
+        id="ticket"
+        tabindex="-1"
+        aria-label=${msg('Your parlay')}
+        ?data-open=${isOpen}
+        ?data-answer=${Boolean(answer)}
+      >
         <div class="bar">
           <h2 aria-level=${isOpen ? 1 : nothing}>${msg('Your parlay')}</h2>
           <button type="button" class="close" aria-label=${msg('Close')} @click=${close}>✕</button>
@@ -74,7 +90,9 @@ export class ParlaySlip extends View {
   #deposit(): TemplateResult {
     const missing = Math.ceil(missingCash());
     return html`<p><b>${msg(str`You need ${dollars(missing)} more.`)}</b></p>
-      <button type="button" class="plain link" @click=${() => (this.isDepositing = false)}>${msg('Back to your bet')}</button>
+      <button type="button" class="plain link" @click=${() => (this.isDepositing = false)}>
+        ${msg('Back to your bet')}
+      </button>
       <money-panel .needed=${missing}></money-panel>`;
   }
 
@@ -88,13 +106,23 @@ export class ParlaySlip extends View {
     };
     return html`<form @submit=${submit}>
       <fieldset ?disabled=${this.isJoining || isSending('bet')}>
-        <ul class="legs">${chosenLegs().map((leg) => this.#leg(leg))}</ul>
+        <ul class="legs">
+          ${chosenLegs().map((leg) => this.#leg(leg))}
+        </ul>
         <div>
           <div class="bar">
-            <label for="amount"><b>${msg('Amount')}</b></label><small>${cash && msg(str`Cash ${dollars(cash)}`)}</small>
+            <label for="amount"><b>${msg('Amount')}</b></label
+            ><small>${cash && msg(str`Cash ${dollars(cash)}`)}</small>
           </div>
           <div class="amount">
-            <input type="text" id="amount" inputmode="decimal" autocomplete="off" .value=${chosenAmount()} @input=${({ target }: InputEvent) => setAmount((target as HTMLInputElement).value)} />
+            <input
+              type="text"
+              id="amount"
+              inputmode="decimal"
+              autocomplete="off"
+              .value=${chosenAmount()}
+              @input=${({ target }: InputEvent) => setAmount((target as HTMLInputElement).value)}
+            />
             <span class="unit">${moneyUnit()}</span>
           </div>
         </div>
@@ -126,11 +154,14 @@ export class ParlaySlip extends View {
     if (exchange.stream.state !== 'live') return [msg('Waiting for live prices')];
     if (!status || exchange.isAccountUnknown || !chosenLegs().every(marketOf)) return [msg('One moment…')];
     if (exchange.hasLostLogin) return [msg('Log in to trade'), () => logInFrom(this)];
-    if (testWalletOnOffer() || mayJoin()) return [msg('Place parlay with play money'), () => this.#joinAndPlace(this.#asRead(quote))];
+    if (testWalletOnOffer() || mayJoin())
+      return [msg('Place parlay with play money'), () => this.#joinAndPlace(this.#asRead(quote))];
     if (!session?.address) return [msg('Connect a wallet to trade'), () => logInFrom(this)];
     if (isBlocked(accessCode())) return [msg('You can only sell')];
     if (missingCash() > 0)
-      return status.vault ? [msg('Deposit cash to trade'), async () => (this.isDepositing = true)] : [msg('Not enough cash')];
+      return status.vault
+        ? [msg('Deposit cash to trade'), async () => (this.isDepositing = true)]
+        : [msg('Not enough cash')];
     if (accessCode() === NEEDS_TERMS) return [msg('Read the terms to trade'), () => askPermission(NEEDS_TERMS, 0)];
     if (approvals()?.required && !pageApproval())
       return [msg('Set a limit to trade'), () => askPermission('approval_missing', countedOf(quote))];
@@ -157,4 +188,5 @@ export class ParlaySlip extends View {
   }
 }
 
-const place = (quote: Quote): Promise<void> => send('bet', '/v1/parlays', quote.request, quote.request.legs, countedOf(quote));
+const place = (quote: Quote): Promise<void> =>
+  send('bet', '/v1/parlays', quote.request, quote.request.legs, countedOf(quote));

@@ -66,7 +66,12 @@ function noteTrade(sent: Sent, { total, payout }: Trade): void {
 }
 
 const noteFailure = (sent: Sent, why: string): void =>
-  note(sent, sent.kind === 'bet' ? notPlaced(why, msg('Back to your bet')) : { title: `✕ ${msg('Not cashed out')}`, text: notPlaced(why).text });
+  note(
+    sent,
+    sent.kind === 'bet'
+      ? notPlaced(why, msg('Back to your bet'))
+      : { title: `✕ ${msg('Not cashed out')}`, text: notPlaced(why).text },
+  );
 
 /** Asks for the terms, or for a trading limit with room for `counted`. A new tap then sends the request. */
 export async function askPermission(code: string, counted: number): Promise<void> {
@@ -107,7 +112,10 @@ async function lookUp(sent: Sent): Promise<void> {
     if (!isOwn()) continue;
     const age = now() - sent.sentAt;
     try {
-      noteTrade(sent, await get<Trade>(`/v1/placed-parlay?idempotency_key=${sent.key}&from=${Math.floor(sent.sentAt)}`));
+      noteTrade(
+        sent,
+        await get<Trade>(`/v1/placed-parlay?idempotency_key=${sent.key}&from=${Math.floor(sent.sentAt)}`),
+      );
     } catch (error) {
       const code = error instanceof Failure ? error.code : '';
       if (code.startsWith('parlay_')) return noteFailure(sent, refusalOf(error as Failure, sent.legs));

@@ -76,7 +76,11 @@ export function quoteOf(offer: Offer): Quote | string {
   const second = legs.find(({ match }, place) => legs.findIndex((one) => one.match === match) < place);
   if (second) return sameMatchWords(second);
   if (legs.length < 2 || legs.length > offer.max_legs) return msg(str`Choose 2 to ${offer.max_legs} matches.`);
-  const [units, stake, least] = [productOf(legs.map(({ price }) => price)), read(chosenAmount()), Number(offer.min_stake)];
+  const [units, stake, least] = [
+    productOf(legs.map(({ price }) => price)),
+    read(chosenAmount()),
+    Number(offer.min_stake),
+  ];
   if (units / 1e4 < Number(offer.min_price))
     return msg(str`A parlay pays at most ${Math.round(1 / Number(offer.min_price))} times its amount. Remove a match.`);
   if (stake === undefined && chosenAmount().trim()) return msg(str`Write the amount like ${fixed(1234.5, 2)}`);

@@ -36,10 +36,13 @@ export const oddsOf = (price: string): string => `${fixed(Math.floor(100 / Numbe
 
 const startedWords = (leg: Leg): string => msg(str`${legName(leg)}: the match has started.`);
 
-export const sameMatchWords = (leg: Leg): string => msg(str`${legName(leg)}: a parlay takes only one pick from each match.`);
+export const sameMatchWords = (leg: Leg): string =>
+  msg(str`${legName(leg)}: a parlay takes only one pick from each match.`);
 
 export const missingPriceWords = (leg: Leg): string =>
-  (marketOf(leg)?.starts_at ?? Infinity) <= now() ? startedWords(leg) : msg(str`${legName(leg)}: there is no price at the moment.`);
+  (marketOf(leg)?.starts_at ?? Infinity) <= now()
+    ? startedWords(leg)
+    : msg(str`${legName(leg)}: there is no price at the moment.`);
 
 const OF_LEG: Record<string, (leg: Leg) => string> = {
   parlay_not_offered: missingPriceWords,
@@ -61,6 +64,8 @@ const REASONS: Record<string, string> = {
 /** It names the leg at fault, if the server does. */
 export function refusalOf({ code, field, message }: Failure, legs: Leg[]): string {
   const leg = legs[Number(/^legs\[(\d)\]/.exec(field)?.[1])];
-  const why = REASONS[code] ?? (code.startsWith('parlay_') ? msg('The exchange cannot take this parlay at the moment.') : message);
+  const why =
+    REASONS[code] ??
+    (code.startsWith('parlay_') ? msg('The exchange cannot take this parlay at the moment.') : message);
   return leg ? (OF_LEG[code]?.(leg) ?? `${legName(leg)}: ${why}`) : why;
 }

@@ -17,7 +17,6 @@ const CLOCKS_DIFFER_MS = 5_000;
 const sumOf = <T>(rows: T[], value: (row: T) => unknown): number =>
   rows.reduce((sum, row) => sum + Number(value(row)), 0);
 
-
 /** Joins the fills of each order, at their average price. */
 function withWholeOrders(entries: Activity[]): Activity[] {
   return grouped(entries, (entry) => entry.order_id ?? entry).map((fills) => {

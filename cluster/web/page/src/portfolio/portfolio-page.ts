@@ -134,7 +134,7 @@ export class PortfolioPage extends View {
           ${tabs('portfolio', msg('Portfolio'), { positions: msg(str`Positions ${held.length || ''}`), orders: msg(str`Open orders ${orders.length || ''}`), history: msg('History') }, this.tab, (tab) => this.#show(tab))}
           <div id="portfolio-panel" role="tabpanel" tabindex="0" aria-labelledby="portfolio-${this.tab}">
             ${{ positions: () => (held.length || !parlays.stake ? positionsView(held) : ''), orders: () => html`<open-orders></open-orders>`, history: () => lazyView('history', loadActivity, () => this.#historyView()) }[this.tab]()}
-${this.#parlaysView()}
+            ${this.#parlaysView()}
           </div>
           ${this.tab === 'positions' && !playCurrency ? html`<public-positions></public-positions>` : ''}
           ${session?.address ? html`<p class="links">${playCurrency ? '' : html`<span>${msg(str`Wallet ${shortAddress(session.address)}`)}</span>`}<a href="/account">${msg('Your account')}</a><a href="/agents">${msg('Your agents')}</a><button class="plain link" @click=${logOut}>${msg('Log out')}</button></p>` : ''}
@@ -156,8 +156,12 @@ ${this.#parlaysView()}
     const account = exchange.status?.parlays && exchange.session?.account;
     if (!account) return '';
     const note = ({ detail }: CustomEvent<ParlayTotals>): unknown => (this.parlays = { ...detail, account });
-    const view = (): TemplateResult => html`<own-parlays ?hidden=${this.tab !== 'positions'} @totals=${note}></own-parlays>`;
-    return keyed(account, lazyView('parlays', () => import('../parlay/own-parlays'), view));
+    const view = (): TemplateResult =>
+      html`<own-parlays ?hidden=${this.tab !== 'positions'} @totals=${note}></own-parlays>`;
+    return keyed(
+      account,
+      lazyView('parlays', () => import('../parlay/own-parlays'), view),
+    );
   }
 
   #show(tab: Tab): void {

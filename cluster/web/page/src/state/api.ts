@@ -137,7 +137,8 @@ function failureOf(
 ): Failure {
   const waitMs = answer?.retry_after_ms ?? (Number(headers.get('Retry-After')) * 1_000 || 0);
   const kind = (['rejected', 'refused', 'unknown'] as const).find((one) => one === answer?.status);
-  if (answer && kind) return new Failure(kind, answer.code, refusalWords(answer.code, answer.message), waitMs, answer.field);
+  if (answer && kind)
+    return new Failure(kind, answer.code, refusalWords(answer.code, answer.message), waitMs, answer.field);
   if (status === 429) return new Failure('refused', 'http_429', REJECTIONS.too_many_requests!, waitMs);
   return new Failure(lost, `http_${status}`, msg('The exchange did not answer.'), waitMs);
 }

@@ -13,11 +13,28 @@ import { type Draft, firstPrice, type Kind, orderOf, type Unit, withSpareSize } 
 import { joining, mayJoin } from '../play/play';
 import { go } from '../frame/routes';
 import { delayOf, sentence } from './order-words';
-import { forgetOrder, JOINING_MS, maySendAgain, type Report, reportOf, sendAgain, sendOrder, type SentOrder } from './sent-orders';
+import {
+  forgetOrder,
+  JOINING_MS,
+  maySendAgain,
+  type Report,
+  reportOf,
+  sendAgain,
+  sendOrder,
+  type SentOrder,
+} from './sent-orders';
 import { periodView } from '../event/series';
 import { draftOf, keepDraft, stored } from '../state/storage';
 import { readEdits } from '../event/text-changes';
-import { amountField, type Entered, headingView, kindsField, priceField, sendingView, sidesField } from './ticket-fields';
+import {
+  amountField,
+  type Entered,
+  headingView,
+  kindsField,
+  priceField,
+  sendingView,
+  sidesField,
+} from './ticket-fields';
 import { needsApproval, TicketPreview } from './ticket-preview';
 import { needsDeposit, type Ticket } from './ticket-words';
 import { redrawNow, View } from '../parts/view';

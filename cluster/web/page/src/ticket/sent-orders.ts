@@ -145,7 +145,9 @@ async function transmit(sent: SentOrder, isFirst: boolean, tappedAt = elapsed())
     }
     // That a repetition has failed says nothing about the first request.
     if (isFirst && error instanceof Failure && error.status !== 'unknown')
-      return noteFailure(sent,        notPlaced(reason(error), error.status === 'refused' ? undefined : msg('Change the order')),
+      return noteFailure(
+        sent,
+        notPlaced(reason(error), error.status === 'refused' ? undefined : msg('Change the order')),
       );
     note(sent, 'unknown', UNKNOWN);
     void lookUp(sent);

@@ -127,10 +127,18 @@ export function sendingView(ticket: Ticket, worst: string): TemplateResult {
 
 function parlayButton({ market, outcome, side }: Ticket): TemplateResult | string {
   if (!exchange.status?.parlays || side === 'sell' || market.series || (market.starts_at ?? 0) <= now()) return '';
-  return lazyView('add to parlay', () => import('../parlay/add-button'), () => html`<add-to-parlay .leg=${{ market: market.id, outcome }}></add-to-parlay>`);
+  return lazyView(
+    'add to parlay',
+    () => import('../parlay/add-button'),
+    () => html`<add-to-parlay .leg=${{ market: market.id, outcome }}></add-to-parlay>`,
+  );
 }
 
-export const kindsField = ({ side, kind, isDetailed }: Ticket, turn: (side: Side) => void, enter: Enter): TemplateResult =>
+export const kindsField = (
+  { side, kind, isDetailed }: Ticket,
+  turn: (side: Side) => void,
+  enter: Enter,
+): TemplateResult =>
   html`<div class="bar">
     ${choice<Side>('side', msg('Buy or sell'), { buy: msg('Buy'), sell: msg('Sell') }, side, turn)}
     ${isDetailed ? choice<Kind>('kind', msg('Kind of order'), { market: msg('Market'), limit: msg('Limit') }, kind, (one) => enter({ kind: one })) : ''}

@@ -39,7 +39,10 @@ export async function connect(wallet: Wallet): Promise<void> {
 /** Links that open this page in the browser of a wallet app. That has its own storage, so they carry all choices. */
 function walletApps(): TemplateResult {
   const address = new URL(location.href);
-  const choices = { ...document.querySelector<OrderTicket>('order-ticket, parlay-slip')?.choices, lang: stored.language };
+  const choices = {
+    ...document.querySelector<OrderTicket>('order-ticket, parlay-slip')?.choices,
+    lang: stored.language,
+  };
   for (const [name, value] of Object.entries(choices)) if (value) address.searchParams.set(name, value);
   const here = encodeURIComponent(address.href);
   const links = {

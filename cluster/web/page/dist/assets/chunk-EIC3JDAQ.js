@@ -1,6 +1,0 @@
-import{b as f}from"./chunk-YFZICWII.js";import{h as i}from"./chunk-4RINGGLB.js";import{c as a}from"./chunk-DIKIV4VE.js";import{a as u,b as d}from"./chunk-IBJBJN4F.js";import{E as c,O as o,c as e,l as n}from"./chunk-P5E4SSGA.js";var l=()=>o&&a.session?.csrf_token||"",s=new d(async()=>l()?c("/v1/moderation"):{role:"member"}),m,r={time:0,path:""},w=2e4;function x(){return m!==l()&&(m=l(),s.value=void 0,r.path=""),(r.path!==location.pathname||m&&f()&&n()-r.time>w)&&(r={time:n(),path:location.pathname},s.start()),s.value?.role??"member"}var p=()=>x()!=="member",h=t=>i("moderator",()=>import("./moderator-page-7FBE5C6O.js"),t),g=t=>o&&i("record",()=>import("./public-record-24XAZHFS.js"),t),M=t=>g(()=>e`<question-history .about=${t}></question-history>`),_=()=>g(()=>e`<gift-list></gift-list>`),P=()=>p()?e`<p class="tools">
-        <a class="button main" href="/moderate/new">New question</a>
-      </p>`:"",S=(t,y,R)=>p()?h(()=>e`<question-tools .about=${t} .market=${y} @changed=${R}></question-tools>`):"",A={moderate:()=>p()?h(()=>e`<moderator-page></moderator-page>`):a.session?s.show(()=>e`<h1>Only for moderators</h1>
-          <p>
-            ${o?"Log in, or ask the founder to appoint you.":"Only an exchange with play money has them."}
-          </p>`):u(1)};export{x as a,p as b,M as c,_ as d,P as e,S as f,A as g};

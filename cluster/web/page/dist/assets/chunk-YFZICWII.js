@@ -1,1 +1,0 @@
-import{l as e}from"./chunk-P5E4SSGA.js";var i=6e4,[o,t]=[-1/0,-1/0];for(let n of["pointerdown","keydown","input"])addEventListener(n,()=>o=t=e(),!0);for(let n of["wheel","visibilitychange"])addEventListener(n,()=>t=e(),{capture:!0,passive:!0});var d=()=>e()-o,c=()=>!document.hidden&&e()-t<i;export{d as a,c as b};

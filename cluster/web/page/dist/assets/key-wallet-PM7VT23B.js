@@ -1,1 +1,0 @@
-import{d as a,e as b}from"./chunk-OFP36LCN.js";import"./chunk-4RINGGLB.js";import"./chunk-DIKIV4VE.js";import"./chunk-IBJBJN4F.js";import"./chunk-P5E4SSGA.js";import"./chunk-3X76MOMO.js";export{a as answer,b as answerWithSecret};

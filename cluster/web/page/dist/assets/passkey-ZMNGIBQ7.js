@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-ET2DX7ZK.js";import"./chunk-OFP36LCN.js";import"./chunk-JP6HWMOV.js";import"./chunk-4RINGGLB.js";import"./chunk-DIKIV4VE.js";import"./chunk-IBJBJN4F.js";import"./chunk-P5E4SSGA.js";import"./chunk-3X76MOMO.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

@@ -1,1 +1,0 @@
-import{b as a,c as b,d as c}from"./chunk-HZRLLAIZ.js";import"./chunk-YFZICWII.js";import"./chunk-7PSHVWQZ.js";import"./chunk-IBJBJN4F.js";import"./chunk-P5E4SSGA.js";import"./chunk-3X76MOMO.js";export{c as GiftList,b as QuestionHistory,a as editView};

@@ -1,1 +1,0 @@
-import{a}from"./chunk-Y6W6UGAL.js";import"./chunk-MQBXDKOT.js";import"./chunk-DIKIV4VE.js";import"./chunk-7PSHVWQZ.js";import"./chunk-P5E4SSGA.js";import"./chunk-3X76MOMO.js";export{a as WalletAddress};
