@@ -74,8 +74,8 @@ class House:
     async def _read(self) -> Offer:
         terms, legs = await self._store.read(read_offer)
         await self._markets.fresh()
-        if self._has_fee(await self._current_record()):
-            return Offer()
+        if terms and self._has_fee(await self._current_record()):
+            terms = terms._replace(places=0)  # Older parlays can still be cashed out.
         return Offer(terms, {market: one for market, one in legs.items() if self._is_real(one)})
 
     async def _current_record(self) -> HouseRecord | None:

@@ -5,6 +5,7 @@ a retry in the account's events, and the exchange rejects one that is sent all t
 """
 
 import asyncio
+import time
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -16,7 +17,6 @@ from quorumbook.client.record_types.parlay_records import ParlayRecord
 
 from quorumbook.client import ClientError, OutcomeUnknownError, RejectedError, Reply
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.client.history.queries import FOREVER_NS
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, not_found
 from quorumbook.cluster.web.parlays.house import already_pending
 from quorumbook.cluster.web.parlays.refusals import naming_legs, unfilled
@@ -38,6 +38,7 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 _ANSWER_SECONDS: Final = PARLAY_OFFER_NS / NANOSECONDS_PER_SECOND + 3
 """The order has ended by then, and the page and the agents' server still wait."""
+_SENDING_NS: Final = 15 * NANOSECONDS_PER_SECOND
 _LATE_NS: Final = 5 * NANOSECONDS_PER_SECOND
 Command = Callable[[Parlays, dict[str, int]], Awaitable[Reply]]
 """Sends an order with these keyword arguments."""
@@ -74,7 +75,7 @@ async def parlays_of_owner(call: Call, *, to_send: bool) -> list[ParlayRecord]:
 
 async def send_once(call: Call, order: HouseOrder) -> ParlayTrade:
     """Return the trade, also to a retry. Raises ClientError, DatabaseError, Problem."""
-    services, retries = call.services, call.services.retries
+    services, retries, accept_by_ns = call.services, call.services.retries, _deadline(call)
     if call.signature:  # It does not cover the idempotency key, so a copy may have another one.
         call.idempotency_key = await retries.shared_key(call.signature) or call.idempotency_key
         retries.share_key(call.signature, call.idempotency_key)
@@ -85,7 +86,7 @@ async def send_once(call: Call, order: HouseOrder) -> ParlayTrade:
     if past is None:
         try:
             with services.house.only_order_of(services.shares.of_account(call.account).name):
-                await _send(call, feed, order, name)
+                await _send(call, feed, order, name, accept_by_ns)
                 past = await _ended(feed, name)
         except (ClientError, DatabaseError, Problem) as error:
             past = await _first_attempt(call, feed, name, error)
@@ -106,12 +107,19 @@ async def earlier_trade(call: Call, key: str, since_ns: int) -> ParlayTrade:
     return _trade(past if past.has_ended else await _ended(feed, name), (), repeated=True)
 
 
-async def _send(call: Call, feed: OrderFeed, order: HouseOrder, name: int) -> None:
+def _deadline(call: Call) -> int:
+    """Return the time after which the exchange rejects the order, because its sender gives up."""
+    latest_ns = time.time_ns() + _SENDING_NS
+    if call.caller.csrf_token and b"x-not-after" in call.headers:
+        return min(latest_ns, int(call.headers[b"x-not-after"]) * MS + _LATE_NS)
+    return latest_ns
+
+
+async def _send(
+    call: Call, feed: OrderFeed, order: HouseOrder, name: int, accept_by_ns: int
+) -> None:
     if call.unsent is not None and call.unsent.refusal is not None:
         raise call.unsent.refusal.copy()
-    # The page gives a request up soon after its deadline, so the exchange must not run it later.
-    deadline_ms = int(call.headers.get(b"x-not-after", 0)) if call.caller.csrf_token else 0
-    accept_by_ns = deadline_ms and min(deadline_ms * MS + _LATE_NS, FOREVER_NS)
     terms = {"client_order_id": name, "accept_by_ns": accept_by_ns, "account": call.account}
     with naming_legs(order.legs):
         command = await order.prepare()

@@ -14,6 +14,7 @@ from quorumbook.cluster.catalogue.parlay_prices import (
     Bet,
     Leg,
     ParlayRefusedError,
+    Reason,
     cash_out_price,
 )
 
@@ -170,6 +171,8 @@ def preview_of(bet: Bet, chosen: list[ChosenLeg]) -> ParlayPreview:
 
 def house_bid(offer: Offer, parlay: ParlayRecord) -> int:
     """Return the price at which the house buys a parlay back now. Raises ParlayRefusedError."""
+    if offer.terms and offer.terms.account != parlay.house:  # Its house has been replaced.
+        raise ParlayRefusedError(Reason.OFF)
     legs = [
         Leg(one.market, one.is_yes, _FINAL_VALUES.get(one.result, one.price), bool(one.result))
         for one in parlay.legs
