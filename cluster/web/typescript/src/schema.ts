@@ -1487,6 +1487,126 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/parlay-legs': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /**
+     * List the outcomes that parlays can have now, with their prices
+     * @description A parlay's price is the product of its legs' prices, rounded up to four decimals.
+     */
+    get: operations['list_parlay_legs'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/parlays/preview': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /**
+     * Price a parlay
+     * @description Nothing changes. It checks the house's limits, but not your cash or budget.
+     */
+    post: operations['preview_parlay'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/parlays': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List the account's open parlays, the newest first, with the house's offer for each */
+    get: operations['list_parlays'];
+    put?: never;
+    /**
+     * Place a parlay
+     * @description It is answered when the house has accepted or declined it. A rejection costs nothing, and its
+     *     `field` names the leg at fault. After status `unknown`, or no answer at all, send the same
+     *     request again with the same Idempotency-Key: it runs once.
+     */
+    post: operations['place_parlay'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/parlays/{parlay}/cash-out': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /**
+     * Sell an open parlay back to the house, for its present offer
+     * @description That is possible while no undecided leg has started. Answers and retries are as for placing one.
+     */
+    post: operations['cash_out_parlay'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/past-parlays': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List the account's parlays, ended ones too, the newest first. None has a `cash_out` here */
+    get: operations['list_past_parlays'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/placed-parlay': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /**
+     * Get the answer to a parlay or a cash-out by its Idempotency-Key, without sending it again
+     * @description 404 means that it has not reached the house since `from`.
+     */
+    get: operations['get_placed_parlay'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/moderation': {
     parameters: {
       query?: never;
@@ -2794,6 +2914,8 @@ export interface components {
     /**
      * Activity
      * @description A change of the account's cash or shares. `amount` is what the cash changed by.
+     *
+     *     The kinds `parlay_bet`, `parlay_cash_out` and `parlay_payout` have a `parlay` and no `market`.
      */
     Activity: {
       kind: string;
@@ -2808,6 +2930,7 @@ export interface components {
       amount: string;
       /** @default null */
       order_id: string | null;
+      parlay?: number;
     };
     /**
      * Page[RecordedOrder]
@@ -3649,6 +3772,159 @@ export interface components {
       explorer_url: string | null;
     };
     /**
+     * LegsOnOffer
+     * @description The legs, the earliest match first, and the limits of one parlay.
+     */
+    LegsOnOffer: {
+      data: components['schemas']['LegOnOffer'][];
+      max_legs: number;
+      min_stake: string;
+      min_price: string;
+      max_payout: string;
+    };
+    /**
+     * LegOnOffer
+     * @description A market in which the house sells legs. A parlay takes one leg from each `match`.
+     *
+     *     A side without a price is not for sale. A new parlay with a side may pay up to its `max_payout`.
+     */
+    LegOnOffer: {
+      market: number;
+      match: number;
+      starts_at: number;
+      yes_price: string | null;
+      no_price: string | null;
+      yes_max_payout: string;
+      no_max_payout: string;
+    };
+    /**
+     * ParlayChoice
+     * @description Outcomes of different matches, and the amount to bet on all of them.
+     */
+    ParlayChoice: {
+      legs: components['schemas']['ChosenLeg'][];
+      /**
+       * @description An exact decimal number
+       * @example 100
+       * @example 412.8
+       */
+      stake: string;
+    };
+    /**
+     * ChosenLeg
+     * @description An outcome for a parlay.
+     */
+    ChosenLeg: {
+      market: number;
+      outcome: components['schemas']['Outcome'];
+    };
+    /**
+     * ParlayPreview
+     * @description What a parlay would cost now, and pay if all legs win. The payout is in whole cents.
+     */
+    ParlayPreview: {
+      legs: components['schemas']['PricedLeg'][];
+      price: string;
+      stake: string;
+      payout: string;
+    };
+    /**
+     * PricedLeg
+     * @description An outcome with its price. In a request, that is the most that you accept.
+     */
+    PricedLeg: {
+      market: number;
+      outcome: components['schemas']['Outcome'];
+      /**
+       * @description USDC for a share, between 0 and 1
+       * @example 0.62
+       */
+      price: string;
+    };
+    /**
+     * ParlayRequest
+     * @description A parlay at these prices or better, or not at all.
+     *
+     *     With `last_edit`, it is rejected if the texts of a leg were edited after that time.
+     */
+    ParlayRequest: {
+      legs: components['schemas']['PricedLeg'][];
+      /**
+       * @description An exact decimal number
+       * @example 100
+       * @example 412.8
+       */
+      stake: string;
+      last_edit?: number | null;
+    };
+    /**
+     * ParlayTrade
+     * @description A parlay that the house has sold or bought back. `total` is what you paid or received.
+     */
+    ParlayTrade: {
+      parlay: number;
+      price: string;
+      payout: string;
+      fee: string;
+      total: string;
+      /** @default false */
+      repeated: boolean;
+      /** @default accepted */
+      status: string;
+    };
+    /**
+     * CashOutRequest
+     * @description The least that you accept for the whole parlay.
+     */
+    CashOutRequest: {
+      /**
+       * @description An exact decimal number
+       * @example 100
+       * @example 412.8
+       */
+      amount: string;
+    };
+    /**
+     * Page[Parlay]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_Parlay_: {
+      data: components['schemas']['Parlay'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * Parlay
+     * @description A parlay of the account. `payout` is what it pays if all legs win that have not dropped out.
+     *
+     *     `cash_out` is what the house offers for it now, if anything. `returned` is what it has paid.
+     */
+    Parlay: {
+      id: number;
+      /** @enum {string} */
+      state: 'open' | 'won' | 'lost' | 'cashed_out' | 'refunded';
+      placed_at: number;
+      price: string;
+      stake: string;
+      payout: string;
+      legs: components['schemas']['HeldLeg'][];
+      /** @default null */
+      cash_out: string | null;
+      /** @default 0 */
+      returned: string;
+    };
+    /**
+     * HeldLeg
+     * @description A leg at the price that was paid. It is `dropped` if it has neither won nor lost.
+     */
+    HeldLeg: {
+      market: number;
+      outcome: components['schemas']['Outcome'];
+      price: string;
+      /** @enum {string} */
+      state: 'open' | 'won' | 'lost' | 'dropped';
+    };
+    /**
      * OwnRole
      * @description A `founder` may also appoint moderators. An API key is always a `member`.
      */
@@ -4196,6 +4472,8 @@ export interface components {
       passkeys: boolean;
       /** @default null */
       play: components['schemas']['PlayMoney'] | null;
+      /** @default false */
+      parlays: boolean;
     };
     /**
      * VaultView
@@ -4720,12 +4998,18 @@ export interface components {
     /**
      * OtherEvent
      * @description Anything else. The message has the balances and positions after it.
+     *
+     *     All events of a `parlay` are of this kind. A change has its `parlay_state`: `bid`, `unsold`,
+     *     `open`, `won`, `lost` or `cashed_out`. Its payout has the amount as `paid`.
      */
     OtherEvent: {
       /** @enum {unknown} */
       kind: 'other';
       time: number;
       log_index: number;
+      parlay?: number;
+      parlay_state?: string;
+      paid?: string;
     };
     /**
      * ProblemAnswer
@@ -6162,7 +6446,7 @@ export interface operations {
         to?: number;
         cursor?: string;
         limit?: number;
-        kind?: 'all' | 'redeem';
+        kind?: 'all' | 'payout' | 'redeem';
       };
       header?: never;
       path?: never;
@@ -7900,6 +8184,240 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['Page_FillSettlement_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_parlay_legs: {
+    parameters: {
+      query?: {
+        max_age?: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['LegsOnOffer'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  preview_parlay: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['ParlayChoice'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ParlayPreview'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_parlays: {
+    parameters: {
+      query?: {
+        cursor?: number;
+        limit?: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_Parlay_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  place_parlay: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['ParlayRequest'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ParlayTrade'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  cash_out_parlay: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path: {
+        parlay: number;
+      };
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['CashOutRequest'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ParlayTrade'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_past_parlays: {
+    parameters: {
+      query?: {
+        cursor?: string;
+        limit?: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_Parlay_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_placed_parlay: {
+    parameters: {
+      query: {
+        idempotency_key: string;
+        from: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ParlayTrade'];
         };
       };
       /** @description Not done */
