@@ -4,10 +4,10 @@ from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec import Meta
-from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import ClientError, RejectedError
 from quorumbook.client.history.records import OrderState, PastOrder
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.venue.live_orders import newest_live_orders
 from quorumbook.cluster.web.fairness.long_work import map_in_parts

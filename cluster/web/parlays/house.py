@@ -7,11 +7,11 @@ from math import isinf
 from typing import Final
 
 import structlog
-from quorumbook.client.record_types.parlay_records import HouseRecord
-from quorumbook.cluster.catalogue.parlay_legs import Offer, OfferedLeg, read_offer
 
 from quorumbook.client import ClientError
 from quorumbook.client.queries import Queries
+from quorumbook.client.record_types.parlay_records import HouseRecord
+from quorumbook.cluster.catalogue.parlay_legs import Offer, OfferedLeg, read_offer
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.fairness.metering import shared_task
 from quorumbook.cluster.web.http.problems import Problem, refused

@@ -3,10 +3,9 @@
 from collections.abc import Callable
 from typing import Final, TypeVar
 
-from quorumbook.client.parlay_legs import is_parlay
-
 from quorumbook.client.history.paging import Page
 from quorumbook.client.history.records import FillRecord, PastOrder, StatementEntry
+from quorumbook.client.parlay_legs import is_parlay
 
 _READINGS_MAX: Final = 50
 _Row = TypeVar("_Row", FillRecord, PastOrder, StatementEntry)

@@ -4,11 +4,10 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import Final
 
-from quorumbook.cluster.catalogue.parlay_prices import ParlayRefusedError, Reason
-
 from quorumbook.client import RejectedError
 from quorumbook.client.errors import LegRejectedError
 from quorumbook.client.event_types.private_events import ParlayDeclined
+from quorumbook.cluster.catalogue.parlay_prices import ParlayRefusedError, Reason
 from quorumbook.cluster.web.http.problems import Problem, explain, problem_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import DeclineReason

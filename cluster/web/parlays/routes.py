@@ -7,11 +7,11 @@ from typing import Annotated, Final
 
 import msgspec
 from msgspec import Meta
-from quorumbook.client.parlay_legs import ParlayLeg, is_parlay
-from quorumbook.cluster.catalogue.parlay_legs import Offer
 
 from quorumbook.client.history.database import DatabaseError
+from quorumbook.client.parlay_legs import ParlayLeg, is_parlay
 from quorumbook.cluster.catalogue import parlay_prices as prices
+from quorumbook.cluster.catalogue.parlay_legs import Offer
 from quorumbook.cluster.web.fairness.long_work import map_in_parts
 from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page, PageQuery, paginate
 from quorumbook.cluster.web.http.problems import not_found

@@ -11,12 +11,11 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Final
 
+from quorumbook.client import ClientError, OutcomeUnknownError, RejectedError, Reply
 from quorumbook.client.commands.parlays import Parlays
+from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.parlay_records import ParlayRecord
-
-from quorumbook.client import ClientError, OutcomeUnknownError, RejectedError, Reply
-from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, not_found
 from quorumbook.cluster.web.parlays.house import already_pending
 from quorumbook.cluster.web.parlays.refusals import naming_legs, unfilled

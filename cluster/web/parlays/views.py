@@ -6,6 +6,8 @@ from typing import Annotated, Final
 
 import msgspec
 from msgspec import Meta
+
+from quorumbook.client.history.records import PastParlay
 from quorumbook.client.record_types.parlay_records import ParlayRecord
 from quorumbook.cluster.catalogue.parlay_legs import Offer, OfferedLeg
 from quorumbook.cluster.catalogue.parlay_prices import (
@@ -17,8 +19,6 @@ from quorumbook.cluster.catalogue.parlay_prices import (
     Reason,
     cash_out_price,
 )
-
-from quorumbook.client.history.records import PastParlay
 from quorumbook.cluster.web.http.problems import invalid
 from quorumbook.cluster.web.views.about import MS
 from quorumbook.cluster.web.views.amounts import (

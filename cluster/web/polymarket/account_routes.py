@@ -5,11 +5,11 @@ from typing import Annotated, Final, Literal, NamedTuple
 
 import msgspec
 from msgspec import Meta
-from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client.history import History
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.history.records import FillRecord
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.venue.live_orders import live_order, newest_live_orders
 from quorumbook.cluster.web.fairness.long_work import gather_in_parts

@@ -6,13 +6,12 @@ from dataclasses import dataclass
 from itertools import groupby, islice
 from typing import Final, NamedTuple
 
-from quorumbook.client.parlay_legs import is_parlay
-
 from quorumbook.client.event_types.public_events import Fill
 from quorumbook.client.history import History
 from quorumbook.client.history.paging import all_items
 from quorumbook.client.history.queries import FOREVER_NS
 from quorumbook.client.history.records import EntryType, StatementEntry, TradeRecord
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket.data_positions import Json, market_labels, token_labels
 from quorumbook.cluster.web.polymarket.fills import wait_for_recorder

@@ -3,11 +3,10 @@
 import asyncio
 from typing import Any, NamedTuple
 
-from quorumbook.client.parlay_legs import is_parlay
-
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.history.own_trading import ClosedPosition
 from quorumbook.client.history.records import PositionCost
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.fairness.long_work import next_turn
 from quorumbook.cluster.web.http.problems import Problem

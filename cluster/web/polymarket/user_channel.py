@@ -5,11 +5,11 @@ from typing import Any, Final, NamedTuple
 
 from msgspec.json import encode
 from msgspec.structs import asdict
-from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import NotConnectedError
 from quorumbook.client.event_types import private_events
 from quorumbook.client.event_types.events import Event
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.cluster.web.polymarket.account_views import Owner, trade_view
 from quorumbook.cluster.web.polymarket.fills import Match, live_matches, origins_of

@@ -5,9 +5,9 @@ import time
 from typing import Final
 
 import msgspec
-from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import ClientError, RejectedError, Reply
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
 from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS
 from quorumbook.cluster.web.retries.order_feed import CHECK_SECONDS, OrderFeed

@@ -5,7 +5,6 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 import msgspec
-from quorumbook.client.parlay_legs import ParlayLeg, is_parlay
 
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import (
@@ -18,6 +17,7 @@ from quorumbook.client.event_types.private_events import (
     ParlayChanged,
     ParlayDeclined,
 )
+from quorumbook.client.parlay_legs import ParlayLeg, is_parlay
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.views.delay_results import DelayEnd, after_delay
 from quorumbook.cluster.web.views.order_views import Money, Order, Placed, placed_for

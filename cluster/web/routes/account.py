@@ -5,9 +5,9 @@ from functools import partial
 from typing import Final, NamedTuple
 
 import msgspec
-from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import ClientError
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.records import AccountRecord, PositionRecord
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.web.fairness.long_work import map_in_parts

@@ -6,9 +6,9 @@ from typing import Annotated, Any, Final
 
 import msgspec
 from msgspec import Meta
-from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import ClientError, NewOrder
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.venue.live_orders import live_order, newest_live_orders

@@ -6,11 +6,11 @@ from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec import Meta
-from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client.history import History, paging
 from quorumbook.client.history.queries import FOREVER_NS
 from quorumbook.client.history.records import Candle, EntryType, FillRecord, StatementEntry
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.fairness.long_work import map_in_parts, next_turn
 from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page

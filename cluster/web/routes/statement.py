@@ -8,12 +8,12 @@ from typing import Annotated, Final
 
 import msgspec
 from msgspec import Meta
-from quorumbook.client.history.parlays import read_legs
-from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
+from quorumbook.client.history.parlays import read_legs
 from quorumbook.client.history.records import StatementEntry
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.cluster.output import csv_text
 from quorumbook.cluster.web.fairness.long_work import map_in_parts
 from quorumbook.cluster.web.http.problems import invalid, refused

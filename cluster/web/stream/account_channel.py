@@ -6,11 +6,11 @@ from itertools import chain, repeat
 from typing import Final, Protocol
 
 from msgspec import UNSET
-from quorumbook.client.parlay_legs import is_parlay
 
 from quorumbook.client import ClientError
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import OrderDelayed
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.cluster.web.fairness.long_work import map_in_parts
 from quorumbook.cluster.web.routes.account import Holdings, read_holdings

@@ -7,10 +7,9 @@ import asyncio
 from collections.abc import Collection, Sequence
 from typing import Final
 
-from quorumbook.client.parlay_legs import is_parlay
-
 from quorumbook.client.event_types import private_events as private
 from quorumbook.client.event_types.events import Event
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.owner_records import parse_withdrawals
 from quorumbook.client.record_types.records import PositionRecord, parse_accounts, parse_positions
 from quorumbook.client.streams.reader import Answer

@@ -10,9 +10,8 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from typing import Final, NamedTuple
 
-from quorumbook.client.parlay_legs import is_parlay
-
 from quorumbook.client import ClientError
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord, PositionRecord
 from quorumbook.node.domain.terms import Intent, MarketState, ParlayState, ResolutionStage

@@ -5,8 +5,6 @@ A cost that belongs to another number of shares, or to a history that is behind,
 
 from collections.abc import Iterable, Sequence
 
-from quorumbook.client.parlay_legs import is_parlay
-
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import (
     Converted,
@@ -20,6 +18,7 @@ from quorumbook.client.event_types.private_events import (
     SetsChanged,
 )
 from quorumbook.client.event_types.vault_events import SharesMoved
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.records import PositionRecord
 from quorumbook.cluster.venue.position_cost import Position
 from quorumbook.cluster.web.venue.account_feed import AccountFeed

@@ -3,10 +3,9 @@
 from collections.abc import Iterable, Mapping
 from typing import Any, Final, NamedTuple
 
-from quorumbook.client.parlay_legs import is_parlay
-
 from quorumbook.client.event_types import private_events
 from quorumbook.client.event_types.events import Event
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.web.views.market_views import MS

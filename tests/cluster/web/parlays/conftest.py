@@ -9,6 +9,7 @@ from tests.cluster.web.test_crowd import Site
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 from tests.support.reference.league import LocalLeague, local_league
+from tests.support.terminal import settle
 from tests.support.web.browser import Browser
 
 MATCHES: Final = 11
@@ -20,7 +21,10 @@ class Bookmaker(Site):
     def __init__(self, exchange: ReferenceExchange, league: LocalLeague) -> None:
         super().__init__(exchange)
         self.league, self.url = league, exchange.url
-        self.market_of = league.await_legs(exchange.database)
+        visitor = Browser(self.url)
+        settle(lambda: len(visitor("GET", "/v1/parlay-legs").json["data"]) == MATCHES, 180)
+        markets = visitor("GET", "/v1/markets").json["data"]
+        self.market_of = {int(one["sides"][0].split()[1]): one["id"] for one in markets}
         self.unused = list(range(3, MATCHES + 1))
 
     def bet(self, *matches: int, stake: str = "10") -> dict[str, Any]:
