@@ -62,4 +62,5 @@ def _problem(error: ParlayRefusedError, markets: Sequence[int], log_index: int =
 
 
 def _field(market: int, markets: Sequence[int]) -> str:
-    return f"legs[{markets.index(market)}]" if market in markets else ""
+    """Of a market that is there twice, the second is at fault."""
+    return {one: f"legs[{place}]" for place, one in enumerate(markets)}.get(market, "")

@@ -1,7 +1,9 @@
 """A trader's own statement, as `quorumbook history export statement` writes it."""
 
+import asyncio
 import csv
 from collections.abc import Iterable
+from contextlib import suppress
 from functools import partial
 from io import StringIO
 from typing import Annotated, Final
@@ -9,16 +11,21 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
+from quorumbook.client import ClientError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.parlays import read_legs
 from quorumbook.client.history.records import StatementEntry
 from quorumbook.client.parlay_legs import is_parlay
+from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
 from quorumbook.cluster.output import csv_text
+from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.fairness.long_work import map_in_parts
 from quorumbook.cluster.web.http.problems import invalid, refused
+from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 
+_TITLES_SECONDS: Final = 3.0
 operations: Final = Operations("History")
 _LINES_MAX: Final = 1_000
 
@@ -56,9 +63,7 @@ async def get_statement(call: Call, query: StatementQuery) -> StatementLines:
             StatementEntry, account=int(account), limit=query.limit, cursor=cursor
         )
     )
-    names = await services.store.read(
-        partial(_names, int(account), [*{one.market for one in page.items}])
-    )
+    names = await _names(services, int(account), [*{one.market for one in page.items}])
     comma = query.decimal_comma
     rows = [] if query.cursor else [[*csv_text.head(StatementEntry), "event_name", "market_name"]]
     rows += await map_in_parts(
@@ -79,21 +84,39 @@ async def _own_accounts(call: Call) -> list[str]:
     return [*map(str, (own, *sorted(one.account for one in links if one.owner == own)))]
 
 
-def _names(
-    account: int, markets: list[int], transaction: Transaction
+async def _names(
+    services: Services, account: int, markets: list[int]
 ) -> dict[int, tuple[str, ...]]:
     """Return the names of each market's event and its own. A parlay is named by its legs."""
     parlays = [*filter(is_parlay, markets)]
-    legs = read_legs(transaction, account, parlays)
+    legs = (
+        await services.store.read(lambda one: read_legs(one, account, parlays)) if parlays else {}
+    )
     of_legs = (leg.market for own in legs.values() for leg in own)
-    names = _market_names([*{*markets, *of_legs}], transaction)
+    names = await services.store.read(partial(_market_names, [*{*markets, *of_legs}]))
+    names |= await _titles(
+        services, [one for one in names if MATCH_MARKET.fullmatch(names[one][1])]
+    )
     for parlay in parlays:
         sides = (
-            f"{'YES' if one.is_yes else 'NO'} in {': '.join(names[one.market])}"
+            f"{'YES' if one.is_yes else 'NO'} in {': '.join(dict.fromkeys(names[one.market]))}"
             for one in legs.get(parlay, ())
         )
         names[parlay] = "parlay", " + ".join(sides)
     return names
+
+
+async def _titles(services: Services, markets: list[int]) -> dict[int, tuple[str, ...]]:
+    """Return the titles of matches, unless the nodes are down. The log has no names of teams."""
+    known, title = services.markets, services.catalogue.title
+    if markets:
+        with suppress(ClientError, TimeoutError):
+            async with asyncio.timeout(_TITLES_SECONDS):
+                await services.load(Kind.MARKET, markets)
+    return {
+        one.number: tuple(map(csv_text.safe_text, (title(known.events[one.event]), title(one))))
+        for one in filter(None, map(known.markets.get, markets))
+    }
 
 
 def _market_names(markets: list[int], transaction: Transaction) -> dict[int, tuple[str, ...]]:

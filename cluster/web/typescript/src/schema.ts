@@ -122,6 +122,26 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/rate-limits': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /**
+     * Get how many orders and requests the caller may send
+     * @description Amendments and cancels use a part of the rate of orders. `GET /v1/limits` has their costs.
+     */
+    get: operations['get_rate_limits'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/quotes': {
     parameters: {
       query?: never;
@@ -154,8 +174,7 @@ export interface paths {
     put?: never;
     /**
      * Keep this API key's orders with `heartbeat` open for 10 more seconds
-     * @description Without another heartbeat they are then cancelled. If every web process has failed, they expire
-     *     after 20 seconds.
+     * @description Without another heartbeat they are then cancelled, also if every web process has failed.
      */
     post: operations['send_heartbeat'];
     delete?: never;
@@ -2375,6 +2394,19 @@ export interface components {
       results: (components['schemas']['Done'] | components['schemas']['ProblemAnswer'])[];
     };
     /**
+     * RateLimits
+     * @description The rates of the caller's owner, which all its accounts and keys share.
+     *
+     *     `factor` is 1 unless the operators have raised them. The other figures include it.
+     */
+    RateLimits: {
+      factor: number;
+      orders_a_second: number;
+      orders_at_once: number;
+      reads_a_second: number;
+      writes_a_second: number;
+    };
+    /**
      * QuoteRequest
      * @description Orders that are placed together. `expires_at` or `heartbeat` applies to all of them.
      */
@@ -2424,11 +2456,16 @@ export interface components {
     /**
      * HeartbeatTaken
      * @description The next heartbeat must arrive within `timeout_ms`.
+     *
+     *     Since rules 7, `first` says that no timeout was running. If you have sent heartbeats before,
+     *     this one came too late, and their orders are gone.
      */
     HeartbeatTaken: {
       timeout_ms: number;
       /** @default accepted */
       status: string;
+      /** @default false */
+      first: boolean;
     };
     /**
      * PauseList
@@ -5402,6 +5439,35 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['BatchCancelled'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_rate_limits: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['RateLimits'];
         };
       };
       /** @description Not done */
