@@ -24,7 +24,7 @@ from quorumbook.cluster.web.parlays.sending import (
     parlays_of_owner,
     send_once,
 )
-from quorumbook.cluster.web.retries.past_orders import PastOrder
+from quorumbook.cluster.web.retries import PastOrder
 from quorumbook.cluster.web.routes.order_checks import PlacedQuery
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.web.trading.acting import require_admission

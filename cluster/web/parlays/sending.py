@@ -20,11 +20,13 @@ from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, not_found
 from quorumbook.cluster.web.parlays.house import already_pending
 from quorumbook.cluster.web.parlays.refusals import naming_legs, unfilled
 from quorumbook.cluster.web.parlays.views import ParlayTrade
-from quorumbook.cluster.web.retries import order_id_for_key
-from quorumbook.cluster.web.retries.answers import key_reused
-from quorumbook.cluster.web.retries.earlier_orders import order_since
-from quorumbook.cluster.web.retries.order_feed import OrderFeed
-from quorumbook.cluster.web.retries.past_orders import PastOrder
+from quorumbook.cluster.web.retries import (
+    OrderFeed,
+    PastOrder,
+    key_reused,
+    order_id_for_key,
+    order_since,
+)
 from quorumbook.cluster.web.routes.orders import default_client_order_id
 from quorumbook.cluster.web.serving.operations import Call
 from quorumbook.cluster.web.trading.acting import act

@@ -10,9 +10,21 @@ A retry is found in the first of these places that knows it:
 A copy of a signed request first gets the idempotency key of its original (`order_copies`).
 """
 
-from quorumbook.cluster.web.retries.earlier_orders import EarlierOrders
+from quorumbook.cluster.web.retries.answers import key_reused
+from quorumbook.cluster.web.retries.earlier_orders import EarlierOrders, order_since
 from quorumbook.cluster.web.retries.entry import Retries
-from quorumbook.cluster.web.retries.order_feed import follow_orders
+from quorumbook.cluster.web.retries.order_feed import OrderFeed, follow_orders
 from quorumbook.cluster.web.retries.order_ids import client_order_id_of, order_id_for_key
+from quorumbook.cluster.web.retries.past_orders import PastOrder
 
-__all__ = ["EarlierOrders", "Retries", "client_order_id_of", "follow_orders", "order_id_for_key"]
+__all__ = [
+    "EarlierOrders",
+    "OrderFeed",
+    "PastOrder",
+    "Retries",
+    "client_order_id_of",
+    "follow_orders",
+    "key_reused",
+    "order_id_for_key",
+    "order_since",
+]

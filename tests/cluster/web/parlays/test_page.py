@@ -67,7 +67,9 @@ def test_new_visitor_places_a_parlay_wins_and_withdraws(site: Bookmaker, open_ph
     inspect(page, "parlay-placed")
     page.get_by_role("link", name="Your parlays").click()
     page.get_by_role("button", name="Cash out for").wait_for()
-    page.reload()  # From here on, the page is untouched.
+    page.goto("about:blank")
+    with page.expect_response("**/v1/withdrawal-terms"):  # The last request of its load.
+        page.goto("/portfolio")  # From here on, the page is untouched.
     page.get_by_role("button", name="Cash out for").wait_for()
     page.wait_for_load_state("networkidle")
     (held,), asked = page.request.get("/v1/parlays").json()["data"], list[str]()
