@@ -33,7 +33,7 @@ ALWAYS_ALLOWED: Final = {
     *("/v1/api-keys", "/polymarket/auth/api-key", "/v1/terms", "/v1/leaderboard/me"),
     *("/v1/order-groups/{group:int}", "/v1/order-groups/{group:int}/reset"),
     *("/v1/privacy", "/v1/rewards/referrer", "/polymarket/orders-scoring"),
-    *("/v1/break", "/v1/play/links"),
+    *("/v1/break", "/v1/play/links", "/v1/parlays/{parlay:int}/cash-out"),
 }
 """Writes of a trader that open no position, besides cancels."""
 
@@ -73,7 +73,9 @@ def test_every_writing_route_refuses_a_blocked_wallet_or_opens_no_position(
     owner = bytes.fromhex(fork.wallet.address[2:])
     relayed = msgspec.json.encode(Authorization(True, owner, owner, 1, 1, bytes(32))).decode()
     leg = {"market": market, "side": "buy", "outcome": "yes", "price": "0.4", "shares": "10"}
+    picks = [{"market": one, "outcome": "yes", "price": "0.5"} for one in (market, venue.market)]
     answers = {
+        "/v1/parlays": user("POST", "/v1/parlays", {"legs": picks, "stake": "10"}),
         "/v1/quotes": user("POST", "/v1/quotes", {"orders": [leg]}),
         "/v1/orders": user("POST", "/v1/orders", buy),
         "/v1/orders/batch": user("POST", "/v1/orders/batch", {"orders": [buy]}),
