@@ -21,6 +21,7 @@ from quorumbook.cluster.settlement.bound_vault import deposit
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.units import MAX_SUPPLY
 from quorumbook.node.protocol.command_frames import CommandFrames
+from quorumbook.node.wallet.registration import NO_VAULT
 
 _DAYS: Final = 300
 
@@ -52,11 +53,14 @@ async def approve_brokers(
     brokers: Sequence[SigningKey],
     modes: Sequence[int] = (),
     amount: int = 0,
+    vault: tuple[int, bytes] = (0, NO_VAULT),
 ) -> list[int]:
-    """Do the same for one wallet that has deposited."""
+    """Do the same for one wallet that has deposited. Name the vault if the folder does not."""
     registry = KeyRegistry.local(deployment.root)
     public = bytes(key.verify_key)
-    registration = await registry.prepare(wallet.address, public, Rights.WITHDRAW, days=_DAYS)
+    registration = await registry.prepare(
+        wallet.address, public, Rights.WITHDRAW, days=_DAYS, vault=vault
+    )
     owner = (await registry.register(registration, wallet.sign(registration))).account
 
     def open_subaccounts(out: CommandFrames) -> None:

@@ -1,6 +1,6 @@
 """What the taker delay's rules 6 change: `python -m tests.benchmarks.following --takers NAME`.
 
-These are more traders for that simulation. Each runs under rules 5 and under rules 6.
+These are more traders for that simulation. Each runs under rules 5 and under later ones.
 """
 
 from collections.abc import Iterator
@@ -192,17 +192,17 @@ class Honest(_Takers):
 
 
 def two_wallets(scenario: Scenario, periods: int, recorded: list[float] | None) -> bool:
-    """Print what each way costs the maker. Return whether that is at most 2% under rules 6."""
+    """Print what each way costs the maker. Return whether that is at most 2% today."""
     rows, is_safe = [], True
     for way in (*WAYS, "blocks the next quote"):
         rows.append([way])
-        for rules in (5, 6):
+        for rules in (5, scenario.rules):
             ruled = scenario._replace(rules=rules)
             run = TwoWallets(way, ruled, recorded) if way in WAYS else Blocker(ruled, 1, recorded)
             losses = [run.period() / LIQUIDITY for _ in range(periods)]
             rows[-1].append(f"{fmean(losses):.1%} ± {stdev(losses) / periods**0.5:.1%}")
             is_safe &= rules == 5 or fmean(losses) <= 0.02
-    print_table("the maker's loss in a period", ("the second wallet", "rules 5", "rules 6"), rows)
+    print_table("the maker's loss in a period", ("the second wallet", "rules 5", "newest"), rows)
     return is_safe
 
 

@@ -15,16 +15,15 @@ from statistics import quantiles
 from tempfile import TemporaryDirectory
 from typing import Final
 
-from quorumbook.client.parlay_legs import ParlayLeg, is_parlay, parlay_price
-
 from quorumbook.client import Client
 from quorumbook.client.event_types.private_events import OrderClosed, OrderFilled
+from quorumbook.client.parlay_legs import ParlayLeg, is_parlay, parlay_price
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.cluster.output.console import print_lines
 from tests.support.reference.bettors import add_bettors, broker_of
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
-from tests.support.reference.league import local_league
+from tests.support.reference.league import WAITS, local_league
 
 _PARLAYS: Final = {
     **dict.fromkeys(("cash", "owner_payout", "leg_payout"), 2_000_000),
@@ -105,7 +104,7 @@ def main() -> None:
     options = parser.parse_args()
     with TemporaryDirectory() as folder, local_league(Path(folder), [0.5] * 12) as league:
         limits = {"positions_per_account": 100_000, "rate_refill": 10_000}
-        differences = Differences(markets=league.file, parlays=_PARLAYS, limits=limits)
+        differences = Differences(markets=league.file, parlays=_PARLAYS, limits=limits, waits=WAITS)
         with reference_exchange(Path(folder, "exchange"), differences) as exchange:
             accounts = add_bettors(exchange, 10, 10**11)
             markets = [*league.await_legs(exchange.database).values()]

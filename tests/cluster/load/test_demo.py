@@ -13,6 +13,7 @@ import pytest
 from click.testing import CliRunner
 from playwright.sync_api import Browser, Page, expect
 
+from quorumbook.client.history.location import history_address
 from quorumbook.cluster.app import app
 from quorumbook.cluster.deploy.programs import OTHER_FOLDERS
 from quorumbook.cluster.load.demonstration import free_base_port
@@ -24,6 +25,7 @@ from quorumbook.cluster.markets.source import Simulated, parse_source
 from tests.benchmarks.default_bets import KINDS, place_default_bets
 from tests.cluster.web.test_page import chromium  # noqa: F401 - a fixture
 from tests.support.demo import Demo, running_demo
+from tests.support.reference.league import offer_in
 from tests.support.terminal import Terminal, settle
 from tests.support.web.browser import Browser as Visitor
 
@@ -132,6 +134,14 @@ class TestRunningDemo:
         assert report.startswith("ok ")
         assert re.search(r"answered ([1-9]\d*) of \1 requests", report)
         assert max(len(line.rstrip()) for line in demo.lines if "/" not in line) <= 80
+
+    def test_three_matches_are_offered_for_parlays(self, demo: Demo) -> None:
+        database = history_address(Path(demo.await_line(r"QUORUMBOOK_DATA=(\S+)")[1]))
+        settle(
+            lambda: (
+                len({one.match for one in offer_in(database).legs.values() if one.yes_price}) >= 3
+            )
+        )
 
     def test_printed_commands_work(self, demo: Demo) -> None:
         folder = demo.await_line(r"QUORUMBOOK_DATA=(\S+)")[1]

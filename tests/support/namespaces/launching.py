@@ -356,8 +356,9 @@ def withdraw(world: World) -> None:
     world.ask("account withdraw alice 1234.567891")
     wait(lambda: world.ask("settlement status")["vault"]["final"] > before)
     await_settled(world)
-    world.chain.skip_delay(OWNERS["alice"])
-    if "claimer" in world.file:
+    claimer = read_roles(world.team.home(BEN) / "exchange").public("claimer-wallet")
+    world.chain.skip_delay(claimer or OWNERS["alice"])
+    if claimer:
         wait(balance(OWNERS["alice"]).call)
     else:
         world.ask(f"settlement claim {OWNERS['alice']} {wallet} --vault {world.vault}")

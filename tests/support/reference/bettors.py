@@ -20,7 +20,11 @@ def add_bettors(exchange: ReferenceExchange, count: int, amount: int) -> list[in
     exchange.deposit([one.address for one in wallets], amount)
     deployment, brokers = open_deployment(exchange.data), [_broker_key(exchange)]
     return [
-        asyncio.run(approve_brokers(deployment, one, SigningKey.generate(), brokers))[0]
+        asyncio.run(
+            approve_brokers(
+                deployment, one, SigningKey.generate(), brokers, vault=exchange.bound_vault
+            )
+        )[0]
         for one in wallets
     ]
 

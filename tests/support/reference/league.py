@@ -23,6 +23,8 @@ MATCHES: Final = (
     + ODDS.replace("decimal", "probability").replace("11s", "60s")
 )
 """A markets file in which URL stands for the league's address."""
+WAITS: Final = {"challenge_seconds": 20}
+"""A reference exchange needs these to list the matches."""
 
 
 class LocalLeague(League):

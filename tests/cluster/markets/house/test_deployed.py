@@ -12,6 +12,8 @@ from quorumbook.client.history.location import history_address
 from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
 from quorumbook.cluster.launch.applying import apply
 from quorumbook.cluster.launch.upkeep.syncing import sync
+from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.output.failure import VotesMissingError
 from quorumbook.cluster.public_file.exchange_file import exchange_text
 from quorumbook.cluster.venue import clients
@@ -22,7 +24,7 @@ from tests.support.markets import USDC
 from tests.support.reference.bettors import add_bettors, broker_of
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
-from tests.support.reference.league import local_league
+from tests.support.reference.league import WAITS, local_league
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 LEGS = [ParlayLeg(one, is_yes=True, price=6_000) for one in (1, 2)]
@@ -69,13 +71,16 @@ def test_launched_house_keeps_its_limit_through_kills_and_follows_apply(tmp_path
     with (
         local_league(tmp_path, (0.5, 0.5)) as league,
         reference_exchange(
-            tmp_path / "x", Differences(markets=league.file, parlays=LIMITS)
+            tmp_path / "x", Differences(markets=league.file, parlays=LIMITS, waits=WAITS)
         ) as exchange,
     ):
         accounts = add_bettors(exchange, 6, 1_000 * USDC)
         league.await_legs(exchange.database)
         assert [*exchange.read(lambda client: client.queries.rate_factors()).values()] == [20]
-        asyncio.run(bet_through_kills(exchange, accounts, exchange.command("status")["leader"]))
+        nodes = poll_status(open_deployment(exchange.data)).values()
+        leader = next(one.leader for one in nodes if one and one.leader)
+        asyncio.run(bet_through_kills(exchange, accounts, leader))
+        exchange.await_ready()
         house = exchange.command("maker", "report")["house"]
         assert (house["open_parlays"], house["cash"]) == (20, (5_000 - 128) * USDC)
         assert [one["payout"] for one in house["legs"]] == [200 * USDC] * 2
