@@ -46,13 +46,14 @@ def _of_a_node() -> Iterator[Metric]:
 
 
 def _table(families: Iterable[Metric]) -> str:
-    rows = ["| metric | kind | labels | what |", "|---|---|---|---|"]
+    rows = ["| metric | kind (labels) | what |", "|---|---|---|"]
     for family in families:
         if family.name.startswith("quorumbook_"):
             name = family.name + ("_total" if family.type == "counter" else "")
             # A family without series tells its labels in no public way.
             labels = [one for one in vars(family)["_labelnames"] if one not in {"", CLUSTER}]
-            cells = f"`{name}`", family.type, ", ".join(labels) or "-", family.documentation
+            kind = f"{family.type} ({', '.join(labels)})" if labels else family.type
+            cells = f"`{name}`", kind, family.documentation
             rows.append(f"| {' | '.join(cells)} |")
     return "\n".join(rows)
 
