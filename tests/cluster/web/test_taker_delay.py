@@ -167,17 +167,6 @@ def test_agent_learns_of_the_delay_and_gets_the_result(desk: Desk) -> None:
     desk.run(talk)
 
 
-def test_page_names_the_delay_before_and_during_the_wait(phone: Visitor) -> None:
-    one, page = Delayed(phone.venue), phone.page
-    page.goto(f"/events/{one.event}")
-    page.locator(".buy button").first.click()
-    page.locator("#amount").fill("2")
-    expect(page.locator("#ticket .note")).to_contain_text("Fills after 3.5 s")
-    page.locator("#ticket .send").click()
-    expect(page.locator("#ticket .send")).to_have_text("Waiting 3.5 s…")
-    expect(page.locator("#ticket .answer")).to_contain_text("Bought 4 YES", timeout=30_000)
-
-
 def two_makers(venue: Venue) -> Delayed:
     """Return a market in which a second maker offers 100 YES at 0.52."""
     one = Delayed(venue, 5_000)
@@ -207,6 +196,17 @@ def test_agent_sends_a_remainder_once_unless_it_has_cancelled(
         assert (await tools("list_positions"))["positions"][0]["yes_shares"] == filled
 
     desk.run(talk)
+
+
+def test_page_names_the_delay_before_and_during_the_wait(phone: Visitor) -> None:
+    one, page = Delayed(phone.venue), phone.page
+    page.goto(f"/events/{one.event}")
+    page.locator(".buy button").first.click()
+    page.locator("#amount").fill("2")
+    expect(page.locator("#ticket .note")).to_contain_text("Fills after 3.5 s")
+    page.locator("#ticket .send").click()
+    expect(page.locator("#ticket .send")).to_have_text("Waiting 3.5 s…")
+    expect(page.locator("#ticket .answer")).to_contain_text("Bought 4 YES", timeout=30_000)
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,7 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
-import { lazyView } from '../parts/on-demand';
+import { lazyView, onDemand } from '../parts/on-demand';
 import { type Agent, agents } from '../agents/agents';
 import { get } from '../state/api';
 import { approvals, loadApprovals } from '../wallet/approvals';
@@ -33,7 +33,7 @@ const AGENTS_MS = 10_000; // the account's stream does not report what agents do
 let activity: typeof import('./activity');
 
 const valueOf = ({ subaccount }: Agent): number => Number(subaccount.cash) + Number(subaccount.positions_value);
-const loadActivity = async (): Promise<unknown> => (activity = await import('./activity'));
+const loadActivity = async (): Promise<unknown> => (activity = await onDemand(import('./activity')));
 const readAgents = (): void => void loadApprovals().catch(() => undefined);
 
 /** What sales and payouts have brought. Cancelled questions do not count. */
