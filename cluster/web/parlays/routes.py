@@ -95,8 +95,8 @@ async def place_parlay(call: Call, body: views.ParlayRequest) -> views.ParlayTra
             await _require_unedited(call, markets, body.last_edit)
         bet = await _quote(call, legs, stake, to_send=True)
         priced = {one.market: ParlayLeg(one.market, one.is_yes, one.price) for one in bet.legs}
-        terms = [priced[market] for market in markets], bet.price, bet.lots
-        return lambda entry, more: entry.place(*terms, **more)
+        ordered = [priced[market] for market in markets]
+        return lambda entry, more: entry.place(ordered, bet.price, bet.lots, **more)
 
     def is_like(past: PastOrder) -> bool:
         has_legs = {one[:2] for one in past.legs} == {one[:2] for one in legs}

@@ -9,7 +9,7 @@ import time
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, TypedDict
 
 from quorumbook.client import ClientError, OutcomeUnknownError, RejectedError, Reply
 from quorumbook.client.commands.parlays import Parlays
@@ -41,7 +41,15 @@ _ANSWER_SECONDS: Final = PARLAY_OFFER_NS / NANOSECONDS_PER_SECOND + 3
 """The order has ended by then, and the page and the agents' server still wait."""
 _SENDING_NS: Final = 15 * NANOSECONDS_PER_SECOND
 _LATE_NS: Final = 5 * NANOSECONDS_PER_SECOND
-Command = Callable[[Parlays, dict[str, int]], Awaitable[Reply]]
+
+
+class _Terms(TypedDict):
+    client_order_id: int
+    accept_by_ns: int
+    account: int
+
+
+Command = Callable[[Parlays, _Terms], Awaitable[Reply]]
 """Sends an order with these keyword arguments."""
 
 
@@ -121,7 +129,7 @@ async def _send(
 ) -> None:
     if call.unsent is not None and call.unsent.refusal is not None:
         raise call.unsent.refusal.copy()
-    terms = {"client_order_id": name, "accept_by_ns": accept_by_ns, "account": call.account}
+    terms = _Terms(client_order_id=name, accept_by_ns=accept_by_ns, account=call.account)
     with naming_legs(order.legs):
         command = await order.prepare()
         # A copy may reach another process before that can know the key of the signature.
