@@ -5,6 +5,7 @@ handler of a command. `timers` and `background_jobs` run what is due without a c
 answers clients, and `venue_settings` sets the venue's limits. The folders, from the top down; each
 imports only from those below it:
 
+- parlays: bids, cash-outs, the house, and the results of legs
 - orders: place, amend, replace, cancel, quote and preview
 - markets: creation, trading hours, auctions, fees, tick sizes, complete sets, resolution, payouts
 - matching: price-time priority, order groups, circuit breaker

@@ -9,10 +9,9 @@ from math import prod
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-import click
-
 from quorumbook.client import Client, ClientError
 from quorumbook.client.parlay_legs import ParlayLeg
+from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue import clients
 from quorumbook.node.domain.terms import LegResult
@@ -75,7 +74,7 @@ def _winners_in(vault: VaultReader, markets: list[int]) -> dict[int, int]:
 
 
 def _warn(text: str) -> None:
-    click.echo(f"warning: {text}", err=True)
+    print_lines(f"warning: {text}", err=True)
 
 
 def final_price(legs: Iterable[ParlayLeg], known: Mapping[int, int]) -> int | None:

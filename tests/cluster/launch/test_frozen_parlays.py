@@ -84,7 +84,8 @@ def test_holder_is_paid_after_a_freeze(tmp_path: Path, monkeypatch: pytest.Monke
         event = qb("event", "create", "Weather", "--independent")["event"]
         for name in ("Rain", "Wind", "Snow"):
             qb("market", "create", event, name, "--open")
-        house = qb("risk", "house", "bookmaker", "--most-open", 10)["house"]["account"]
+        owner = qb("risk", "limits", "account", "bookmaker")["subject"]
+        house = qb("risk", "house", owner, "--most-open", 10)["house"]["account"]
         asyncio.run(bet(exchange, house))
         await_settled(exchange.data)
         assert qb("settlement", "audit")["findings"] == []
