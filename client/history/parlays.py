@@ -10,11 +10,10 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import Final
 
-from quorumbook.client.parlay_legs import ParlayLeg
-
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import PastLeg, PastParlay
+from quorumbook.client.parlay_legs import ParlayLeg
 from quorumbook.node.domain.terms import LegResult, ParlayState
 
 SCHEMA: Final = "history_parlays"

@@ -8,8 +8,6 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, Final, NamedTuple, Self, TypeVar
 
-from quorumbook.client.parlay_legs import ParlayLeg
-
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.event_types.vault_events import BatchCut
 from quorumbook.client.history.batches import BatchTimes, read_batch_times, read_batches
@@ -65,6 +63,7 @@ from quorumbook.client.history.totals import (
     results_table,
 )
 from quorumbook.client.local_cluster import folder_of
+from quorumbook.client.parlay_legs import ParlayLeg
 from quorumbook.node.domain.terms import ASK, BID, CLOSED, FIRST_PARLAY
 
 Record = TypeVar("Record", bound=tuple[Any, ...])

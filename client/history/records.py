@@ -6,7 +6,6 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from quorumbook.client.parlay_legs import ParlayLeg
-
 from quorumbook.node.domain.units import PRICE_SCALE
 
 

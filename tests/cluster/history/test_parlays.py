@@ -8,13 +8,13 @@ from pathlib import Path
 
 import orjson
 import pytest
-from quorumbook.client.parlay_legs import ParlayLeg
 
 from quorumbook.client.event_types.events import iterate_events
 from quorumbook.client.history import History, all_items
 from quorumbook.client.history.database import Database, open_database
 from quorumbook.client.history.parlays import TABLES
 from quorumbook.client.history.records import PastLeg
+from quorumbook.client.parlay_legs import ParlayLeg
 from quorumbook.cluster.history.export import CsvOutput, Selection, export
 from quorumbook.cluster.history.publisher import message_of
 from quorumbook.cluster.history.rewind import rewind

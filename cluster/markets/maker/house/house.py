@@ -11,11 +11,11 @@ from contextlib import closing, suppress
 from typing import Final
 
 import structlog
-from quorumbook.client.record_types.parlay_records import ParlayRecord
 
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.errors import LegRejectedError, NotConfirmedError
 from quorumbook.client.event_types.private_events import ParlayChanged
+from quorumbook.client.record_types.parlay_records import ParlayRecord
 from quorumbook.cluster.catalogue.parlay_legs import HouseTerms, Offer
 from quorumbook.cluster.catalogue.parlay_prices import (
     Bet,

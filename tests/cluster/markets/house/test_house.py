@@ -6,9 +6,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from quorumbook.client.commands.parlays import Parlays
 
 from quorumbook.client import ClientError
+from quorumbook.client.commands.parlays import Parlays
 from quorumbook.client.history.database import open_database
 from quorumbook.client.queries import Queries
 from quorumbook.cluster.markets.maker.metrics import MakerMetrics
