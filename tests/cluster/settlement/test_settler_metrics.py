@@ -76,12 +76,12 @@ def test_settler_series_have_a_cluster_label_and_exist_from_the_start() -> None:
 def test_settlement_docs_list_every_settler_metric_with_its_labels() -> None:
     families = SettlerMetrics(SettlementWorld().settlers[0], "c1").collect()
     exported = {
-        (sample.name, ", ".join(sorted(sample.labels.keys() - {"cluster"})) or "-")
+        (sample.name, ", ".join(sorted(sample.labels.keys() - {"cluster"})))
         for family in families
         for sample in family.samples
         if sample.name.startswith(PREFIX)
     }
     page = (ROOT / "docs" / "reference" / "metrics.md").read_text()
-    listed = re.findall(rf"^\| `({PREFIX}\w+)` \| \w+ \| ([\w, -]+) \|", page, re.MULTILINE)
+    listed = re.findall(rf"^\| `({PREFIX}\w+)` \| \w+(?: \(([\w, ]+)\))? \|", page, re.MULTILINE)
 
     assert sorted(listed) == sorted(exported)
