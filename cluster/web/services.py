@@ -47,7 +47,7 @@ from quorumbook.cluster.web.login.unused_keys import UnusedKeys
 from quorumbook.cluster.web.login.wallet_kinds import keep_forgetting_empty_wallets
 from quorumbook.cluster.web.members.season_saving import keep_saving_season_totals
 from quorumbook.cluster.web.node_metrics import RecentLatency
-from quorumbook.cluster.web.parlays.house import House
+from quorumbook.cluster.web.parlay_house import House
 from quorumbook.cluster.web.play import Play
 from quorumbook.cluster.web.retries import Retries, follow_orders
 from quorumbook.cluster.web.rewards import Rewards

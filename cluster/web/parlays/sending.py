@@ -17,7 +17,7 @@ from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.parlay_records import ParlayRecord
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, not_found
-from quorumbook.cluster.web.parlays.house import already_pending
+from quorumbook.cluster.web.parlay_house import already_pending
 from quorumbook.cluster.web.parlays.refusals import naming_legs, unfilled
 from quorumbook.cluster.web.parlays.views import ParlayTrade
 from quorumbook.cluster.web.retries import (

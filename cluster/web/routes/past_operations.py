@@ -15,12 +15,12 @@ from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.fairness.long_work import map_in_parts, next_turn
 from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page
 from quorumbook.cluster.web.http.problems import invalid, not_found
-from quorumbook.cluster.web.parlays.other_lists import without_parlays
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.views.amounts import money_text, optional_price, price_text, shares_text
 from quorumbook.cluster.web.views.choices import row_of
 from quorumbook.cluster.web.views.market_views import MS
 from quorumbook.cluster.web.views.order_views import SIDES, Number, Outcome, Side, liquidity_name
+from quorumbook.cluster.web.views.without_parlays import without_parlays
 
 operations: Final = Operations("History")
 CANDLES_MAX: Final = 5_000

@@ -10,7 +10,6 @@ from quorumbook.client.history import History
 from quorumbook.client.history.records import OrderState, PastOrder
 from quorumbook.cluster.web.http.lists import Page
 from quorumbook.cluster.web.http.problems import not_found
-from quorumbook.cluster.web.parlays.other_lists import without_parlays
 from quorumbook.cluster.web.routes.past_operations import PastQuery
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.views.account_events import reason_name
@@ -24,6 +23,7 @@ from quorumbook.cluster.web.views.order_views import (
     read_client_id,
     with_uuid,
 )
+from quorumbook.cluster.web.views.without_parlays import without_parlays
 
 operations: Final = Operations("History")
 State = Literal["open", "filled", "closed"]
