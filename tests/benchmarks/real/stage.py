@@ -54,19 +54,23 @@ class Stage:
         """Measure `Load.requote`, and wait until the exchange has finished all its work."""
         leader = leader_of(self.exchange)
         snapshot = self.begin_snapshot() if has_snapshot else 0
-        with sampling(partial(self._sample, leader)) as samples:
+        address, has_timeline = self.exchange.address("node", leader), os.environ.get("TIMELINE")
+        term = read_metrics(address)["term"]
+        with sampling(
+            partial(self._sample_all if has_timeline else self._sample, leader)
+        ) as samples:
             figures = self.ask("requote", *terms)
         began, slowest = figures.pop("began"), figures.pop("slowest")
         ended = began + figures.pop("seconds")
         self.await_recorder()
         figures[RECORDER_LAG] = time.perf_counter() - ended
         self.await_snapshot(snapshot)
-        if os.environ.get("TIMELINE") and (rows := list(rows_of(samples, began, slowest))):
+        if has_timeline and (rows := list(rows_of(samples, began, slowest))):
             title = f"{terms[0]} commands a second; programs in % of a core"
             print_table(title, list(rows[0]), [[*map(round, one.values())] for one in rows])
         first, *_, last = [one for one in samples if began - 0.5 <= one.at <= ended + 0.5]
         cores = {f"{name}, % of a core": one for name, one in last.cores_since(first).items()}
-        return {**figures, "elections": last.metrics["term"] - first.metrics["term"], **cores}
+        return {**figures, "elections": read_metrics(address)["term"] - term, **cores}
 
     def begin_snapshot(self) -> int:
         """Return its log index."""
@@ -99,9 +103,13 @@ class Stage:
             parts[name] = processes.pop(name)
         parts["others"] = [one for some in processes.values() for one in some]
         used = {name: sum(map(seconds_with_children, some)) for name, some in parts.items()}
-        at, address = time.perf_counter(), self.exchange.address("node", leader)
+        return Sample(time.perf_counter(), used, {}, frozenset())
+
+    def _sample_all(self, leader: int) -> Sample:
+        """Add the leader's metrics. To collect them each second delays some orders."""
+        sample, address = self._sample(leader), self.exchange.address("node", leader)
         files = self.exchange.machines[address.host].data.glob("node-*/*/*.events")
-        return Sample(at, used, read_metrics(address), frozenset(files))
+        return sample._replace(metrics=read_metrics(address), event_files=frozenset(files))
 
 
 def leader_of(exchange: ReferenceExchange) -> int:

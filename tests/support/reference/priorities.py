@@ -5,6 +5,7 @@ Only benchmarks do this. Beside other tests, programs with a low priority would 
 
 import os
 import re
+import time
 from contextlib import suppress
 from pathlib import Path
 
@@ -19,12 +20,26 @@ def set_priorities(exchange: ReferenceExchange) -> None:
     shift = os.getpriority(os.PRIO_PROCESS, 0) - min(nice.values())
     for name, processes in exchange.process_ids().items():
         for process in processes:
-            _lower(process, nice.get(name, 0) + shift)
+            _lower(process, min(19, nice.get(name, 0) + shift))
+
+
+def _lower_session(leader: int, nice: int) -> None:
+    """With autogroups, Linux first divides the time among sessions, whatever their threads have."""
+    while True:
+        try:
+            with suppress(FileNotFoundError):  # This kernel has none.
+                Path(f"/proc/{leader}/autogroup").write_text(str(nice))
+        except BlockingIOError:  # Only root may change more than ten a second.
+            time.sleep(0.1)
+        else:
+            return
 
 
 def _lower(process: int, nice: int) -> None:
     """On Linux, each thread has its own priority."""
     with suppress(FileNotFoundError, ProcessLookupError):  # A child may have just ended.
+        if nice and os.getsid(process) == process:
+            _lower_session(process, nice)
         for task in Path(f"/proc/{process}/task").iterdir():
             if os.getpriority(os.PRIO_PROCESS, int(task.name)) < nice:
                 os.setpriority(os.PRIO_PROCESS, int(task.name), nice)

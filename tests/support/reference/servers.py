@@ -75,5 +75,6 @@ class ReferenceMachine(LocalMachine):
 
     def _run(self, words: list[str], variables: dict[str, str], log: Path) -> Process:
         if self.forks is None or "quorumbook.node" in words:
-            return super()._run(words, variables, log)
+            # As under systemd: in one session, all would share one process's part of the cores.
+            return super()._run(["setsid", *words], variables, log)
         return ForkedProcess(self.forks, words, variables, log)
