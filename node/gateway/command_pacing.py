@@ -23,7 +23,7 @@ CONTENTION_SECONDS: Final = 3.0
 TURN_BYTES: Final = 8_192
 """What a paced owner may put into one log entry."""
 TURN_WRITES: Final = 16
-"""The same in signed writes, whose signatures every node verifies."""
+"""The same in signatures that every node verifies. A run of linked writes has one."""
 TURN_PAUSE: Final = 0.002
 """Seconds between two turns of a paced owner that has more commands waiting."""
 DEBT_PAUSE: Final = 0.02

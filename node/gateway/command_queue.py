@@ -13,6 +13,7 @@ from quorumbook.node.domain.signing import MAX_WRITE_BYTES, VERIFICATIONS_PER_EN
 from quorumbook.node.gateway import command_pacing
 from quorumbook.node.gateway.budgets import Client
 from quorumbook.node.gateway.command_pacing import CommandPacing
+from quorumbook.node.gateway.signature_count import SignatureCount
 from quorumbook.node.protocol.fields import field_i16
 from quorumbook.node.protocol.framing import records_that_fit, writes_that_fit
 from quorumbook.node.round_robin import RoundRobin
@@ -158,20 +159,22 @@ class CommandQueue:
         """
         client, backlog = self._waiting.peek()
         pacing = self._pacing if self._pacing and self._pacing.applies_to(client) else None
-        most_bytes, writes = min(self._turn_bytes, room), self._verifications
+        most_bytes, most_signatures = min(self._turn_bytes, room), self._verifications
         if pacing is not None:
             if wait := pacing.wait(client, self._counts[client]):
                 self._pause(pacing, client, wait)
                 return 0, 0
             most_bytes = min(most_bytes, command_pacing.TURN_BYTES)
-            writes = min(writes, command_pacing.TURN_WRITES)
+            most_signatures = min(most_signatures, command_pacing.TURN_WRITES)
         if backlog.is_signed:
-            size, count, writes = self._signed_turn(backlog, most_bytes, first_room, writes, parts)
+            counted = SignatureCount(most_signatures)
+            size, count = self._signed_turn(backlog, most_bytes, first_room, counted, parts)
+            signatures = counted.used
         else:
-            size, count, writes = *self._turn(backlog, most_bytes, parts), 0
+            size, count, signatures = *self._turn(backlog, most_bytes, parts), 0
         if not count:
             return None
-        self._verifications -= writes
+        self._verifications -= signatures
         self._count(backlog, -size, -count)
         self.count -= count
         self._waiting.pop()
@@ -180,7 +183,7 @@ class CommandQueue:
         if backlog.chunks:
             self._waiting.add(client, backlog)
         if pacing is not None:
-            pacing.charge_turn(client, count, writes)
+            pacing.charge_turn(client, count, signatures)
             if self._counts[client] > command_pacing.FEW_COMMANDS:
                 self._pause(pacing, client, command_pacing.TURN_PAUSE)
         return size, count
@@ -198,33 +201,36 @@ class CommandQueue:
 
     @staticmethod
     def _signed_turn(
-        backlog: Backlog, most_bytes: int, first_room: int, most_writes: int, parts: list[bytes]
-    ) -> tuple[int, int, int]:
-        """Move whole writes from `backlog` to `parts`; return their bytes, records and number.
+        backlog: Backlog,
+        most_bytes: int,
+        first_room: int,
+        signatures: SignatureCount,
+        parts: list[bytes],
+    ) -> tuple[int, int]:
+        """Move whole writes from `backlog` to `parts`, and return their bytes and records.
 
-        The first may exceed a turn, up to `first_room`. Each counts as a verification: the engine
-        needs fewer only if the client has linked their hashes.
+        The first may exceed a turn, up to `first_room`.
         """
         taken = 0
         number = 0
         chunks = backlog.chunks
-        left = most_writes
-        while chunks and left:
+        while chunks:
             records, count = chunks[0]
-            size, fitting, writes = writes_that_fit(records, most_bytes - taken, left)
+            size, fitting, _ = writes_that_fit(records, most_bytes - taken, count)
             if not size and not taken:
-                size, fitting, writes = writes_that_fit(records, first_room, 1)
+                size, fitting, _ = writes_that_fit(records, first_room, 1)
+            if (admitted := signatures.admit(records, size)) < size:
+                size, fitting, _ = writes_that_fit(records, admitted, count)
             if not size:
                 break
             parts.append(records[:size])
             taken += size
             number += fitting
-            left -= writes
             if fitting < count:
                 chunks[0] = (records[size:], count - fitting)
                 break
             chunks.popleft()
-        return taken, number, most_writes - left
+        return taken, number
 
     @staticmethod
     def _turn(backlog: Backlog, most_bytes: int, parts: list[bytes]) -> tuple[int, int]:

@@ -34,6 +34,7 @@ from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.storage.snapshot_store import SnapshotStore
 from quorumbook.node.telemetry.stages import StageClock
 from tests.support.commands.frames import records_of
+from tests.support.signed_writes import SigningVenue
 
 OPERATOR = bytes(range(32))
 GENESIS = Genesis(b"the-test-cluster", 0, OPERATOR, default_limits())
@@ -363,6 +364,27 @@ def test_commands_share_one_entry_in_flight_under_heavy_load(
 
     now[0] += later_ms * 1_000_000
     proposer.waiting, proposer.in_flight = lambda: waiting, lambda: 1
+
+    assert proposer.has_group() == is_proposed
+
+
+@pytest.mark.parametrize(
+    ("writes", "commit_ms", "is_proposed"), [(1, 5, True), (5, 5, False), (5, 30, True)]
+)
+def test_many_signed_writes_are_a_heavy_load_unless_nodes_are_distant(
+    tmp_path: Path, writes: int, commit_ms: int, *, is_proposed: bool
+) -> None:
+    store, now = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH), [1]
+    machine = machine_of(SigningVenue().require_signatures().venue, store)[0]
+    machine.stages.least_quorum_ns = commit_ms * 1_000_000
+    proposer = Proposer(machine, lambda: now[0])
+    store.close()
+    proposer.take = lambda _most: ([b"w" * 192] * writes, 2 * writes)
+    for _ in range(200):
+        now[0] += 5_000_000
+        proposer.take_group(1_000)
+
+    proposer.waiting, proposer.in_flight = lambda: 100, lambda: 1
 
     assert proposer.has_group() == is_proposed
 

@@ -1,4 +1,4 @@
-"""The leader replies first and sends the commit index afterwards, over real sockets."""
+"""Whether the leader first replies or first sends the commit index, over real sockets."""
 
 from pathlib import Path
 
@@ -9,8 +9,11 @@ from tests.support.consensus.three_replicas import ThreeReplicas, run
 pytestmark = pytest.mark.integration
 
 
-def test_leader_applies_an_entry_before_sending_the_commit_index(tmp_path: Path) -> None:
-    # A heartbeat may carry the index earlier, so the test needs only one such entry of 20.
+@pytest.mark.parametrize("is_long", [False, True])
+def test_leader_sends_the_commit_index_before_applying_only_a_long_entry(
+    tmp_path: Path, *, is_long: bool
+) -> None:
+    # A heartbeat may carry the index earlier, so the test needs only one short entry of 20.
     async def scenario(cluster: ThreeReplicas) -> None:
         leader = await cluster.leader()
         peers = leader.replica.guard.peers.values()
@@ -23,8 +26,8 @@ def test_leader_applies_an_entry_before_sending_the_commit_index(tmp_path: Path)
 
         leader.apply = look  # type: ignore[method-assign]
         for number in range(20):
-            await leader.propose(b"group %d" % number)
+            await leader.propose(b"group %d" % number + bytes(3_000 * is_long))
             await cluster.wait_until_equal()
-        assert not all(sent_before)
+        assert all(sent_before) == is_long
 
     run(scenario, tmp_path)

@@ -8,13 +8,16 @@ from typing import ParamSpec
 
 import pytest
 import uvloop
+from blake3 import blake3
 from hypothesis import given
 from hypothesis import strategies as st
 
 from quorumbook.client import Client, ClientTiming
 from quorumbook.client.errors import CommandRefusedError, NotConnectedError, SessionLostError
+from quorumbook.client.transport.write_coalescing import WriteCoalescing
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent
+from quorumbook.node.engine.authority.signed_writes import read_run
 from quorumbook.node.gateway.command_queue import Backlog, CommandQueue
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol import messages, refusals
@@ -143,6 +146,48 @@ def test_entry_gets_no_more_signatures_than_the_engine_verifies() -> None:
     assert counts == [256, 4 + 2 * 252, 2 * 48]
 
 
+def linked(links: list[bool]) -> list[Write]:
+    """Return a write for each value, which says whether it includes the hash of the one before."""
+    writes = [write(1)]
+    for is_linked in links:
+        last = writes[-1]
+        previous = last.hash if is_linked else bytes(32)
+        writes.append(last._replace(header=last.header[:32] + previous + last.header[64:]))
+        writes[-1] = writes[-1]._replace(hash=blake3(writes[-1].header[16:64] + ONE).digest())
+    return writes[1:]
+
+
+def test_backlog_of_small_linked_writes_leaves_in_one_entry() -> None:
+    queue = queued(*linked([True] * 1_000))
+    assert [taken[1] for taken in iter(lambda: queue.take(1 << 20), None)] == [2_000]
+
+
+@given(
+    links=st.lists(st.booleans(), max_size=4),
+    together=st.integers(1, 300),
+    turn_bytes=st.integers(100, 65_536),
+)
+def test_client_that_omits_links_cannot_exceed_the_signatures_of_an_entry(
+    links: list[bool], together: int, turn_bytes: int
+) -> None:
+    writes = [b"".join(one.records) for one in linked([False, *links] * 300)]
+    queue, backlog = CommandQueue(turn_bytes, lambda: None), Backlog()
+    backlog.is_signed = True
+    for first in range(0, len(writes), together):
+        arrived = writes[first : first + together]
+        queue.add(backlog, b"".join(arrived), 2 * len(arrived))
+
+    entries = [b"".join(taken[0]) for taken in iter(lambda: queue.take(1 << 20), None)]
+
+    assert (b"".join(entries), queue.count) == (b"".join(writes), 0)
+    for entry in entries:
+        offset = signatures = 0
+        while run := read_run(entry, offset, len(entry)):
+            offset, signatures = run[-1].end, signatures + 1
+        assert offset == len(entry)
+        assert signatures <= 256
+
+
 class Exchange:
     """A node with a protected venue."""
 
@@ -216,6 +261,29 @@ async def test_lone_orders_and_lone_cancels_are_signed() -> None:
         assert (client.session.sends_alone, one.orders) == (True, 20)
         await client.orders.cancel_all()
         assert (one.orders, client.session.reconnections) == (0, 0)
+
+
+@pytest.mark.parametrize("ending", ["flush", "close"])
+@in_loop
+async def test_delayed_write_leaves_at_once_on_request(
+    ending: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async with exchange() as one, one.client() as client:
+        await buy(client)
+        monkeypatch.setattr(WriteCoalescing, "_delay", lambda _: 3_600)
+        session = client.session
+        cancel = session.write(lambda frames: frames.cancel_all(ACCOUNTS[ALICE], 0, 0, 0))
+        session.flush_soon()
+        await asyncio.sleep(0)
+        assert (session.queue.sent, session.queue.next_sequence) == (cancel, cancel + 1)
+
+        if ending == "flush":
+            session.flush()
+        else:
+            await session.close()
+
+        while one.orders:
+            await asyncio.sleep(0.001)
 
 
 @in_loop
