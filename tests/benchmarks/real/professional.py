@@ -2,7 +2,7 @@
 
 It quotes both sides of 1,000 markets on the reference exchange, and replaces all quotes five times.
 Then it only sends heartbeats for `LASTING` seconds, by default 300, while the leader is killed. It
-exits with 1 if an order is lost. The goal for replacing all quotes is 2 seconds.
+exits with 1 if an order is lost, or if replacing all quotes takes over 2 seconds at the median.
 """
 
 import asyncio
@@ -13,6 +13,7 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
+from statistics import median
 from tempfile import TemporaryDirectory
 from threading import Event
 from typing import Final
@@ -22,12 +23,14 @@ import uvloop
 from tests.benchmarks.real.stage import leader_of, open_markets
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
+from tests.support.reference.priorities import set_priorities
 from tests.support.terminal import settle
 from tests.support.web.browser import Browser, Wallet, approve
 from tests.support.web.lean_client import Connection
 from tests.support.web.web_process import new_program
 
 MARKETS: Final = 1_000
+GOAL_SECONDS: Final = 2
 FACTOR: Final = 20
 _CONNECTIONS: Final = 10
 
@@ -74,15 +77,18 @@ def beat(maker: Browser, ended: Event) -> Counter[int]:
 
 
 def measure(exchange: ReferenceExchange, seconds: float) -> bool:
-    """Print the figures, and return whether all orders were kept."""
+    """Print the figures, and return whether both goals were reached."""
     uvloop.run(open_markets(exchange, MARKETS))
     (maker, account), ended = new_maker(exchange), Event()
+    set_priorities(exchange)
+    rounds: list[float] = []
     with ThreadPoolExecutor(1) as thread:
         beats = thread.submit(beat, maker, ended)
         try:
             for turn in range(6):
                 took = uvloop.run(requote(exchange.web_ports[0], maker, turn))
                 print(f"{'re' * bool(turn)}quoting {MARKETS:,} markets: {took:.2f} s", flush=True)
+                rounds.append(took)
                 time.sleep(2)
             time.sleep(seconds / 2)
             print("killing the leader", flush=True)
@@ -94,7 +100,7 @@ def measure(exchange: ReferenceExchange, seconds: float) -> bool:
     print(
         f"{left:,} of {2 * MARKETS:,} orders are left; heartbeats by status: {dict(beats.result())}"
     )
-    return left == 2 * MARKETS
+    return left == 2 * MARKETS and median(rounds[1:]) <= GOAL_SECONDS
 
 
 if __name__ == "__main__":
