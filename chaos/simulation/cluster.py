@@ -224,6 +224,11 @@ class Cluster(World):
 
     def _add_bookmaker(self) -> None:
         client = self._client(BOOKMAKER_CLIENT, self.setting.operator, BOOKMAKER)
+        self.follow_parlays(client)
+        client.open(client.trade)
+
+    def follow_parlays(self, client: ClientHost) -> None:
+        """Tell a client of each parlay, and of the order that waits for the house."""
         client.pace_ms = 20  # A parlay takes several round trips.
         parlays = client.knowledge.parlays
 
@@ -237,7 +242,6 @@ class Cluster(World):
                 del parlays[number]
 
         self._checks.setdefault(events.PARLAY_CHANGED, []).append(follow)
-        client.open(client.trade)
 
     def _open_settlement(self, settlement: Settlement) -> None:
         settlement.open()

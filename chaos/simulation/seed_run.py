@@ -209,7 +209,7 @@ def _new_cluster(case: Case, *, record: bool) -> Cluster:
     if case.has_liar:
         return LiarCluster(seed, nodes, invariants, record=record, has_switch=case.is_signed)
     if case.is_signed:
-        return CrashingCluster(seed, nodes, invariants, record=record)
+        return CrashingCluster(seed, nodes, invariants, record=record, has_parlays=seed % 4 >= 2)
     return Cluster(
         seed,
         nodes,

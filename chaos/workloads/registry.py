@@ -229,6 +229,15 @@ BOOKMAKER: Final = (
     Workload(commands.RATE_SET, 1, parlays.set_rate),
 )
 """A second session of the operator, in exchanges that begin with rules that have parlays."""
+BROKER: Final = (
+    Workload(commands.PARLAY_PLACE, 3, parlays.place),
+    Workload(commands.PARLAY_CASH_OUT, 1, parlays.cash_out),
+)
+HOUSE: Final = (
+    Workload(commands.PARLAY_ACCEPT, 7, parlays.accept),
+    Workload(commands.PARLAY_DECLINE, 1, parlays.decline),
+)
+"""In a protected exchange, these two keys replace the bookmaker."""
 PROTECTED_OPERATOR: Final = (
     Workload(commands.CHECKPOINT, 1, _checkpoint),
     Workload(commands.CONFIGURE, 2, _configure),

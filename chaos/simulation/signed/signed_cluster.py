@@ -13,6 +13,7 @@ from quorumbook.chaos.simulation.cluster import MARKETS, TRADERS, Checker, Clust
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.setting import trader_key
 from quorumbook.chaos.simulation.settler_host import SettlerHost
+from quorumbook.chaos.simulation.signed.bookmaker import Bookmaker
 from quorumbook.chaos.simulation.signed.histories import Histories
 from quorumbook.chaos.simulation.signed.sent_commands import SentCommands
 from quorumbook.chaos.simulation.venue_setup import (
@@ -21,7 +22,7 @@ from quorumbook.chaos.simulation.venue_setup import (
     write_taker_delay,
 )
 from quorumbook.chaos.simulation.world import ViolationError
-from quorumbook.chaos.workloads.registry import PROTECTED_OPERATOR, PROTECTED_TRADER
+from quorumbook.chaos.workloads.registry import BROKER, HOUSE, PROTECTED_OPERATOR, PROTECTED_TRADER
 from quorumbook.chaos.workloads.vaults import CHAIN, VAULT, address_of, wallet_of
 from quorumbook.chaos.workloads.workload import Workload
 from quorumbook.client.wallet import KeyRegistry
@@ -32,6 +33,8 @@ from quorumbook.node.wallet.registration import Registration, SigningDomain
 
 VOTERS: Final = (31, 32)
 """The numbers of the clients that are the second and the third operator. They only vote."""
+_BROKER_CLIENT: Final = 33
+_HOUSE_CLIENT: Final = 34
 YEAR_NS: Final = 365 * 86_400 * 10**9
 _LOOK_SECONDS: Final = 0.01
 _SETUP_SECONDS: Final = 5.0
@@ -51,9 +54,12 @@ class SignedCluster(Cluster):
         *,
         record: bool,
         has_switch: bool = True,
+        has_parlays: bool = False,
     ) -> None:
         """Start the nodes. Without the switch, the exchange is only protected."""
         self._has_switch = has_switch
+        self._has_parlays = has_parlays
+        self._bookmaker: Bookmaker | None = None
         self._is_trading = False
         self.voters: list[ClientHost] = []
         self.signatures = 0
@@ -116,19 +122,32 @@ class SignedCluster(Cluster):
         self.settlement.open(in_order=True)
         if self._has_switch:  # The settlers' sessions are older than the switch.
             await self.vote(lambda frames: frames.signatures_require())
+        if self._has_parlays:
+            await self._set_parlays_up(operator)
         for number in range(1, TRADERS + 1):
             trader = self._client(number, trader_key(number), PROTECTED_TRADER)
-            trader.start(self._register_and_trade(trader))
+            trader.start(self._register_and_trade(trader, number))
+        if self._bookmaker is not None:
+            self._bookmaker.broker.open(self._bookmaker.broker.trade)
+            operator.start(self._bookmaker.end_matches())
         await wait_until(lambda: all(client.opened for client in self.clients))
         operator.trade()
         if not self.liar_number:
             self._add_reader()
         self._is_trading = True
 
-    async def _register_and_trade(self, trader: ClientHost) -> None:
+    async def _set_parlays_up(self, operator: ClientHost) -> None:
+        broker = self._client(_BROKER_CLIENT, trader_key(_BROKER_CLIENT), BROKER)
+        house = self._client(_HOUSE_CLIENT, trader_key(_HOUSE_CLIENT), HOUSE)
+        self._bookmaker = Bookmaker(self, broker, house, self.vote)
+        house.start(self._register_and_trade(house, TRADERS))
+        await wait_until(lambda: house.opened)
+        await self._bookmaker.set_up(operator)
+
+    async def _register_and_trade(self, trader: ClientHost, owner: int) -> None:
         """Let the owner's wallet register the key, once the first deposit has opened an account."""
-        wallet, state = wallet_of(trader.number), self.replay.venue.state
-        await wait_until(lambda: address_of(trader.number) in state.accounts_by_address)
+        wallet, state = wallet_of(owner), self.replay.venue.state
+        await wait_until(lambda: address_of(owner) in state.accounts_by_address)
         domain = SigningDomain(self.setting.genesis.cluster_id, CHAIN, VAULT)
         key, now_ns = bytes(trader_key(trader.number).verify_key), self.wall_ns()
         registration = Registration(
@@ -139,7 +158,12 @@ class SignedCluster(Cluster):
         trader.knowledge.key = (
             await registry.register(registration, wallet.sign(registration))
         ).key
-        trader.open(trader.trade)
+        trader.open(partial(self._begin_trading, trader))
+
+    def _begin_trading(self, trader: ClientHost) -> None:
+        if self._bookmaker is not None:
+            trader.write(partial(self._bookmaker.prepare, trader))
+        trader.trade()
 
     async def vote(self, write: Callable[[CommandFrames], None]) -> None:
         """Let two operators send the same command, and wait for their replies."""

@@ -20,7 +20,9 @@ pytestmark = pytest.mark.slow
 __all__ = ["silent"]
 
 
-def test_parlays_end_in_every_way_and_all_invariants_hold(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.fixture
+def seen(monkeypatch: pytest.MonkeyPatch) -> Counter[int]:
+    """Count the states that parlays reach."""
     seen: Counter[int] = Counter()
     changed = ParlaysFollowTheirLegs.changed
 
@@ -30,8 +32,21 @@ def test_parlays_end_in_every_way_and_all_invariants_hold(monkeypatch: pytest.Mo
         changed(invariant, event)
 
     monkeypatch.setattr(ParlaysFollowTheirLegs, "changed", counted)
+    return seen
+
+
+def test_parlays_end_in_every_way_and_all_invariants_hold(
+    seen: Counter[int], monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(setting, "RULES_VERSION", 7)
     for seed in range(int(os.environ.get("CHAOS_SEEDS", "12"))):
         result = run_case(Case(seed, seconds=4))
+        assert result.held, (seed, result.invariant, result.what)
+    assert seen.keys() == set(ParlayState), seen
+
+
+def test_signed_parlays_end_in_every_way_and_settle(seen: Counter[int]) -> None:
+    for seed in (2, 3, 6, 7):
+        result = run_case(Case(seed, is_signed=True))
         assert result.held, (seed, result.invariant, result.what)
     assert seen.keys() == set(ParlayState), seen
