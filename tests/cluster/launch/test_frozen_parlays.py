@@ -78,9 +78,13 @@ def offline(*words: object) -> Any:
 def test_holder_is_paid_after_a_freeze(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with reference_exchange(tmp_path, Differences(waits={"batch_seconds": 1})) as exchange:
         qb, wallet = exchange.command, ("--wallet", tmp_path / "alice.wallet")
+
+        def vault(*words: object) -> Any:
+            return qb("settlement", *words, "--vault", exchange.vault)
+
         monkeypatch.setenv("QUORUMBOOK_RPC", exchange.chain_url)
-        exchange.give(exchange.add_trader("alice", 100 * USDC).address, wei=10**18)
-        exchange.add_trader("bookmaker", 100 * USDC)
+        alice, _ = exchange.add_traders(["alice", "bookmaker"], 100 * USDC)
+        exchange.give(alice.address, wei=10**18)
         event = qb("event", "create", "Weather", "--independent")["event"]
         for name in ("Rain", "Wind", "Snow"):
             qb("market", "create", event, name, "--open")
@@ -88,17 +92,18 @@ def test_holder_is_paid_after_a_freeze(tmp_path: Path, monkeypatch: pytest.Monke
         house = qb("risk", "house", owner, "--most-open", 10)["house"]["account"]
         asyncio.run(bet(exchange, house))
         await_settled(exchange.data)
-        assert qb("settlement", "audit")["findings"] == []
+        assert vault("audit")["findings"] == []
+        assert qb("verify", *tmp_path.glob("*.1?/var/lib/quorumbook/node-?"))["agreement"]["equal"]
 
         for machine in exchange.machines.values():
             for unit in [one for one in machine.processes if "settler" in one]:
                 machine.processes.pop(unit).kill()
-        qb("settlement", "exit", *wallet)
+        vault("exit", *wallet)
         pass_time(exchange.chain.web3, 8 * 86_400)
-        qb("settlement", "freeze", *wallet)
+        vault("freeze", *wallet)
 
         file, results = tmp_path / "prices.json", ("--price", 1, 1, "--price", 2, 0.3)
-        prepared = qb("settlement", "prices", "prepare", file, *results)
+        prepared = vault("prices", "prepare", file, *results)
         assert prepared["prices"] == [[WON, 5_000], [LOST, 0]]
         assert prepared["undecided_parlays"] == [UNDECIDED]
         assert prepared["missing_legs"] == [SNOW.market]
@@ -108,16 +113,16 @@ def test_holder_is_paid_after_a_freeze(tmp_path: Path, monkeypatch: pytest.Monke
         ]:
             signed = offline("settlement", "prices", "sign", file, "--signer-key", f"file:{key}")
             signatures += ["--signature", signed["signature"]]
-        qb("settlement", "prices", "settle", file, *signatures, *wallet)
+        vault("prices", "settle", file, *signatures, *wallet)
         pass_time(exchange.chain.web3, 3 * 86_400)
-        qb("settlement", "prices", "settle", file, *wallet)
+        vault("prices", "settle", file, *wallet)
 
-        paid = [qb("settlement", "redeem", one, *wallet)[0]["paid"] for one in (WON, LOST)]
+        paid = [vault("redeem", one, *wallet)[0]["paid"] for one in (WON, LOST)]
         assert paid == [20 * USDC, 0]
-        assert qb("settlement", "escape", *wallet)["paid"] == 90 * USDC
+        assert vault("escape", *wallet)["paid"] == 90 * USDC
 
         for number in (1, 2, 3):  # The legs now come from the history.
             exchange.process("node", number).kill()
-        last = ("--price", 1, 1, "--price", 3, 1, "--vault", exchange.vault)
-        prepared = qb("settlement", "prices", "prepare", tmp_path / "last.json", *last)
+        last = ("--price", 1, 1, "--price", 3, 1)
+        prepared = vault("prices", "prepare", tmp_path / "last.json", *last)
         assert prepared["prices"] == [[UNDECIDED, 10_000]]

@@ -14,8 +14,10 @@ from quorumbook.cluster.launch.applying import apply
 from quorumbook.cluster.launch.upkeep.syncing import sync
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.markets.matches.parlay_settings import SIGNED_FILE
 from quorumbook.cluster.output.failure import VotesMissingError
 from quorumbook.cluster.public_file.exchange_file import exchange_text
+from quorumbook.cluster.settlement.bound_vault import await_settled
 from quorumbook.cluster.venue import clients
 from quorumbook.node.domain.codes import Code
 from tests.cluster.markets.house.running_house import FILLED, answer_to
@@ -24,7 +26,8 @@ from tests.support.markets import USDC
 from tests.support.reference.bettors import add_bettors, broker_of
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
-from tests.support.reference.league import WAITS, local_league
+from tests.support.reference.league import WAITS, LocalLeague, local_league
+from tests.support.reference.restoring import lose_and_restore
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 LEGS = [ParlayLeg(one, is_yes=True, price=6_000) for one in (1, 2)]
@@ -66,12 +69,34 @@ def apply_parlays(exchange: ReferenceExchange, table: dict[str, int]) -> None:
         assert (status.version, status.failed) == (version, [])
 
 
-@pytest.mark.timeout(900)
-def test_launched_house_keeps_its_limit_through_kills_and_follows_apply(tmp_path: Path) -> None:
+def win_all(exchange: ReferenceExchange, league: LocalLeague, accounts: list[int]) -> None:
+    """Let 21 parlays win, and check the money in the nodes, the history and the vault."""
+    for match in (1, 2):
+        league.finish(match, home_wins=True)
+
+    async def cash(client: Client) -> int:
+        return sum(
+            one.cash_free for one in await client.queries.accounts() if one.number in accounts
+        )
+
+    profit = 21 * 6_400_000
+    exchange.wait(lambda: exchange.read(cash) != 6_000 * USDC + profit)
+    exchange.wait(lambda: exchange.command("maker", "report")["house"]["realized"] != -profit)
+    assert exchange.command("maker", "report")["house"]["cash"] == 5_000 * USDC - profit
+    await_settled(exchange.data)
+    assert exchange.command("settlement", "audit", "--vault", exchange.vault)["findings"] == []
+    assert exchange.command("verify", *exchange.folder.glob("*.1?/var/lib/quorumbook/node-?"))["ok"]
+
+
+@pytest.mark.timeout(1_200)
+def test_launched_house_keeps_its_limit_through_kills_apply_and_a_restore(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    waits = WAITS | {"batch_seconds": 2}
     with (
         local_league(tmp_path, (0.5, 0.5)) as league,
         reference_exchange(
-            tmp_path / "x", Differences(markets=league.file, parlays=LIMITS, waits=WAITS)
+            tmp_path / "x", Differences(markets=league.file, parlays=LIMITS, waits=waits)
         ) as exchange,
     ):
         accounts = add_bettors(exchange, 6, 1_000 * USDC)
@@ -97,7 +122,18 @@ def test_launched_house_keeps_its_limit_through_kills_and_follows_apply(tmp_path
         apply_parlays(exchange, LIMITS | {"leg_payout": 210})
         exchange.wait(lambda: asyncio.run(one_more()) != FILLED)
         exchange.wait(lambda: asyncio.run(one_more()) != "LIMIT 1")
-        assert exchange.command("maker", "report")["house"]["open_parlays"] == 21
+        house = exchange.command("maker", "report")["house"]
+        assert house["open_parlays"] == 21
+
+        monkeypatch.setenv("QUORUMBOOK_RPC", exchange.chain_url)
+        await_settled(exchange.data)
+        lose_and_restore(exchange)
+        league.await_legs(exchange.database)
+        exchange.wait(lambda: asyncio.run(one_more()) != "LIMIT 1")
+        assert exchange.command("maker", "report")["house"] == house
+        signed = exchange.machines[exchange.file.hosts.maker].settings / SIGNED_FILE
+        assert "leg_payout = 210" in signed.read_text()
+        win_all(exchange, league, accounts)
 
 
 def test_play_exchange_gets_a_house_from_its_markets_file(tmp_path: Path) -> None:

@@ -1,0 +1,70 @@
+"""Loses all machines of the reference exchange, and restores it as the manual says."""
+
+import shutil
+from contextlib import closing
+from dataclasses import replace
+
+from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.launch import operator_folder
+from quorumbook.cluster.launch.approving import approve
+from quorumbook.cluster.launch.installing import replicas_of
+from quorumbook.cluster.launch.invitations import invitations_in
+from quorumbook.cluster.launch.joining import join
+from quorumbook.cluster.launch.leading import launch
+from quorumbook.cluster.launch.people import Operator, Person
+from quorumbook.cluster.launch.proposing import operators_secrets
+from quorumbook.cluster.launch.restored_data import confirmed_point, open_backups
+from quorumbook.cluster.public_file.exchange_file import FILE
+from quorumbook.config.sealed_files import read_unsealed
+from tests.support.reference.exchange import ReferenceExchange
+
+
+def lose_and_restore(exchange: ReferenceExchange) -> None:
+    """Keep only the chain, the bucket and the safes. All earlier commands survive."""
+    _await_backup_of_all(exchange)
+    for machine in exchange.machines.values():
+        machine.lose_power()
+    for folder in (*exchange.operators, *(one.root for one in exchange.machines.values())):
+        shutil.rmtree(folder)
+    exchange.postgresql.sql("postgres", "DROP DATABASE quorumbook WITH (FORCE)")
+    _restore(exchange)
+    for data in exchange.operators:
+        file = data / "history/address"
+        address = exchange.postgresql.moved(read_unsealed(file).decode())
+        operator_folder.write_secret(data, file, address.encode())
+    exchange.command("pause", "none")
+    exchange.await_ready()
+
+
+def _await_backup_of_all(exchange: ReferenceExchange) -> None:
+    index = exchange.read(lambda client: client.queries.status(linearizable=True)).log_index
+    data, agreement = exchange.data, exchange.agreement
+    key = operators_secrets(data, is_first=False).backup_key
+    store, person = open_backups(agreement.proposal.store, key, {}), exchange.person(data.name)
+
+    def confirmed() -> int:
+        try:
+            return confirmed_point(store, replicas_of(agreement), data, person).log_index
+        except (StoreError, FileNotFoundError):  # The first backup is not complete yet.
+            return 0
+
+    exchange.wait(lambda: "the backups" * (confirmed() < index))
+
+
+def _restore(exchange: ReferenceExchange) -> None:
+    def person(name: str) -> Person:
+        return replace(exchange.person(name), safe=max(exchange.folder.glob(f"{name}-*.safe")))
+
+    def operator(name: str) -> Operator:
+        return replace(exchange.as_operator(name), person=person(name))
+
+    first, *others = exchange.file.operators
+    with closing(launch(exchange.folder / FILE, operator(first))) as leading:
+        next(leading)
+        invited, hosts = invitations_in(exchange.data), exchange.file.hosts.all
+        exchange.follow(
+            leading,
+            *(join(invited[one], exchange.new_machine(one), person(one)) for one in hosts),
+            *(approve(invited[name], operator(name)) for name in others),
+            until="a confirmed backup",
+        )
