@@ -15,7 +15,7 @@ from typing import Final
 
 import structlog
 from prometheus_client import ProcessCollector
-from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
 
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.database import DatabaseError, Transaction, open_database
@@ -33,6 +33,7 @@ from quorumbook.cluster.moderation.announcer import Announcer
 from quorumbook.cluster.moderation.jobs import run_requests
 from quorumbook.cluster.moderation.quotes import QuestionMaker
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.service.metric_tables import counters, gauges
 from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.service.source import Source
 from quorumbook.cluster.service.steps import watched_step
@@ -91,11 +92,12 @@ class GranterStatus:
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         waited = max(0, now_ms() - self.waits_since) / 1_000 if self.waits_since else 0
-        yield GaugeMetricFamily(f"{PREFIX}_ready", "1 while it can grant", value=not self.failure)
-        yield GaugeMetricFamily(
-            f"{PREFIX}_waiting_seconds", "The longest wait of a new user", value=waited
+        yield from gauges(
+            PREFIX,
+            ("ready", "1 while it can grant", not self.failure),
+            ("waiting_seconds", "The longest wait of a new user", waited),
         )
-        yield CounterMetricFamily(f"{PREFIX}_grants", "Grants credited", value=self.grants)
+        yield from counters(PREFIX, ("grants", "Grants credited", self.grants))
         yield from ProcessCollector(registry=None).collect()
 
 

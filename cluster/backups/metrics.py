@@ -5,10 +5,11 @@ from collections.abc import Iterator
 from typing import Final
 
 from prometheus_client import ProcessCollector
-from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
 from quorumbook.cluster.backups.schedule import Schedule
+from quorumbook.cluster.service.metric_tables import counters, gauges
 
 PREFIX: Final = "quorumbook_backup"
 
@@ -27,7 +28,9 @@ class BackupMetrics(Collector):
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now = self._schedule
-        gauges = (
+        age = now.backup_age_seconds
+        yield from gauges(
+            PREFIX,
             ("ready", "1 while all parts are copied in time", not now.trouble()),
             (
                 "newest_timestamp_seconds",
@@ -39,20 +42,15 @@ class BackupMetrics(Collector):
             ("expiry_failing", "1 while old backups cannot be deleted", now.is_expiry_failing),
             ("log_index", "The last log index in the store", now.log.last_index),
             ("held_bytes", "Journal that is kept until the store has it", now.log.held_bytes),
+            (
+                "age_seconds",
+                "Since the newest backup was made",
+                age if math.isfinite(age) else None,
+            ),
         )
-        for name, text, value in gauges:
-            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
-        age = GaugeMetricFamily(f"{PREFIX}_age_seconds", "Since the newest backup was made")
-        if math.isfinite(now.backup_age_seconds):
-            age.add_metric([], now.backup_age_seconds)
-        yield age
-        yield CounterMetricFamily(
-            f"{PREFIX}_log_gaps",
-            "Parts of the log that never reached the store",
-            value=now.log.gaps,
+        yield from counters(
+            PREFIX,
+            ("log_gaps", "Parts of the log that never reached the store", now.log.gaps),
+            ("failures", "Failed attempts", "part", {job.name: job.failures for job in now.jobs}),
         )
-        failures = CounterMetricFamily(f"{PREFIX}_failures", "Failed attempts", labels=["part"])
-        for job in now.jobs:
-            failures.add_metric([job.name], job.failures)
-        yield failures
         yield from self._process.collect()

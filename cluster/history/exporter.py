@@ -6,12 +6,13 @@ from collections.abc import Iterator
 from typing import Final
 
 import structlog
-from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
 
 from quorumbook.client.history import History
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.history.parquet_follower import ParquetFollower
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.service.metric_tables import counters, gauges
 
 _PREFIX: Final = "quorumbook_history_exporter"
 _LOOK_SECONDS: Final = 5.0
@@ -62,12 +63,13 @@ class Exporter:
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure."""
-        yield GaugeMetricFamily(
-            f"{_PREFIX}_lag_seconds",
-            "How long the export to Parquet has been behind or failing",
-            value=time.monotonic() - self._current_at,
+        yield from gauges(
+            _PREFIX,
+            (
+                "lag_seconds",
+                "How long the export to Parquet has been behind or failing",
+                time.monotonic() - self._current_at,
+            ),
+            ("log_index", "Last exported log entry", self._log_index),
         )
-        yield GaugeMetricFamily(
-            f"{_PREFIX}_log_index", "Last exported log entry", value=self._log_index
-        )
-        yield CounterMetricFamily(f"{_PREFIX}_rows", "Rows exported", value=self._rows)
+        yield from counters(_PREFIX, ("rows", "Rows exported", self._rows))

@@ -6,10 +6,11 @@ from collections.abc import Iterator
 from typing import Final
 
 from prometheus_client import ProcessCollector
-from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
 from quorumbook.cluster.history.progress import Progress, PublisherProgress
+from quorumbook.cluster.service.metric_tables import counters, gauges
 
 PREFIX: Final = "quorumbook_history"
 LAG_SECONDS_MAX: Final = 60
@@ -36,7 +37,8 @@ class RecorderMetrics(Collector):
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now = self._progress
-        gauges = (
+        yield from gauges(
+            PREFIX,
             ("recording", "1 while this process records, 0 while it waits", now.is_recording),
             ("applied_index", "Last log index of the exchange", now.applied_index),
             ("recorded_index", "Up to here, everything is in the database", now.recorded_index),
@@ -44,18 +46,12 @@ class RecorderMetrics(Collector):
             ("delay_seconds", "How late the newest event was recorded", now.delay_seconds),
             ("gap", "1 if the nodes have deleted events that the database lacks", now.has_gap),
         )
-        for name, text, value in gauges:
-            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
-        yield CounterMetricFamily(f"{PREFIX}_events", "Events recorded", value=now.events)
-        yield CounterMetricFamily(
-            f"{PREFIX}_transactions", "Transactions committed", value=now.transactions
+        yield from counters(
+            PREFIX,
+            ("events", "Events recorded", now.events),
+            ("transactions", "Transactions committed", now.transactions),
+            ("failures", "Interruptions, by the part that failed", "part", now.failures),
         )
-        failures = CounterMetricFamily(
-            f"{PREFIX}_failures", "Interruptions, by the part that failed", labels=["part"]
-        )
-        for part, count in now.failures.items():
-            failures.add_metric([part], count)
-        yield failures
         yield from self._process.collect()
 
 
@@ -74,15 +70,17 @@ class PublisherMetrics(Collector):
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now = self._progress
-        yield GaugeMetricFamily(
-            f"{PREFIX}_publisher_lag_seconds",
-            "Age of the oldest event that is not published, or of a failure",
-            value=now.lag_seconds,
+        yield from gauges(
+            PREFIX,
+            (
+                "publisher_lag_seconds",
+                "Age of the oldest event that is not published, or of a failure",
+                now.lag_seconds,
+            ),
         )
-        yield CounterMetricFamily(
-            f"{PREFIX}_publisher_events", "Events published", value=now.events
-        )
-        yield CounterMetricFamily(
-            f"{PREFIX}_publisher_failures", "Interruptions", value=now.failures
+        yield from counters(
+            PREFIX,
+            ("publisher_events", "Events published", now.events),
+            ("publisher_failures", "Interruptions", now.failures),
         )
         yield from self._process.collect()

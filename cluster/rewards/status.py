@@ -6,9 +6,10 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from prometheus_client import ProcessCollector
-from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
 
 from quorumbook.cluster.chain.gas_reserve import GasReserve
+from quorumbook.cluster.service.metric_tables import counters, gauges
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
 PREFIX: Final = "quorumbook_payer"
@@ -43,7 +44,8 @@ class PayerStatus:
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
-        for name, text, value in (
+        yield from gauges(
+            PREFIX,
             ("ready", "1 while it calculates and can pay", not self.trouble()),
             ("behind_seconds", "Age of the newest earnings", self.behind_seconds),
             ("due_usdc", "Rewards that wait to be paid", self.due / MICRO_USDC_PER_USDC),
@@ -54,7 +56,6 @@ class PayerStatus:
                 "Days that its ETH lasts, at the spending of the last day",
                 self.reserve.days,
             ),
-        ):
-            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
-        yield CounterMetricFamily(f"{PREFIX}_payments", "Payments sent", value=self.payments)
+        )
+        yield from counters(PREFIX, ("payments", "Payments sent", self.payments))
         yield from ProcessCollector(registry=None).collect()

@@ -18,6 +18,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
+from quorumbook.cluster.service.metric_tables import counters, gauges
 from quorumbook.cluster.service.provider_metrics import ProviderMetrics
 from quorumbook.cluster.web.metrics_text import metrics_text
 from quorumbook.cluster.web.services import Services
@@ -61,15 +62,15 @@ class WebMetrics(Collector):
         services, sockets = self._services, WebProtocol.sockets
         checks = checks_of(services)
         ready = all(checks[name] for name in _FOR_ORDERS)
-        yield GaugeMetricFamily(f"{PREFIX}_ready", "1 while orders are accepted", value=ready)
-        works = GaugeMetricFamily(f"{PREFIX}_check_ok", "1 while a part works", labels=["check"])
-        for name, is_ok in checks.items():
-            works.add_metric([name], is_ok)
-        yield works
-        yield GaugeMetricFamily(
-            f"{PREFIX}_permissions_age_seconds",
-            "Time since API keys and logins were compared with the database",
-            value=max(0.0, time.time() - services.permissions.compared_at / 1_000),
+        yield from gauges(
+            PREFIX,
+            ("ready", "1 while orders are accepted", ready),
+            ("check_ok", "1 while a part works", "check", checks),
+            (
+                "permissions_age_seconds",
+                "Time since API keys and logins were compared with the database",
+                max(0.0, time.time() - services.permissions.compared_at / 1_000),
+            ),
         )
         requests = CounterMetricFamily(
             f"{PREFIX}_requests", "Answers, by operation and status", labels=["path", "status"]
@@ -79,15 +80,18 @@ class WebMetrics(Collector):
         for (path, status), count in counts.items():
             requests.add_metric([path, str(status)], count)
         yield from (requests, self._durations())
-        yield CounterMetricFamily(
-            f"{PREFIX}_fast_path_requests",
-            "Answers to HTTP requests that took the fast path",
-            value=services.counters.fast_requests,
-        )
-        yield CounterMetricFamily(
-            f"{PREFIX}_shared_answers_computed",
-            "Public answers that were computed, and not taken from an equal request",
-            value=services.shared_answers.computed,
+        yield from counters(
+            PREFIX,
+            (
+                "fast_path_requests",
+                "Answers to HTTP requests that took the fast path",
+                services.counters.fast_requests,
+            ),
+            (
+                "shared_answers_computed",
+                "Public answers that were computed, and not taken from an equal request",
+                services.shared_answers.computed,
+            ),
         )
         yield from self._of_overload()
         yield from self._of_shares()
@@ -106,31 +110,34 @@ class WebMetrics(Collector):
     def _of_overload(self) -> Iterator[Metric]:
         overload = self._services.overload
         queues = overload.public_reads, overload.private_reads
-        yield GaugeMetricFamily(
-            f"{PREFIX}_reads_waiting",
-            "Reads that wait for their turn",
-            value=sum(one.waiting for one in queues),
+        yield from gauges(
+            PREFIX,
+            ("reads_waiting", "Reads that wait for their turn", sum(one.waiting for one in queues)),
         )
-        yield CounterMetricFamily(
-            f"{PREFIX}_reads_refused",
-            "Reads that were refused because the process was overloaded",
-            value=sum(one.refusals for one in queues),
+        yield from counters(
+            PREFIX,
+            (
+                "reads_refused",
+                "Reads that were refused because the process was overloaded",
+                sum(one.refusals for one in queues),
+            ),
         )
-        yield GaugeMetricFamily(
-            f"{PREFIX}_orders_waiting",
-            "New orders that wait for their turn",
-            value=overload.orders.waiting,
+        yield from gauges(
+            PREFIX,
+            ("orders_waiting", "New orders that wait for their turn", overload.orders.waiting),
         )
-        yield CounterMetricFamily(
-            f"{PREFIX}_orders_refused",
-            "New orders that were refused because the process was overloaded",
-            value=overload.refused_orders,
+        yield from counters(
+            PREFIX,
+            (
+                "orders_refused",
+                "New orders that were refused because the process was overloaded",
+                overload.refused_orders,
+            ),
         )
         text = "Queries for the streams of accounts, by the role of the node that was asked"
-        queries = CounterMetricFamily(f"{PREFIX}_stream_queries", text, labels=["role"])
-        for role, count in self._services.followers.answers.items():
-            queries.add_metric([role], count)
-        yield queries
+        yield from counters(
+            PREFIX, ("stream_queries", text, "role", self._services.followers.answers)
+        )
 
     def _durations(self) -> Metric:
         text = "Time from a request's arrival to its answer"
@@ -141,28 +148,35 @@ class WebMetrics(Collector):
 
     def _of_shares(self) -> Iterator[Metric]:
         services = self._services
-        refusals = CounterMetricFamily(
-            f"{PREFIX}_quota_refusals",
-            "Refusals because one address or owner has used up a quota",
-            labels=["quota"],
+        yield from counters(
+            PREFIX,
+            (
+                "quota_refusals",
+                "Refusals because one address or owner has used up a quota",
+                "quota",
+                {quota.value: count for quota, count in services.shares.refusals.items()},
+            ),
+            (
+                "quota_delays",
+                (
+                    "Requests and input that have waited because their client had no processor "
+                    "time left"
+                ),
+                services.shares.activity.delays,
+            ),
+            (
+                "connections_evicted",
+                "Connections that were closed to make room for a new one",
+                services.connections.closed,
+            ),
         )
-        for quota, count in services.shares.refusals.items():
-            refusals.add_metric([quota.value], count)
-        yield refusals
-        yield CounterMetricFamily(
-            f"{PREFIX}_quota_delays",
-            "Requests and input that have waited because their client had no processor time left",
-            value=services.shares.activity.delays,
-        )
-        yield CounterMetricFamily(
-            f"{PREFIX}_connections_evicted",
-            "Connections that were closed to make room for a new one",
-            value=services.connections.closed,
-        )
-        yield GaugeMetricFamily(
-            f"{PREFIX}_commands_waiting",
-            "Requests whose commands wait for their owner's turn",
-            value=services.commands.waiting,
+        yield from gauges(
+            PREFIX,
+            (
+                "commands_waiting",
+                "Requests whose commands wait for their owner's turn",
+                services.commands.waiting,
+            ),
         )
 
 

@@ -12,7 +12,9 @@ from typing import Final
 from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
 
 import msgspec
-from prometheus_client.core import GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
+
+from quorumbook.cluster.service.metric_tables import gauges
 
 STATUS: Final = "status.json"
 SETTINGS: Final = "settings.json"
@@ -62,29 +64,28 @@ class Reporter:
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure."""
-        free = GaugeMetricFamily(f"{_PREFIX}_disk_free_bytes", "Free disk space", labels=["path"])
-        size = GaugeMetricFamily(f"{_PREFIX}_disk_size_bytes", "A disk's size", labels=["path"])
-        devices = set()
+        devices, free, size = set(), {}, {}
         for path in _DISKS:
             with suppress(OSError):  # Each machine has only some of these folders.
                 if (device := Path(path).stat().st_dev) not in devices:
                     usage = shutil.disk_usage(path)
                     devices.add(device)
-                    free.add_metric([path], usage.free)
-                    size.add_metric([path], usage.total)
-        yield from (free, size)
-        yield GaugeMetricFamily(
-            f"{_PREFIX}_synced", "1 if the last sync is recent and has worked", not self.trouble()
-        )
-        yield GaugeMetricFamily(
-            f"{_PREFIX}_settings_timestamp_seconds",
-            "When the settings in use were proposed; 0 for those of the launch",
-            read_status(self._folder).version // 10**9,
-        )
-        age = GaugeMetricFamily(f"{_PREFIX}_dump_age_seconds", "Time since the database was dumped")
+                    free[path], size[path] = usage.free, usage.total
+        age = None
         with suppress(FileNotFoundError):
-            age.add_metric([], time.time() - (self._folder / DUMPED).stat().st_mtime)
-        yield age
+            age = time.time() - (self._folder / DUMPED).stat().st_mtime
+        yield from gauges(
+            _PREFIX,
+            ("disk_free_bytes", "Free disk space", "path", free),
+            ("disk_size_bytes", "A disk's size", "path", size),
+            ("synced", "1 if the last sync is recent and has worked", not self.trouble()),
+            (
+                "settings_timestamp_seconds",
+                "When the settings in use were proposed; 0 for those of the launch",
+                read_status(self._folder).version // 10**9,
+            ),
+            ("dump_age_seconds", "Time since the database was dumped", age),
+        )
 
     def _send(self, request: WSGIEnvironment, start: StartResponse) -> Iterable[bytes]:
         try:

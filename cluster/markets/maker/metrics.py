@@ -4,9 +4,10 @@ from collections.abc import Iterator
 from typing import Final
 
 from prometheus_client import ProcessCollector
-from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
 
 from quorumbook.cluster.markets.maker.maker import MakerStatus
+from quorumbook.cluster.service.metric_tables import counters, gauges
 from quorumbook.node.domain.codes import Code
 
 PREFIX: Final = "quorumbook_maker"
@@ -37,7 +38,8 @@ class MakerMetrics:
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now = self._status
-        gauges = (
+        yield from gauges(
+            PREFIX,
             ("ready", "1 while the maker can trade", not now.trouble and not now.is_stopped),
             ("markets", "Markets that should have a ladder now", now.quoted),
             (
@@ -56,15 +58,16 @@ class MakerMetrics:
             ("loss_today_micro_usdc", "Its loss since 00:00 UTC", now.loss_today),
             ("stopped", "1 while the daily loss limit stops it", now.is_stopped),
         )
-        for name, text, value in gauges:
-            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
-        yield CounterMetricFamily(f"{PREFIX}_orders", "Orders placed", value=now.placed)
-        yield CounterMetricFamily(f"{PREFIX}_fills", "Fills of its orders", value=now.fills)
-        rejections = CounterMetricFamily(
-            f"{PREFIX}_rejections", "Commands that were rejected", labels=["code"]
+        yield from counters(
+            PREFIX,
+            ("orders", "Orders placed", now.placed),
+            ("fills", "Fills of its orders", now.fills),
+            (
+                "rejections",
+                "Commands that were rejected",
+                "code",
+                {code.name: count for code, count in list(now.rejections.items())},
+            ),
         )
-        for code, count in list(now.rejections.items()):
-            rejections.add_metric([code.name], count)
-        yield rejections
         yield from now.house.collect()
         yield from self._process.collect()

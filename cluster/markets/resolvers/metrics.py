@@ -5,10 +5,11 @@ from collections.abc import Callable, Iterator
 from typing import Final
 
 from prometheus_client import ProcessCollector
-from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
 
 from quorumbook.cluster.markets.resolvers.cases import Case
 from quorumbook.cluster.markets.resolvers.resolver import ResolverStatus
+from quorumbook.cluster.service.metric_tables import counters, gauges
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 PREFIX: Final = "quorumbook_resolver"
@@ -47,7 +48,8 @@ class ResolverMetrics:
         now, now_ns = self._status, time.time_ns()
         cases = list(now.cases.values())
         oldest_ns = min([now_ns, *(one.rule.end_ns for one in _waiting(cases))])
-        gauges = (
+        yield from gauges(
+            PREFIX,
             ("ready", "1 while the resolver has a session", not now.trouble),
             ("publishing", "0 while evidence cannot be saved", not self._unpublished()),
             ("markets", "Markets with a source that are not settled", len(cases)),
@@ -67,10 +69,9 @@ class ResolverMetrics:
                 (now_ns - oldest_ns) // NANOSECONDS_PER_SECOND,
             ),
         )
-        for name, text, value in gauges:
-            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
-        yield CounterMetricFamily(
-            f"{PREFIX}_attestations", "Attestations sent", value=now.attestations
+        yield from counters(
+            PREFIX,
+            ("attestations", "Attestations sent", now.attestations),
+            ("disputes", "Disputes raised", now.disputes),
         )
-        yield CounterMetricFamily(f"{PREFIX}_disputes", "Disputes raised", value=now.disputes)
         yield from self._process.collect()

@@ -5,8 +5,9 @@ from collections.abc import Iterator
 from typing import Final
 
 from prometheus_client import ProcessCollector
-from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
 
+from quorumbook.cluster.service.metric_tables import counters, gauges
 from quorumbook.cluster.settlement.claimer.budget import Budget
 from quorumbook.cluster.settlement.claimer.claimer import RETRY_SECONDS, ClaimerStatus
 from quorumbook.cluster.settlement.claimer.relayer import Relayer
@@ -32,7 +33,8 @@ class ClaimerMetrics:
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
         now, budget = self._status, self._budget
-        gauges = (
+        yield from gauges(
+            PREFIX,
             ("ready", "1 while the claimer can claim", not self.trouble()),
             ("balance_eth", "ETH of the account that pays the gas", now.balance / _WEI),
             (
@@ -49,20 +51,18 @@ class ClaimerMetrics:
                 "How long the oldest claimable withdrawal has been due",
                 now.late_seconds,
             ),
+            (
+                "waiting",
+                "Payable withdrawals that are not paid",
+                "reason",
+                {reason: now.waiting[reason] for reason in ("due", "too_small", *RETRY_SECONDS)},
+            ),
         )
-        for name, text, value in gauges:
-            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
-        waiting = GaugeMetricFamily(
-            f"{PREFIX}_waiting", "Payable withdrawals that are not paid", labels=["reason"]
+        yield from counters(
+            PREFIX,
+            ("claims", "Claims in a block", "outcome", now.claims),
+            ("paid_micro_usdc", "Paid to owners", now.paid),
         )
-        for reason in ("due", "too_small", *RETRY_SECONDS):
-            waiting.add_metric([reason], now.waiting[reason])
-        yield waiting
-        claims = CounterMetricFamily(f"{PREFIX}_claims", "Claims in a block", labels=["outcome"])
-        for outcome, count in now.claims.items():
-            claims.add_metric([outcome], count)
-        yield claims
-        yield CounterMetricFamily(f"{PREFIX}_paid_micro_usdc", "Paid to owners", value=now.paid)
         if self._relayer is not None:
             yield from _of_relayer(self._relayer)
         yield from self._process.collect()
@@ -70,13 +70,11 @@ class ClaimerMetrics:
 
 def _of_relayer(relayer: Relayer) -> Iterator[Metric]:
     spent, left = relayer.budget.spent(time.time()) / _WEI, relayer.status.relays_left
-    gauges = (
+    yield from gauges(
+        PREFIX,
         ("relay_spent_eth", "ETH spent on relayed payments since 00:00 UTC", spent),
         ("relays_left", "Deposits of 200,000 gas that it can still relay today", left),
     )
-    for name, text, value in gauges:
-        yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
-    relays = CounterMetricFamily(f"{PREFIX}_relays", "Payments for wallets", labels=["outcome"])
-    for outcome, count in relayer.status.relays.items():
-        relays.add_metric([outcome], count)
-    yield relays
+    yield from counters(
+        PREFIX, ("relays", "Payments for wallets", "outcome", relayer.status.relays)
+    )

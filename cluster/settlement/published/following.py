@@ -8,10 +8,11 @@ from typing import Final
 
 import structlog
 from prometheus_client import ProcessCollector
-from prometheus_client.core import GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
 from quorumbook.cluster.chain.vault_chain import ChainError
+from quorumbook.cluster.service.metric_tables import gauges
 from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.settlement.published.audit import KINDS, Audit, Finding
 from quorumbook.cluster.settlement.settler.checked_files import write_checked
@@ -90,19 +91,15 @@ class Follower(Collector):
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure. Each series exists from the start."""
-        alarms = GaugeMetricFamily(f"{PREFIX}_alarm", "1 while a check fails", labels=["alarm"])
-        failing = {one.kind for one in self._audit.findings}
-        for kind in KINDS:
-            alarms.add_metric([kind], kind in failing)
-        yield alarms
-        funds = self._audit.funds
-        for name, text, value in (
+        failing, funds = {one.kind for one in self._audit.findings}, self._audit.funds
+        yield from gauges(
+            PREFIX,
+            ("alarm", "1 while a check fails", "alarm", {kind: kind in failing for kind in KINDS}),
             ("up_to_date", "1 while the newest block is checked", not self.blindness()),
             ("batch", "Last checked batch", self._audit.checked),
             ("held_micro_usdc", "USDC that the vault holds", funds.held if funds else 0),
             ("owed_micro_usdc", "USDC that the vault owes", funds.owed if funds else 0),
-        ):
-            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
+        )
         yield from self._process.collect()
 
 

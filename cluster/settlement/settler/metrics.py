@@ -5,9 +5,10 @@ from collections.abc import Callable, Iterator
 from typing import Final, NamedTuple
 
 from prometheus_client import ProcessCollector
-from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
+from quorumbook.cluster.service.metric_tables import counters, gauges
 from quorumbook.cluster.service.probe import NO_CHAIN_YET
 from quorumbook.cluster.settlement.alarms import Alarm
 from quorumbook.cluster.settlement.settler.settler import Settler
@@ -60,27 +61,8 @@ class SettlerMetrics(Collector):
 
     def _figures(self) -> Iterator[Metric]:
         settler = self._settler
-        alarms = GaugeMetricFamily(
-            f"{PREFIX}_alarm", "1 while an alarm is active", labels=["alarm"]
-        )
         up = {alarm.name for alarm in settler.alarms.values()}
-        for name in dict.fromkeys(kind.name for kind in Alarm.__subclasses__()):
-            alarms.add_metric([name], name in up)
-        yield alarms
-        troubles = CounterMetricFamily(
-            f"{PREFIX}_unanswered",
-            "Times that node, chain or signer gave no answer",
-            labels=["duty"],
-        )
-        for duty, count in settler.troubles.items():
-            troubles.add_metric([duty], count)
-        yield troubles
-        batches = GaugeMetricFamily(
-            f"{PREFIX}_batch",
-            "Last batch that was judged (checked by this settler), signed, posted, proven (the "
-            "vault has accepted sample proofs), safe or final",
-            labels=["step"],
-        )
+        alarms = {kind.name: kind.name in up for kind in Alarm.__subclasses__()}
         posted, safe, final = settler.watcher.progress
         steps = {
             "judged": settler.verifier.sequence,
@@ -90,58 +72,85 @@ class SettlerMetrics(Collector):
             "safe": safe,
             "final": final,
         }
-        for step, sequence in steps.items():
-            batches.add_metric([step], sequence)
-        yield batches
-        yield CounterMetricFamily(
-            f"{PREFIX}_sent", "Batches that this settler has sent", value=settler.submitter.sent
+        yield from gauges(PREFIX, ("alarm", "1 while an alarm is active", "alarm", alarms))
+        yield from counters(
+            PREFIX,
+            (
+                "unanswered",
+                "Times that node, chain or signer gave no answer",
+                "duty",
+                settler.troubles,
+            ),
         )
-        yield CounterMetricFamily(
-            f"{PREFIX}_published_bytes",
-            "Size of the chunks that this settler has sent",
-            value=settler.submitter.published_bytes,
+        yield from gauges(
+            PREFIX,
+            (
+                "batch",
+                (
+                    "Last batch that was judged (checked by this settler), signed, posted, "
+                    "proven (the vault has accepted sample proofs), safe or final"
+                ),
+                "step",
+                steps,
+            ),
         )
-        yield GaugeMetricFamily(
-            f"{PREFIX}_owed_micro_usdc",
-            "Cash of all accounts after the last batch that was judged",
-            value=settler.verifier.owed,
+        yield from counters(
+            PREFIX,
+            ("sent", "Batches that this settler has sent", settler.submitter.sent),
+            (
+                "published_bytes",
+                "Size of the chunks that this settler has sent",
+                settler.submitter.published_bytes,
+            ),
+        )
+        yield from gauges(
+            PREFIX,
+            (
+                "owed_micro_usdc",
+                "Cash of all accounts after the last batch that was judged",
+                settler.verifier.owed,
+            ),
         )
         yield from self._delays()
 
     def _delays(self) -> Iterator[Metric]:
         """Yield the metrics about delays of batches, and about what may soon delay them."""
-        yield GaugeMetricFamily(
-            f"{PREFIX}_batch_waiting_seconds",
-            "How long the next batch has been fully signed without being on the chain; 0 for none",
-            value=self._settler.submitter.late.seconds,
-        )
-        yield GaugeMetricFamily(
-            f"{PREFIX}_batch_unposted_seconds",
-            "How long the next batch has waited to be posted, signed or not; 0 for none",
-            value=self._settler.signer.unposted.seconds,
-        )
-        yield GaugeMetricFamily(
-            f"{PREFIX}_batch_unconfirmed_seconds",
-            "How long the next batch has waited for signed log hashes; 0 for none",
-            value=self._settler.signer.confirmations.seconds,
-        )
-        yield GaugeMetricFamily(
-            f"{PREFIX}_open_batch_bytes",
-            "Size of the pieces of the batch that is not closed yet",
-            value=self._settler.signer.open_bytes,
-        )
-        yield GaugeMetricFamily(
-            f"{PREFIX}_gas_price_wei",
-            "What a unit of gas cost in the newest block, with the last fee for data",
-            value=self._gas_price.now(),
-        )
-        yield GaugeMetricFamily(
-            f"{PREFIX}_gas_price_max_wei",
-            "The most that is offered for a unit of gas (fee_max)",
-            value=self._gas_price.most,
-        )
         checks, fast = self._settler.checks, self._settler.fast
-        for name, text, value in (
+        yield from gauges(
+            PREFIX,
+            (
+                "batch_waiting_seconds",
+                (
+                    "How long the next batch has been fully signed without being on the chain; "
+                    "0 for none"
+                ),
+                self._settler.submitter.late.seconds,
+            ),
+            (
+                "batch_unposted_seconds",
+                "How long the next batch has waited to be posted, signed or not; 0 for none",
+                self._settler.signer.unposted.seconds,
+            ),
+            (
+                "batch_unconfirmed_seconds",
+                "How long the next batch has waited for signed log hashes; 0 for none",
+                self._settler.signer.confirmations.seconds,
+            ),
+            (
+                "open_batch_bytes",
+                "Size of the pieces of the batch that is not closed yet",
+                self._settler.signer.open_bytes,
+            ),
+            (
+                "gas_price_wei",
+                "What a unit of gas cost in the newest block, with the last fee for data",
+                self._gas_price.now(),
+            ),
+            (
+                "gas_price_max_wei",
+                "The most that is offered for a unit of gas (fee_max)",
+                self._gas_price.most,
+            ),
             ("balance_eth", "ETH of the sender", checks.balance_eth if checks else math.nan),
             (
                 "gas_days_left",
@@ -158,5 +167,4 @@ class SettlerMetrics(Collector):
                 "1 while deposits should be fast, and wait until they are final instead",
                 fast is not None and not fast.is_active,
             ),
-        ):
-            yield GaugeMetricFamily(f"{PREFIX}_{name}", text, value=value)
+        )

@@ -5,7 +5,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Final
 
-from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.core import Metric
+
+from quorumbook.cluster.service.metric_tables import counters, gauges
 
 _PREFIX: Final = "quorumbook_maker_house"
 
@@ -28,7 +30,8 @@ class HouseStatus:
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
-        gauges = (
+        yield from gauges(
+            _PREFIX,
             ("failing", "1 while the house is switched on and needs help", bool(self.trouble)),
             ("legs", "Markets that the house offers as legs of parlays", self.legs),
             ("parlays", "Open parlays", self.parlays),
@@ -46,15 +49,9 @@ class HouseStatus:
                 self.used,
             ),
         )
-        for name, text, value in gauges:
-            yield GaugeMetricFamily(f"{_PREFIX}_{name}", text, value=value)
-        yield CounterMetricFamily(f"{_PREFIX}_bets", "Parlays sold", value=self.sold)
-        yield CounterMetricFamily(
-            f"{_PREFIX}_cash_outs", "Parlays bought back", value=self.bought_back
+        yield from counters(
+            _PREFIX,
+            ("bets", "Parlays sold", self.sold),
+            ("cash_outs", "Parlays bought back", self.bought_back),
+            ("refusals", "Bets and cash-outs that the house declined", "reason", self.refusals),
         )
-        refusals = CounterMetricFamily(
-            f"{_PREFIX}_refusals", "Bets and cash-outs that the house declined", labels=["reason"]
-        )
-        for reason, count in list(self.refusals.items()):
-            refusals.add_metric([reason], count)
-        yield refusals
