@@ -14,29 +14,43 @@ from quorumbook.client.local_cluster import find_cluster
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import holds_cluster, open_deployment
 from quorumbook.cluster.local.processes import stop_all
-from tests.docs.test_play_launch import DATA, type_in
+from tests.docs.test_play_launch import type_in
 from tests.support.paths import ROOT
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
 PAGE = (ROOT / "docs" / "traders" / "first-bot.md").read_text()
+DATA = Path(".quorumbook-bot")
 
 
 def blocks(language: str) -> list[str]:
     return re.findall(rf"```{language}\n(.*?)```", PAGE, re.DOTALL)
 
 
+def in_new_terminal(block: str, base_port: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Run a block that begins with `export`."""
+    first, _, commands = block.partition("\n")
+    name, value = first.removeprefix("export ").split("=")
+    monkeypatch.setenv(name, value)
+    type_in(commands, base_port)
+
+
 def test_bot_prints_what_the_page_shows(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
+    follow_first_bot(free_base_port(), monkeypatch)
+
+
+def follow_first_bot(base_port: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Follow steps 1 to 3 in the current folder, and compare what the bot prints."""
     start, run, trade = blocks("sh")
     try:
-        type_in(start, free_base_port())
+        in_new_terminal(start, base_port, monkeypatch)
         command = [sys.executable, str(ROOT / run.removeprefix("python ").strip())]
         with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as bot:
             try:
                 assert bot.stdout is not None
                 printed = [bot.stdout.readline()]
-                type_in(trade, 0)
+                in_new_terminal(trade, 0, monkeypatch)
                 printed.append(bot.stdout.readline())
             finally:
                 bot.kill()
@@ -53,7 +67,7 @@ def test_bot_moves_to_an_exchange_with_a_vault_and_a_key_with_a_budget(
     start = blocks("sh")[0].replace("--detach", "--detach --chain dev --client-tls")
     (authorize,), (connect,) = blocks("bash"), blocks("python")
     try:
-        type_in(start, free_base_port())
+        in_new_terminal(start, free_base_port(), monkeypatch)
         shutil.copy(DATA / "chain" / "alice.key", "wallet.key")
         shutil.copy(DATA / "authority" / "authorities.pem", ".")
         vault = json.loads((DATA / "chain" / "vault.json").read_text())
@@ -74,7 +88,7 @@ def test_bot_moves_to_an_exchange_with_a_vault_and_a_key_with_a_budget(
             try:
                 assert bot.stdout is not None
                 printed = [bot.stdout.readline()]
-                type_in(blocks("sh")[2], 0)
+                in_new_terminal(blocks("sh")[2], 0, monkeypatch)
                 printed.append(bot.stdout.readline())
             finally:
                 bot.kill()

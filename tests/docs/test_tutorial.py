@@ -13,6 +13,7 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import holds_cluster, open_deployment
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.node.domain.terms import MarketState
+from tests.docs.test_first_bot import follow_first_bot
 from tests.support.paths import ROOT
 from tests.support.terminal import settle
 
@@ -40,7 +41,7 @@ def await_payout() -> None:
     assert [one.state for one in markets] == [*[MarketState.RESOLVED] * 2, MarketState.OPEN]
 
 
-def test_tutorial_lists_trades_and_resolves_a_market(
+def test_tutorial_lists_trades_and_resolves_a_market_and_the_first_bot_follows(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -57,6 +58,7 @@ def test_tutorial_lists_trades_and_resolves_a_market(
         await_payout()
         for line in last.splitlines():
             type_in(line)
+        follow_first_bot(open_deployment(DATA).base_port, monkeypatch)
     finally:
         if holds_cluster(DATA):
             stop_all(open_deployment(DATA))
