@@ -1,7 +1,9 @@
 """The suites are fixed, and an interrupted run goes on."""
 
+import re
 import subprocess
 import sys
+from fnmatch import fnmatchcase
 from pathlib import Path
 
 import pytest
@@ -18,6 +20,16 @@ def test_lists_name_only_tests_that_exist() -> None:
     for entry in (*LISTS["short_in_ci"], *LISTS["long_in_ci"]):
         file, _, name = entry.partition("[")[0].partition("::")
         assert (f"def {name}(" if name else "def test_") in (TESTS / file).read_text(), entry
+
+
+def test_thorough_list_names_only_tests_that_exist() -> None:
+    for entry in LISTS["thorough"]:
+        files, _, pattern = entry.partition("::")
+        text = "".join(file.read_text() for file in TESTS.glob(files))
+        names = re.findall(r"def (test_\w+)", text)
+        # A pattern that begins otherwise selects by parameter.
+        wanted = pattern if pattern.startswith("test_") else "*"
+        assert any(fnmatchcase(name, wanted) for name in names), entry
 
 
 def test_new_test_is_in_a_suite_without_being_listed() -> None:
@@ -39,6 +51,51 @@ def test_long_properties_follow_the_loaded_profile() -> None:
     assert max(1, settings().max_examples // 2) == FEWER
 
 
+def run_pytest(folder: Path, *options: str) -> tuple[int, list[str]]:
+    """Run the tests in a folder with our plugins. Return the exit code and the printed lines."""
+    plugins = (f"-ptests.support.{name}" for name in ("resuming", "suites", "skips"))
+    words = [sys.executable, "-m", "pytest", "--disable-plugin-autoload", *plugins, "-q", *options]
+    variables = {"PYTHONPATH": str(ROOT)}
+    done = subprocess.run(
+        [*words, "."], cwd=folder, env=variables, capture_output=True, text=True, check=False
+    )
+    return done.returncode, done.stdout.splitlines()
+
+
+@pytest.mark.integration
+def test_run_counts_skips_by_reason_and_fails_only_for_unexpected_ones(tmp_path: Path) -> None:
+    (tmp_path / "test_a.py").write_text(
+        "import pytest\n"
+        "def test_a(): pytest.skip('no IPv6 here')\n"
+        "@pytest.mark.skip('no IPv6 here')\n"
+        "def test_b(): pass\n"
+        "@pytest.mark.xfail\n"
+        "def test_c(): assert False\n"
+    )
+    strict = ("--strict-skips", "-pxdist.plugin", "-n1")
+    code, lines = run_pytest(tmp_path, *strict)
+    assert (code, lines[-2]) == (0, "skipped 2: no IPv6 here")
+
+    (tmp_path / "test_b.py").write_text("import pytest\npytest.importorskip('gone', reason='Gone')")
+    code, lines = run_pytest(tmp_path, *strict)
+    assert (code, lines[-2]) == (1, "FAILED test_b.py - unexpected skip: Gone")
+    assert run_pytest(tmp_path)[0] == 0
+
+
+@pytest.mark.integration
+def test_run_with_a_seed_shuffles_whole_files_repeatably(tmp_path: Path) -> None:
+    for number in range(20):
+        (tmp_path / f"test_{number}.py").write_text("def test_a(): pass\ndef test_b(): pass\n")
+
+    def order(seed: int) -> list[str]:
+        run_pytest(tmp_path, f"--shuffle={seed}", "--record=new/record")
+        return (tmp_path / "new" / "record").read_text().split()[2::3]
+
+    first = order(0)
+    assert first == order(0) != order(1)
+    assert "".join(name[-1] for name in first) == "ab" * 20
+
+
 @pytest.mark.integration
 def test_resumed_run_repeats_only_the_files_that_have_not_passed(tmp_path: Path) -> None:
     (tmp_path / "test_a.py").write_text("def test_a(): pass\n")
@@ -46,13 +103,8 @@ def test_resumed_run_repeats_only_the_files_that_have_not_passed(tmp_path: Path)
 
     def run(body: str, first: str = "pass") -> tuple[int, str]:
         second.write_text(f"def test_b(): {first}\ndef test_c(): {body}\n")
-        options = ("--disable-plugin-autoload", "-p", "tests.support.resuming", "-q")
-        words = [sys.executable, "-m", "pytest", *options, f"--resume={tmp_path}/passed", "."]
-        variables = {"PYTHONPATH": str(ROOT)}
-        done = subprocess.run(
-            words, cwd=tmp_path, env=variables, capture_output=True, text=True, check=False
-        )
-        return done.returncode, done.stdout.splitlines()[-1].partition(" in ")[0]
+        code, lines = run_pytest(tmp_path, f"--resume={tmp_path}/passed")
+        return code, lines[-1].partition(" in ")[0]
 
     assert run("raise KeyboardInterrupt") == (2, "2 passed")
     assert run("assert False") == (1, "1 failed, 1 passed, 1 deselected")

@@ -1,12 +1,15 @@
 """Install the project in every way that the docs show, and use each installation.
 
-python -m tests.packaging [--python PYTHON] [WAY...]. It takes minutes, and downloads dependencies.
+python -m tests.packaging [--python PYTHON] [--wheels FOLDER] [WAY...]
+
+It takes minutes, and downloads dependencies. `--wheels dist` reuses the result of `make dist`.
 QUORUMBOOK_PURE=1 leaves out what takes longest, the compilation.
 """
 
 import argparse
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -77,20 +80,15 @@ def copy_of_the_project(folder: Path) -> Path:
 
 
 def from_wheel(environment: Environment, project: Path) -> Path:
-    """Build a wheel and install it; it has no top-level package but `quorumbook`."""
-    wheels = environment.folder / "wheels"
-    pip: list[str | Path] = [
-        environment.python,
-        "-m",
-        "pip",
-        "wheel",
-        "-q",
-        "--no-deps",
-        "--wheel-dir",
-        wheels,
-    ]
-    run([*pip, project])
-    (wheel,) = wheels.glob("*.whl")
+    """Install the wheel of `make dist`; it has no top-level package but `quorumbook`."""
+    wheels = project / "dist"
+    if not wheels.exists():
+        run(["make", "dist", f"PYTHON={environment.python}"], project)
+    run(["sha256sum", "--check", "--quiet", "SHA256SUMS"], wheels)
+    # pip chooses the wheel that fits this Python.
+    options = ("-q", "--no-index", "--no-deps", f"--find-links={wheels}")
+    run([environment.python, "-m", "pip", "download", *options, "quorumbook"], environment.folder)
+    (wheel,) = environment.folder.glob("*.whl")
     tops = {name.split("/")[0].split(".")[0] for name in zipfile.ZipFile(wheel).namelist()}
     others = {name for name in tops if not name.startswith("quorumbook")}
     assert not others, others
@@ -134,6 +132,7 @@ def main() -> None:
     """Try the ways that are named, or all."""
     parser = argparse.ArgumentParser(prog="python -m tests.packaging", description=__doc__)
     parser.add_argument("--python", default=sys.executable)
+    parser.add_argument("--wheels", type=Path, help="a folder that `make dist` has written")
     parser.add_argument("ways", nargs="*", metavar="WAY", help=f"{', '.join(WAYS)}; default: all")
     options = parser.parse_args()
     if unknown := set(options.ways) - set(WAYS):
@@ -141,6 +140,8 @@ def main() -> None:
     with tempfile.TemporaryDirectory(prefix="quorumbook-install-") as name:
         folder = Path(name)
         project = copy_of_the_project(folder)
+        if options.wheels:
+            shutil.copytree(options.wheels, project / "dist")
         for way in options.ways or WAYS:
             began = time.monotonic()
             environment = Environment(folder / way, options.python)
@@ -153,7 +154,8 @@ def main() -> None:
             print(f"== {way}: installed in {seconds:.0f} s, demo and cookbook passed", flush=True)
             if way == "wheel":  # The client alone needs a cluster of another installation.
                 client = Environment(folder / "client", options.python)
-                client.install(f"{project / 'quorumbook-client'}[wallet]")
+                (wheel,) = project.glob("dist/quorumbook_client-*.whl")
+                client.install(f"{wheel}[wallet]")
                 client.run_cookbook(command)
                 print("== quorumbook-client: cookbook passed", flush=True)
 

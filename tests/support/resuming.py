@@ -2,6 +2,7 @@
 
 FILE gets a line for each test, with its result and seconds. A test's last line counts. A test file
 runs again as a whole, because its tests may build on each other. Skipped tests are tried again.
+`--record FILE` writes the same lines to a new file, and leaves nothing out.
 """
 
 from collections import defaultdict
@@ -11,13 +12,21 @@ import pytest
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """Add the option."""
+    """Add the options."""
     parser.addoption("--resume", type=Path, metavar="FILE", help="record and skip what has passed")
+    parser.addoption("--record", type=Path, metavar="FILE", help="write each test's duration")
 
 
 def pytest_configure(config: pytest.Config) -> None:
     """Record in the process that receives the reports of all workers."""
-    if (file := config.getoption("resume")) and not hasattr(config, "workerinput"):
+    if hasattr(config, "workerinput"):
+        return
+    if file := config.getoption("resume"):
+        config.pluginmanager.register(_Recorder(file))
+    if file := config.getoption("record"):
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.unlink(missing_ok=True)
+        file.with_suffix(".failures").unlink(missing_ok=True)
         config.pluginmanager.register(_Recorder(file))
 
 
@@ -41,7 +50,7 @@ def _name(nodeid: str) -> str:
 
 class _Recorder:
     def __init__(self, file: Path) -> None:
-        self._file = file
+        self._file = file.absolute()  # Tests change the working directory.
         self._reports: defaultdict[str, list[pytest.TestReport]] = defaultdict(list)
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:

@@ -1,17 +1,20 @@
-"""The pytest option `--suite`. Each test is in exactly one suite, as tests/suites.toml says."""
+"""The pytest options `--suite` and `--shuffle`. tests/suites.toml gives each test one suite."""
 
 import re
 import tomllib
-from collections.abc import Collection
+from collections.abc import Collection, Generator
+from contextlib import suppress
+from fnmatch import fnmatchcase
 from functools import cache
 from pathlib import Path
+from random import Random
 from typing import Final
 
 import pytest
 
 from tests.support.paths import ROOT
 
-SUITES: Final = ("test", "ci", "rest")
+SUITES: Final = ("test", "thorough", "ci", "rest")
 LISTS: Final[dict[str, list[str]]] = tomllib.loads((ROOT / "tests" / "suites.toml").read_text())
 _LONG: Final = re.compile(r"mark\.(slow|soak)\b")
 _ALL_LONG: Final = re.compile(r"^pytestmark = .*mark\.(slow|soak)\b", re.MULTILINE)
@@ -20,23 +23,28 @@ _ALL_LONG: Final = re.compile(r"^pytestmark = .*mark\.(slow|soak)\b", re.MULTILI
 def suite_of(file: str, name: str, markers: Collection[str]) -> str:
     """Return the suite of a test. `file` is its path below tests/."""
     if "slow" not in markers and "soak" not in markers:
-        return "ci" if file in LISTS["short_in_ci"] else "test"
+        if file in LISTS["short_in_ci"]:
+            return "ci"
+        return "thorough" if any(fnmatchcase(name, one) for one in _thorough(file)) else "test"
     entries = {file, f"{file}::{name}", f"{file}::{name.partition('[')[0]}"}
     return "ci" if entries & set(LISTS["long_in_ci"]) else "rest"
 
 
 def may_have(suite: str, file: str, text: str) -> bool:
     """Return whether a file with this text can have a test of a suite. Imports take seconds."""
-    if suite == "test":
-        return file not in LISTS["short_in_ci"] and not _ALL_LONG.search(text)
+    if suite in {"test", "thorough"}:
+        if file in LISTS["short_in_ci"] or _ALL_LONG.search(text):
+            return False
+        return "*" not in _thorough(file) if suite == "test" else bool(_thorough(file))
     if suite == "ci":
         return _place_in_lists(file) is not None
     return bool(_LONG.search(text))
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """Add the option."""
+    """Add the options."""
     parser.addoption("--suite", action="append", choices=SUITES, help="run this suite")
+    parser.addoption("--shuffle", type=int, metavar="SEED", help="run the files in random order")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -52,6 +60,25 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
         if not any(may_have(suite, file, text) for suite in suites):
             return True
     return None
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report(
+    collector: pytest.Collector,
+) -> Generator[None, pytest.CollectReport, pytest.CollectReport]:
+    """Let each worker import its own share of a folder first, which leaves bytecode for the others.
+
+    In a fresh clone, all workers would otherwise compile the same file at the same time.
+    """
+    report = yield
+    config = collector.config
+    worker = getattr(config, "workerinput", None)
+    if worker and config.args_source is pytest.Config.ArgsSource.TESTPATHS:
+        files = [one for one in report.result if isinstance(one, pytest.Module)]
+        for file in files[int(worker["workerid"].removeprefix("gw")) :: worker["workercount"]]:
+            with suppress(Exception, pytest.skip.Exception):  # Its collection reports that.
+                _ = file.obj
+    return report
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
@@ -70,11 +97,21 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         items[:] = [one for one in items if _suite(one) in suites]
         if suites == ["ci"]:
             items.sort(key=lambda one: _place_in_lists(_file(one.path)) or 0)
+    if (seed := config.getoption("shuffle")) is not None:
+        # The tests of one file keep their order, because they may build on each other.
+        items.sort(key=lambda one: Random(f"{seed} {_file(one.path)}").random())
 
 
 def _suite(item: pytest.Item) -> str:
     markers = {one.name for one in item.iter_markers()}
     return suite_of(_file(item.path), item.name, markers)
+
+
+@cache
+def _thorough(file: str) -> list[str]:
+    """Return patterns for the names of a file's tests in the suite `thorough`."""
+    entries = (one.partition("::") for one in LISTS["thorough"])
+    return [name or "*" for files, _, name in entries if fnmatchcase(file, files)]
 
 
 @cache

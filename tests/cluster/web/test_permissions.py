@@ -190,8 +190,6 @@ def test_metrics_are_documented_and_not_served_through_a_proxy(venue: Venue) -> 
 
 def test_only_known_page_paths_return_200(venue: Venue) -> None:
     browser = Browser(venue.url)
-    if status_of(browser, "/") == 404:
-        pytest.skip("the page is not built: make page")
     own = ["/", "/events", "/events/rain-1", "/portfolio", "/operator"]
     others = ["/health", "/ready", "/status", "/api/v1/orders", "/events/a/b", "/forkast/nothing"]
 

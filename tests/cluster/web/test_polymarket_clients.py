@@ -21,11 +21,12 @@ from tests.support.web.public_clients.environment import (
 )
 from tests.support.web.web_process import OtherWeb
 
+CLOB_V2 = "py-clob-client-v2==1.2.1"
 PACKAGES = (
-    *("polymarket-client==0.14.0", "py-clob-client==0.34.6", "py-clob-client-v2==1.2.1"),
+    *("polymarket-client==0.14.0", "py-clob-client==0.34.6", CLOB_V2),
     "ccxt==4.6.0",
 )
-NAUTILUS_PACKAGES = ("nautilus_trader==1.231.0", "py-clob-client-v2==1.2.1", "websockets==15.0.1")
+NAUTILUS_PACKAGES = ("nautilus_trader==1.231.0", CLOB_V2, "websockets==15.0.1")
 JAVASCRIPT_PACKAGES = (
     *("@polymarket/client@0.2.0", "@polymarket/clob-client-v2@1.1.0"),
     *("@polymarket/clob-client@5.8.1", "ethers@5.8.0", "viem@2.58.13"),
@@ -60,12 +61,17 @@ def clients(request: pytest.FixtureRequest) -> Environment:
     return Environment(request.config.cache.mkdir("polymarket-clients"), PACKAGES)
 
 
-@pytest.mark.parametrize(
-    "name", ["unified_client", "first_clob_client", "second_clob_client", "ccxt_client"]
-)
+@pytest.mark.parametrize("name", ["unified_client", "first_clob_client", "ccxt_client"])
 def test_public_polymarket_client_trades(venue: Venue, clients: Environment, name: str) -> None:
     """Covers credentials, orders, cancels, books, balances, trades and channels."""
     run_program(venue, clients, name)
+
+
+def test_second_clob_client_trades(request: pytest.FixtureRequest, venue: Venue) -> None:
+    """CI runs this one. It is installed alone, because all clients together take minutes."""
+    assert request.config.cache is not None
+    client = Environment(request.config.cache.mkdir("polymarket-clob-v2"), [CLOB_V2])
+    run_program(venue, client, "second_clob_client")
 
 
 @pytest.mark.soak

@@ -23,7 +23,7 @@ pytestmark = [pytest.mark.integration, pytest.mark.slow]
 @pytest.mark.parametrize("written_bytes", [PACED_BYTES // 8, PACED_BYTES, sys.maxsize])
 def test_power_loss_during_or_after_a_large_commit(tmp_path: Path, written_bytes: int) -> None:
     if missing := missing_for_ext4_disk():
-        pytest.skip(missing)
+        pytest.skip(f"no disk to cut: {missing}")
     with Ext4Disk(tmp_path / "disk", tmp_path / "image", seed=written_bytes) as disk:
         snapshot = DataDirectory(disk.path).snapshot
         command = [sys.executable, "-c", NODE, str(disk.path)]

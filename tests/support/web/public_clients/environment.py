@@ -35,7 +35,7 @@ class Environment:
         # Most of their modules are never imported.
         done = _run(*pip, *words, "--no-compile", *packages, check=False)
         if done.returncode:
-            pytest.skip(f"cannot install {', '.join(packages)}: {done.stderr.strip()[-300:]}")
+            pytest.fail(f"cannot install {', '.join(packages)}: {done.stderr.strip()[-300:]}")
         installed.write_text(wanted)
 
     def run(self, program: str | Path, *arguments: object, folder: Path | None = None) -> str:
@@ -60,7 +60,7 @@ class NodePackages:
         words = ("install", "--no-audit", "--ignore-scripts", "--prefix", folder)
         done = _run("npm", *words, *packages, check=False)
         if done.returncode:
-            pytest.skip(f"cannot install {', '.join(packages)}: {done.stderr.strip()[-300:]}")
+            pytest.fail(f"cannot install {', '.join(packages)}: {done.stderr.strip()[-300:]}")
         installed.write_text(wanted)
 
     def run(self, program: str, *arguments: object, folder: Path | None = None) -> str:
