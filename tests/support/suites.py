@@ -73,7 +73,7 @@ def pytest_make_collect_report(
     report = yield
     config = collector.config
     worker = getattr(config, "workerinput", None)
-    if worker and config.args_source is pytest.Config.ArgsSource.TESTPATHS:
+    if worker and config.getoption("suite") == ["test"]:
         files = [one for one in report.result if isinstance(one, pytest.Module)]
         for file in files[int(worker["workerid"].removeprefix("gw")) :: worker["workercount"]]:
             with suppress(Exception, pytest.skip.Exception):  # Its collection reports that.
