@@ -14,6 +14,7 @@ import pytest
 from quorumbook.client import ArgumentError, Client, QueryRefusedError
 from quorumbook.client.errors import LegRejectedError
 from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
+from quorumbook.cluster.web.venue.agent_worth import worth_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import MARKET_CLOSE, MARKET_OPEN, MARKET_RESOLVE
 from quorumbook.node.domain.limits import Limit
@@ -43,9 +44,9 @@ class Exchange(NamedTuple):
     maker: Client
     alice: Client
 
-    async def buy(self) -> int:
+    async def buy(self, account: int = ALICE) -> int:
         """Let Alice pay 10 USDC for 50, and return the parlay's number."""
-        reply = await self.operator.parlays.place(LEGS, parlay_price(LEGS), 5_000, account=ALICE)
+        reply = await self.operator.parlays.place(LEGS, parlay_price(LEGS), 5_000, account=account)
         bid = await self.maker.queries.parlay(reply.result, HOUSE)
         assert bid is not None
         await self.maker.parlays.accept(bid.parlay, bid.order_id, account=HOUSE)
@@ -114,6 +115,16 @@ async def test_parlay_is_listed_for_both_sides_until_it_pays(at: Exchange) -> No
     at.wait(61)
     assert await at.alice.queries.parlay(number) is None
     assert await at.alice.queries.market(number) is None
+
+
+@on_exchange
+async def test_owner_sees_an_agents_parlay_valued_at_its_stake(at: Exchange) -> None:
+    agent = (await at.alice.orders.sender.execute(lambda f: f.subaccount_open(ALICE, NET))).result
+    await at.alice.accounts.transfer(agent, 10 * USDC, 1)
+    await at.buy(agent)
+
+    for reader in (at.alice, at.operator):
+        assert (await worth_of(reader.queries, [agent]))[agent].value == 10 * USDC
 
 
 @on_exchange

@@ -112,6 +112,8 @@ class _Reading:
     def __init__(self, queries: Queries, *, linearizable: bool) -> None:
         self._queries = queries
         self._linearizable = linearizable
+        self._bettors: dict[int, int] = {}
+        """The account of each parlay. An owner's key must name it to read a subaccount's."""
 
     async def cash(self, accounts: list[int]) -> list[int]:
         asked = (self._queries.account(one, linearizable=self._linearizable) for one in accounts)
@@ -122,6 +124,7 @@ class _Reading:
 
     async def positions(self, account: int) -> list[PositionRecord]:
         found = await self._queries.positions(account, linearizable=self._linearizable)
+        self._bettors |= {one.market: account for one in found if is_parlay(one.market)}
         return [one for one in found if any(_lots(one))]
 
     async def prices_of_others(self, markets: set[int], account: int) -> dict[int, _Prices]:
@@ -153,7 +156,9 @@ class _Reading:
 
     async def _prices(self, number: int) -> _Prices:
         if is_parlay(number):  # It has no bids, so it counts at the price that the house has set.
-            parlay = await self._queries.parlay(number, linearizable=self._linearizable)
+            parlay = await self._queries.parlay(
+                number, self._bettors[number], linearizable=self._linearizable
+            )
             is_open = parlay is not None and parlay.state == ParlayState.OPEN
             price = (parlay.price if is_open else parlay.final_price) if parlay else 0
             return _Prices(price, Counter(), Counter())
