@@ -9,7 +9,21 @@ from typing import Final
 
 _SAME: Final = (
     # Parts of names.
-    "st, saint, sint",
+    "st, saint, sint, state",
+    "u, under, sub",
+    "manchester, man",
+    "new york, ny",
+    "monchengladbach, m gladbach, mgladbach, gladbach",
+    "braunschweig, brunswick",
+    "karlsruhe, karlsruher",
+    "antwerp, antwerpen",
+    "brugge, bruges",
+    "gent, ghent",
+    "goteborg, gothenburg",
+    "thessaloniki, salonika",
+    "belgrade, beograd",
+    "bucharest, bucuresti",
+    "moscow, moskva",
     "united, utd",
     "munich, munchen",
     "cologne, koln",
@@ -28,15 +42,27 @@ _SAME: Final = (
     "brest, stade brestois",
     "hertha berlin, hertha bsc",
     "sporting lisbon, sporting cp, sporting clube de portugal",
-    "olympiacos, olympiakos",
+    "paris st germain, psg, paris sg",
+    "lens, racing club de lens",
+    "queens park rangers, qpr",
+    "west bromwich, west brom",
+    "twente, twente 65",
+    "truiden, truidense",
+    "union st gilloise, union sg",
+    "oh leuven, oud heverlee leuven",
+    "aalborg, aab",
+    "hamkam, hamarkameratene",
+    "ferencvaros, ferencvarosi",
     "red star belgrade, crvena zvezda",
-    "red bull salzburg, rb salzburg",
+    "rb, red bull, red bulls",
     "hearts, heart of midlothian",
     "wolverhampton, wolves",
-    "atletico mineiro, atletico mg",
-    "athletico paranaense, athletico pr, atletico paranaense",
+    "atletico mineiro, atletico mg, ca mineiro",
+    "athletico paranaense, athletico pr, atletico paranaense, ca paranaense",
     "bragantino, bragantino sp",
-    "red bull new york, new york red bulls",
+    "america mineiro, america mg",
+    "atletico goianiense, atletico go",
+    "la galaxy, los angeles galaxy",
     "usa, united states",
     "south korea, korea republic",
     "czechia, czech republic",
@@ -47,6 +73,9 @@ _SAME: Final = (
     "la clippers, los angeles clippers",
     "warriors, golden state warriors",
     # League of Legends.
+    "natus vincere, navi",
+    "ns challengers, nongshim esports academy, nongshim red force challengers",
+    "drx, krx",
     "jdg, jd gaming",
     "red canids, red kalunga",
     "dk challengers, dplus kia challengers",
@@ -55,7 +84,7 @@ _SAME: Final = (
     "bro challengers, hanjin brion challengers",
 )
 _USUAL: Final = {other: one.split(", ")[0] for one in _SAME for other in one.split(", ")[1:]}
-_OTHER: Final = re.compile(rf"\b(?:{'|'.join(_USUAL)})\b")
+_OTHER: Final = re.compile(rf"\b(?:{'|'.join(sorted(_USUAL, key=len, reverse=True))})\b")
 _WHOLE: Final = {"los angeles": "lafc"}
 """Without its "FC", this name is also a part of other teams' names."""
 

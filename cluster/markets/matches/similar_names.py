@@ -2,18 +2,43 @@
 
 import re
 from functools import lru_cache
-from typing import Final
+from typing import Final, NamedTuple
 
 from quorumbook.cluster.markets.matches.known_names import usual_spelling
 
-_OTHER_TEAM: Final = re.compile(
-    r"academy|academia|challengers?|cl|youth|young|junior|rookies|reserves?|jong|castilla|atletic"
-    r"|primavera|next|futuro|blue|[bcw23]|ii|iii|(u|sub)?(1[5-9]|2[0-3])s?"
-    r"|wom[ae]ns?|wfc|ladies|frauen|vrouwen|fem|fem[aei]\w+|gc|state|tech"
+_KINDS: Final = re.compile(
+    r"\b(?:(?P<women>w|wom[ae]ns?(?: s)?|[lw]fc|ladies"
+    r"|frauen|dame[ns]|vrouwen|kvinner|fem(?:[aei]\w+)?)"
+    r"|(?P<second>b|2|ii|reserves?)|(?P<third>c|3|iii)|(?P<academy>academy|academia)"
+    r"|(?:u ?|sub ?)?(?P<age>1[5-9]|2[0-3])s?"
+    r"|challengers?|cl|youth|young|junior|rookies|prospects|talent|next|nxt|fenix|bee|gc|tech"
+    r"|jong|castilla|atletic|promesas|mestalla|fabril|primavera|futuro|blue(?: stars)?$)\b"
 )
 """With one of these words, a name is that of a second team, a women's team or another college."""
-_COMMON: Final = re.compile(r".|\d+|team|club|united|city|town|real|esports?|gaming|de|the")
+_IGNORED: Final = re.compile(r"[bfijs]k|[fi]f|boldklub|fodbold|fotball|1fc")
+"""These mean "FC" in other languages."""
+_FORMS: Final = re.compile(
+    r"a[cs]|c[ades]|ec|rcd?|sd|ssc?|u[cds]|[ft]?sv|vf[bl]|clube?|calcio|d[aeo]|of|the"
+    r"|team|e|e?sports?|gaming|\d\d|1[89]\d\d"
+)
+"""Names may differ in these words only if all others are equal: AC Milan is not Inter Milan."""
+_COMMON: Final = re.compile(r".|\d+|united|city|town|real|st")
 """These words alone identify no team."""
+_SPELLINGS: Final = re.compile(r"(?<=[aou])e|(?<=a)a|(?<=\w{4})s$")
+"""Some write ö as oe and å as aa. Djurgården is also Djurgårdens IF."""
+_TRANSCRIBED: Final = str.maketrans("yk", "ic")
+"""As in Dynamo and Dinamo, or Olympiakos and Olympiacos."""
+_STATE: Final = frozenset({"st", "state", "saint"})
+
+
+class _Name(NamedTuple):
+    letters: str
+    kinds: set[str]
+    words: set[str]
+    core: set[str]
+    """Its words without those of `_FORMS`."""
+    needed: set[str]
+    """A shorter name without these is another team's: Michigan is not Michigan St."""
 
 
 @lru_cache(maxsize=1 << 16)
@@ -23,18 +48,26 @@ def are_similar(one: str, other: str) -> bool:
 
 
 def _share_words(one: str, other: str) -> bool:
-    (first, first_kind), (second, second_kind) = _words(one), _words(other)
-    if "".join(first) == "".join(second):
+    short, long = sorted((_read(one), _read(other)), key=lambda name: len(name.words))
+    if short.letters == long.letters:
         return True
-    short, long = sorted(({*first}, {*second}), key=len)
-    return first_kind == second_kind and short <= long and not all(map(_COMMON.fullmatch, short))
+    if short.kinds != long.kinds or all(map(_COMMON.fullmatch, short.core)):
+        return False
+    return short.core == long.core or long.needed <= short.words <= long.words
 
 
 @lru_cache(maxsize=8_192)
-def _words(name: str) -> tuple[list[str], set[str]]:
-    """Return a name's words, and those that mark another team. Some write ö or ø as oe."""
-    words = [
-        one if _COMMON.fullmatch(one) else re.sub(r"(?<=[aou])e|(?<=a)a", "", one)
-        for one in name.split()
-    ]
-    return words, {*filter(_OTHER_TEAM.fullmatch, name.split())}
+def _read(name: str) -> _Name:
+    kinds = {one["age"] or one.lastgroup or one[0] for one in _KINDS.finditer(name)}
+    # The words of a kind with several spellings count only as that kind.
+    rest = _KINDS.sub(lambda one: "" if one.lastgroup else one[0], name).split()
+    words = [_simplified(one) for one in rest if not _IGNORED.fullmatch(one)]
+    core = {one for one in words if not _FORMS.fullmatch(one)}
+    letters = _simplified(name.replace(" ", ""))
+    return _Name(letters, kinds, {*words}, core, {*words[1:]} & _STATE)
+
+
+def _simplified(word: str) -> str:
+    if len(word) < 4 or _COMMON.fullmatch(word) or _FORMS.fullmatch(word):
+        return word
+    return _SPELLINGS.sub("", word).translate(_TRANSCRIBED)

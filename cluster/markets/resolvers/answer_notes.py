@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
+from email.utils import parsedate_to_datetime
 
 
 @dataclass(slots=True)
@@ -18,13 +19,23 @@ class AnswerNotes:
 
     def take(self, headers: Mapping[str, str]) -> None:
         """Add one answer."""
-        control = headers.get("cache-control", "").lower()
-        ages = dict(re.findall(r'(s-maxage|max-age)="?([0-9]{1,10})', control))
-        is_shared = not re.search("private|no-store|no-cache", control)
-        lifetime = int(ages.get("s-maxage") or ages.get("max-age", 0)) if is_shared else 0
         self.age_seconds = max(self.age_seconds, _number(headers.get("age", ""), 0))
-        self.cached_seconds = max(self.cached_seconds, self.age_seconds, lifetime)
+        self.cached_seconds = max(self.cached_seconds, self.age_seconds, _lifetime(headers))
         self.credits += _number(headers.get("x-requests-last", ""), 1)
+
+
+def _lifetime(headers: Mapping[str, str]) -> int:
+    """Return for how many seconds a shared cache may serve an answer (RFC 9111 and RFC 9213)."""
+    control = (headers.get("cdn-cache-control") or headers.get("cache-control", "")).lower()
+    if re.search("private|no-store|no-cache", control):
+        return 0
+    if ages := dict(re.findall(r'(s-maxage|max-age)="?([0-9]{1,10})', control)):
+        return int(ages.get("s-maxage") or ages["max-age"])
+    try:
+        sent, expires = (parsedate_to_datetime(headers[one]) for one in ("date", "expires"))
+        return int((expires - sent).total_seconds())
+    except (KeyError, OverflowError, TypeError, ValueError):  # An invalid date means "expired".
+        return 0
 
 
 def _number(text: str, default: int) -> int:

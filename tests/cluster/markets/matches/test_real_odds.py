@@ -1,27 +1,33 @@
 """Odds as real sources send them: with other names, from caches, in pages, and for a price."""
 
+import math
 from pathlib import Path
 
 import pytest
 from aiohttp import web
 
 from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.maker.ladder import Grid
+from quorumbook.cluster.markets.maker.curves import exclusive_curves, single_curve
+from quorumbook.cluster.markets.maker.ladder import Grid, bids
 from quorumbook.cluster.markets.maker.ledger import Ledger
+from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
 from quorumbook.cluster.markets.maker.odds_board import FairValue
 from quorumbook.cluster.markets.maker.odds_feed import current_pairings
 from quorumbook.cluster.markets.maker.odds_lines import read_lines
 from quorumbook.cluster.markets.maker.odds_quotes import odds_changes
 from quorumbook.cluster.markets.maker.spreads import Stake
+from quorumbook.cluster.markets.maker_settings import MakerSettings
 from quorumbook.cluster.markets.model import MarketsFileError
 from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from tests.cluster.markets.matches.test_outside_odds import FAVOURITE, Board, best, document, start
 from tests.cluster.markets.resolvers.fast_time import BEGINS
 from tests.cluster.markets.resolvers.world import World, at, with_world
-from tests.support.league import ODDS, SOURCE, game
+from tests.support.league import ODDS, SOURCE, League, game
 from tests.support.markets import USDC
 from tests.support.sports import EXAMPLES
+
+NOON = "Fri, 01 Jan 2027 12:00:00 GMT"
 
 
 def paired(matches: list[list[str]], line: list[str]) -> list[bool]:
@@ -52,6 +58,45 @@ def paired(matches: list[list[str]], line: list[str]) -> list[bool]:
         ("LAFC", "Los Angeles FC", True),
         ("Union St.-Gilloise", "Union Saint-Gilloise", True),
         ("Beijing JDG Esports", "JD Gaming", True),
+        ("Gaziantep FK", "Gazişehir Gaziantep", True),
+        ("Djurgården", "Djurgardens IF", True),
+        ("Odense Boldklub", "OB Odense BK", True),
+        ("Sarpsborg 08", "Sarpsborg FK", True),
+        ("FC Twente '65", "FC Twente Enschede", True),
+        ("Sint-Truidense", "Sint Truiden", True),
+        ("Racing Club de Lens", "RC Lens", True),
+        ("AS Saint-Étienne", "St Etienne", True),
+        ("Paris Saint-Germain", "PSG", True),
+        ("CA Mineiro", "Atlético-MG", True),
+        ("RB Bragantino", "Red Bull Bragantino", True),
+        ("Red Bull New York", "New York Red Bulls", True),
+        ("Parma Calcio 1913", "Parma AC", True),
+        ("Real Sociedad II", "Real Sociedad B", True),
+        ("Arsenal WFC", "Arsenal Women", True),
+        ("Spain U21", "Spain Under-21", True),
+        ("Dynamo Kyiv", "Dinamo Kiev", True),
+        ("Olympiacos", "Olympiakos Piraeus", True),
+        ("Grasshoppers", "Grasshopper Zürich", True),
+        ("BSC Young Boys", "Young Boys", True),
+        ("Michigan State Spartans", "Michigan St Spartans", True),
+        ("Duke Blue Devils", "Duke", True),
+        ("St. Louis Cardinals", "Cardinals", True),
+        ("Team Falcons", "Falcons Esports", True),
+        ("GIANTX", "Giant X", True),
+        ("Top Esports", "TopEsports", True),
+        ("Michigan", "Michigan St Spartans", False),
+        ("Paris FC", "Paris Saint-Germain", False),
+        ("Inter Milan", "AC Milan", False),
+        ("Club Brugge", "Cercle Brugge KSV", False),
+        ("Spain U21", "Spain U19", False),
+        ("Arsenal Women", "Arsenal U21", False),
+        ("Movistar KOI", "Movistar KOI Fénix", False),
+        ("Karmine Corp", "Karmine Corp Blue", False),
+        ("MOUZ", "MOUZ NXT", False),
+        ("G2 Esports", "G2 NORD", False),
+        ("SK Gaming", "Bilibili Gaming", False),
+        ("1860 Munich", "Bayern Munich", False),
+        ("Real Madrid", "Atlético Madrid", False),
         ("Internazionale", "AC Milan", False),
         ("LAFC", "Los Angeles Galaxy", False),
         ("FC Cologne", "1. FC Köln II", False),
@@ -113,6 +158,10 @@ def is_quoted(
         ({"cache-control": "public, max-age=300", "age": "0"}, False),
         ({"cache-control": "max-age=0, s-maxage=60"}, False),
         ({"age": "3"}, False),
+        ({"cache-control": "no-cache", "cdn-cache-control": "max-age=60"}, False),
+        ({"date": NOON, "expires": NOON.replace("12:00", "12:05")}, False),
+        ({"date": NOON, "expires": "-1"}, True),
+        ({"date": NOON, "expires": NOON}, True),
     ],
 )
 def test_cached_odds_never_count_as_live(headers: dict[str, str], *, is_live: bool) -> None:
@@ -144,6 +193,18 @@ def test_shipped_liquidity_fills_a_bet_of_ten_on_an_outsider(example: str) -> No
     todo = odds_changes(stake, FairValue(1_500, 400, is_live=False, until_ns=9), 0, [])
     offers = [one.order for one in todo.placements if one.order.intent == Intent.BUY_NO]
     assert sum(one.lots * (10_000 - one.price) for one in offers) >= 10 * USDC
+
+
+@pytest.mark.parametrize("example", ["esports", "football"])
+def test_shipped_liquidity_fills_a_bet_of_ten_without_odds(example: str) -> None:
+    terms = read_markets_file(EXAMPLES / f"{example}.toml").matches[0].terms
+    curve = single_curve(terms, 0)
+    if example == "football":
+        curve = exclusive_curves([terms] * 3, dict.fromkeys(range(3), 0))[0]
+    cash = terms.liquidity if example == "football" else math.inf
+    for side in (curve, curve.other):
+        offers = bids(side, Grid(100), MakerSettings().steps, cash)
+        assert sum(one.lots * (10_000 - one.price) for one in offers) >= 10 * USDC
 
 
 @pytest.mark.integration
@@ -220,3 +281,20 @@ async def test_offer_at_the_lowest_price_does_not_keep_the_maker_from_an_outside
     league.odds = [game(1, 100, odds=[14.28, 1.0753])]
     bid, ask = await best(world, 35)
     assert 100 < bid < 700 < ask
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("draws", ["none", "market"])
+@with_world
+async def test_resting_order_does_not_keep_a_ladder_out_of_a_market_with_a_delay(
+    world: World, draws: str
+) -> None:
+    file = world.file(SOURCE.replace("liquidity", f'draws = "{draws}"\nfees = "1%"\nliquidity'))
+    world.answer = League(game(1, 3_600)).answer
+    world.scheduler(file)
+    trader, maker = [await world.exchange.trader(10_000 * USDC) for _ in range(2)]
+    assert await best(world, 8) == []
+    await trader.orders.place(1, Intent.BUY_YES, 9_900, 100)
+    world.exchange.start(Maker(maker, file, MakerStatus()).run())
+    bid, ask = await best(world, 25)
+    assert 3_000 < bid < ask < min(5_500, bid + 400)

@@ -33,7 +33,7 @@ def fixture(text: str = MANUAL, **fields: object) -> Fixture:
 
 def test_shipped_files_are_valid() -> None:
     files = [read_markets_file(EXAMPLES / f"{one}.toml") for one in ("football", "esports")]
-    assert [(one.notes, cash_needed(one) // USDC) for one in files] == [((), 12_000), ((), 4_000)]
+    assert [(one.notes, cash_needed(one) // USDC) for one in files] == [((), 30_000), ((), 10_000)]
 
 
 @pytest.mark.parametrize(
