@@ -34,10 +34,10 @@ def photograph_front_page(page: Page, url: str | None) -> None:
             demo.await_report()
             url = demo.link
             time.sleep(_TRADING_SECONDS)
+        time.sleep((45 - time.time()) % 120)  # A period of the series is under way then.
         for name, width in (("front-page", 1440), ("front-page-phone", 390)):
             page.set_viewport_size({"width": width, "height": 800})
             page.goto("about:blank")
-            time.sleep((45 - time.time()) % 120)  # A period of the series is under way then.
             page.goto(url)
             page.locator(".card img").first.wait_for()
             page.wait_for_timeout(5_000)  # Charts and the order latency come later.

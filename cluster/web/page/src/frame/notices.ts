@@ -112,6 +112,7 @@ export class PageNotices extends View {
         return html`<div class="panel">
           <p>
             <b>${payout.isParlay ? parlayResult(payout.amount) : payoutWords(payout.amount, market)}</b>
+            ${payout.isParlay ? html`<a href="/portfolio">${msg('Your parlays')}</a>` : ''}
             ${market ? html`<a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>` : ''}
           </p>
           <button class="close" aria-label=${msg('Dismiss')} @click=${() => this.#drop(payout)}>✕</button>
