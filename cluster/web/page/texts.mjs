@@ -1,6 +1,6 @@
 // Finds the texts that the sources pass to `msg` and `str`, and checks the files of languages/ against them.
 import { parse } from 'acorn';
-import { simple } from 'acorn-walk';
+import { ancestor } from 'acorn-walk';
 import { transformSync } from 'esbuild';
 import { readdirSync, readFileSync } from 'node:fs';
 
@@ -15,8 +15,11 @@ export function findTexts() {
     .filter((one) => one.endsWith('.ts'))
     .sort()) {
     const { code } = transformSync(readFileSync(`src/${name}`, 'utf8'), OPTIONS);
-    simple(parse(code, { ecmaVersion: 'latest', sourceType: 'module' }), {
-      CallExpression({ callee, arguments: [first] }) {
+    ancestor(parse(code, { ecmaVersion: 'latest', sourceType: 'module' }), {
+      CallExpression({ callee, arguments: [first] }, parents) {
+        const [outer, inner] = parents.slice(-3);
+        if (callee.name === 'translatable' && inner.type === 'TemplateLiteral' && !outer.tag)
+          mistakes.push(`src/${name} has translatable() in a plain string, which shows as [object Object]`);
         if (callee.name === 'msg' && first.type === 'Literal') texts.add(first.value);
       },
       TaggedTemplateExpression({ tag, quasi }) {

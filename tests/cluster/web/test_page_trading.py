@@ -133,6 +133,23 @@ def test_order_that_fills_in_part_says_so(
     expect(page.locator(".ticket .answer")).to_contain_text(rest)
 
 
+def test_position_below_the_markets_minimum_can_be_sold_whole(phone: Visitor) -> None:
+    page, venue = phone.page, phone.venue
+    market, path = new_market(venue, "Drizzle?")
+    offer(venue.trader(), market, "no", "0.5", "3")
+    offer(venue.trader(), market, "yes", "0.4")
+    operate(venue, lambda admin: admin.set_grid(market, "0.01", min_shares="5", min_value="2"))
+    settle(lambda: venue.reader("GET", f"/v1/markets/{market}").json["least_shares"] == "5")
+    page.goto(f"{path}&side=yes")
+    page.get_by_role("button", name="Buy YES for").click()
+    expect(page.get_by_role("heading", name="Partly filled: bought 3 YES")).to_be_visible()
+
+    page.goto(f"{path}&side=yes&deal=sell")
+    page.get_by_role("button", name="Sell YES for").click()
+
+    expect(page.get_by_role("heading", name="✓ Sold 3 YES")).to_be_visible()
+
+
 def test_value_of_a_sale_counts_depth_and_fee_but_no_own_order(
     chromium: Chromium, venue: Venue
 ) -> None:

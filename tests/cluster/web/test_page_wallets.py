@@ -118,6 +118,27 @@ def test_wallet_refusals_and_account_changes_are_explained(visitor: Visitor) -> 
     assert wallet.approved == [ADD, SWITCH]
 
 
+def test_prompt_that_is_never_answered_does_not_lock_the_form(visitor: Visitor) -> None:
+    wallet, page = connect(visitor), visitor.page
+    deposit = page.get_by_role("button", name="Deposit $200.00")
+    page.evaluate("""() => {
+        const ask = strictWallet;
+        window.strictWallet = (call) =>
+          call.method === window.ignored ? new Promise(() => delete window.ignored) : ask(call);
+    }""")
+    for method, words in ((SWITCH, "The wallet did not answer."), (SEND, "it is still waiting")):
+        page.evaluate("(method) => { window.ignored = method }", method)
+        deposit.click()
+        settle(lambda: page.evaluate("!window.ignored"))
+        page.get_by_role("button", name="Stop waiting for the wallet").click()
+        expect(page.get_by_text(words)).to_be_visible()
+
+    deposit.click()
+
+    expect(page.get_by_text("$200.00 is in your cash.")).to_be_visible()
+    assert wallet.approved == [ADD, SEND, SEND]
+
+
 class SmartWallet(StrictWallet):
     """Looks like a contract wallet: it has code, and its signatures hold on one network."""
 

@@ -32,6 +32,7 @@ import {
   type Wallet,
   walletTrouble,
 } from '../wallet/wallet';
+import { stopWaitingView } from '../wallet/prompts';
 import { UNSURE, Withdrawals } from './withdrawals';
 import { isInUse } from '../state/attention';
 import { Unconfirmed } from './receipts';
@@ -225,6 +226,7 @@ export class MoneyPanel extends View {
       }
       ${status.vault.relays ? html`<relay-progress></relay-progress>` : ''}
       ${this.needed ? (this.#isCovered ? '' : this.#form()) : html`<div id="money-panel" role="tabpanel" aria-labelledby="money-${this.tab}">${this.#form()}</div>`}
+      ${stopWaitingView()}
       ${this.#isElsewhere ? html`<small>${msg(str`Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.`)}</small>` : ''}
       ${this.#isContract && approvals()?.available === false ? html`<p>${withMarkup(str`A contract wallet cannot withdraw on this page. It withdraws all its cash by calling ${html`<code>requestExit</code>`} on the vault, ${status.vault.address}. Never send USDC to that address: it would be lost.`)}</p>` : ''}
       ${this.#withdrawals.isListOld ? html`<small>${msg('The state of your withdrawals cannot be read at the moment.')}</small>` : ''}

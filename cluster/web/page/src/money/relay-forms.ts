@@ -233,7 +233,7 @@ function progress(payment: Payment): TemplateResult {
             </p>
             <button @click=${() => sendAgain(payment)}>${msg('Send again')}</button>`
         : html`<small
-            >${payment.refusal ? `${sentence(payment.refusal)} ${translatable(msg('It can still be sent until ten minutes after you signed.'))}` : hint}</small
+            >${payment.refusal ? `${sentence(payment.refusal)} ${msg('It can still be sent until ten minutes after you signed.')}` : hint}</small
           >`
     }
   </div>`;

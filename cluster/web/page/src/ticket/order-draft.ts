@@ -17,6 +17,8 @@ export interface Draft {
   unit: Unit;
   amount: string;
   price: string;
+  /** Shares that can be sold. */
+  held: number;
 }
 
 export const LOT = 0.01;
@@ -68,7 +70,7 @@ export function stepPrice({ market, price }: Draft, direction: 1 | -1): string {
 }
 
 /** Returns the order, or what is missing in a few words. */
-export function orderOf({ market, outcome, side, kind, unit, ...written }: Draft): NewOrder | string {
+export function orderOf({ market, outcome, side, kind, unit, held, ...written }: Draft): NewOrder | string {
   const amount = read(written.amount);
   const price = readPrice(written.price);
   if (amount === undefined && written.amount.trim()) return msg(str`Write the amount like ${fixed(1234.5, 2)}`);
@@ -90,7 +92,9 @@ export function orderOf({ market, outcome, side, kind, unit, ...written }: Draft
   const size =
     unit === 'shares' ? amount : Math.floor(amount / (price + feeEach(market, price)) / LOT + ABOUT_ZERO) * LOT;
   if (!onGrid(size, LOT)) return msg('Shares have two decimals');
-  if (size + ABOUT_ZERO < Number(market.least_shares))
+  // The market's minimum does not apply to the sale of a whole position, which a partial fill may have left that small.
+  const sellsAll = side === 'sell' && kind === 'market' && Math.abs(size - held) < LOT / 2;
+  if (!sellsAll && size + ABOUT_ZERO < Number(market.least_shares))
     return msg(str`Trade ${shares(market.least_shares)} shares or more`);
   return { ...order, shares: decimal(size) };
 }

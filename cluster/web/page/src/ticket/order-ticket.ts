@@ -173,10 +173,10 @@ export class OrderTicket extends View {
       unit: this.unit,
       amount: this.amount,
       price: this.price,
+      held: this.#held,
     };
   }
 
-  /** Shares that can be sold. */
   get #held(): number {
     const position = exchange.position(this.market.id);
     return position ? Number(position[this.outcome]) - Number(position[`${this.outcome}_locked`]) : 0;
@@ -274,7 +274,7 @@ export class OrderTicket extends View {
   get #ticket(): Ticket {
     const order = orderOf(this.#draft);
     const preview = typeof order === 'string' ? undefined : this.#preview.of(order, this.market);
-    return { ...this.#draft, order, preview, held: this.#held, sending: this.sending, isDetailed: this.isDetailed };
+    return { ...this.#draft, order, preview, sending: this.sending, isDetailed: this.isDetailed };
   }
 
   #isDepositing(ticket: Ticket): boolean {

@@ -18,8 +18,6 @@ export interface Ticket extends Draft {
   /** The order, or what it lacks. */
   order: NewOrder | string;
   preview: Preview | undefined;
-
-  held: number;
   sending: string;
   isDetailed: boolean;
 }
@@ -80,16 +78,7 @@ export function obstacleOf({ market, outcome, side, kind, held, order, preview }
 }
 
 /** The sentence above the button. */
-export function noteOf({
-  market,
-  kind,
-  price,
-  order,
-  preview,
-
-  sending,
-  isDetailed,
-}: Ticket): TemplateResult | string {
+export function noteOf({ market, kind, price, order, preview, sending, isDetailed }: Ticket): TemplateResult | string {
   if (exchange.stream.state !== 'live') return msg('The connection broke. Your open orders stay as they are.');
   if (exchange.hasLostLogin) return REJECTIONS.login_required!;
   // A preview would count the money that the waiting order has locked.

@@ -6,6 +6,7 @@ import type { Wallet } from './wallet';
 
 export const REFUSED_BY_USER = 4001;
 export const ALREADY_ASKED = -32002;
+export const ABANDONED = 'prompt_abandoned';
 
 const KNOWN: Record<number, { name: string; rpc?: string; explorer?: string }> = {
   42161: { name: 'Arbitrum One', rpc: 'https://arb1.arbitrum.io/rpc', explorer: 'https://arbiscan.io' },
@@ -47,7 +48,8 @@ export async function useNetwork(wallet: Wallet, chain: number): Promise<void> {
     throw new Error(msg(str`Switch your wallet to ${networkName(chain)}, then try again.`));
 }
 
-const isUsersChoice = (error: unknown): boolean => codeOf(error) === REFUSED_BY_USER || codeOf(error) === ALREADY_ASKED;
+const isUsersChoice = (error: unknown): boolean =>
+  [REFUSED_BY_USER, ALREADY_ASKED, ABANDONED].some((code) => code === codeOf(error));
 
 async function addNetwork(wallet: Wallet, chain: number): Promise<void> {
   const { rpc: usual, explorer } = KNOWN[chain] ?? {};

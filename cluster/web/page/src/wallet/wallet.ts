@@ -4,6 +4,7 @@ import { Failure, post } from '../state/api';
 import type { Schemas, Session } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { ALREADY_ASKED, codeOf, isOn, REFUSED_BY_USER, useNetwork } from './network';
+import { askWallet } from './prompts';
 import { onDemand } from '../parts/on-demand';
 import { canStore, stored } from '../state/storage';
 import { redraw } from '../parts/view';
@@ -24,7 +25,7 @@ const found = new Map<string, Wallet>();
 
 addEventListener('eip6963:announceProvider', (event) => {
   const { info, provider } = (event as CustomEvent<{ info: { rdns: string; name: string }; provider: Wallet }>).detail;
-  found.set(info.rdns, { id: info.rdns, name: info.name, request: (call) => provider.request(call) });
+  found.set(info.rdns, { id: info.rdns, name: info.name, request: (call) => askWallet(provider, call) });
   redraw();
 });
 dispatchEvent(new Event('eip6963:requestProvider'));
@@ -80,7 +81,7 @@ export function wallets(): Wallet[] {
   const { ethereum } = window as unknown as { ethereum?: Wallet };
   const older =
     !found.size && ethereum
-      ? [{ id: 'injected', name: msg('Browser wallet'), request: ethereum.request.bind(ethereum) }]
+      ? [{ id: 'injected', name: msg('Browser wallet'), request: (call: WalletCall) => askWallet(ethereum, call) }]
       : [];
   return [...found.values(), ...older, ...(exchange.status?.test_wallet ? [testWallet] : [])];
 }
