@@ -118,7 +118,7 @@ def test_market_of_a_series_has_period_price_to_beat_and_evidence(
 
 
 def test_traders_see_what_has_changed_since_trading_began(
-    visitor: Visitor, fed: dict[str, Any]
+    fed: dict[str, Any], visitor: Visitor
 ) -> None:
     """It comes last: beside Playwright's event loop, no command can run its own."""
     venue, page, corrected = visitor.venue, visitor.page, TITLE.replace("Sure", "Now?")

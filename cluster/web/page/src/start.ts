@@ -1,5 +1,6 @@
 // Loads the language, and then the page.
 import { msg } from '@lit/localize';
+import './state/link-codes'; // they are stored at once, because the visitor may leave before the rest has loaded
 import { loadLanguage } from './text/language';
 
 void loadLanguage()

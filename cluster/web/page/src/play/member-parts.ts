@@ -24,7 +24,7 @@ export const visitorButtons = (): TemplateResult =>
 
 /** At the top of every page. */
 export function memberNotice(): string {
-  showLinkCodes();
+  showLinkCodes(exchange.session);
   return '';
 }
 

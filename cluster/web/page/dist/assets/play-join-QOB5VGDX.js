@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h,i}from"./chunk-4M72RK2S.js";import"./chunk-O6QIK65Y.js";import"./chunk-A6E2MVYL.js";export{b as CHAT_APP,h as JoinDialog,i as PlayPanel,a as STORED,e as getGrant,f as joinAtOnce,d as knownWallet,c as newWallet,g as openDialog};
