@@ -1,7 +1,8 @@
 """Measures the latency of the reference exchange at several rates, and prints the medians.
 
 The main figure is the highest rate that has a p99 of at most 100 ms, and that the recorder keeps up
-with. Each fixed rate begins with a snapshot, and lasts as long as a settlement batch.
+with. Each fixed rate begins with a snapshot, and lasts as long as a settlement batch. The capacity
+is measured during a snapshot too, because a rate above that builds a queue at every snapshot.
 
 `RATES=1000,2000` chooses the rates, to which half of the first build's capacity is added.
 `LASTING=60` sets their seconds, `RUNS=3` the runs of each build, and `ORDERS` the size of the book.
@@ -25,7 +26,7 @@ from tests.benchmarks.real.timeline import Figures
 
 GOAL_MS: Final = 100
 _LAG_SECONDS_MAX: Final = 5
-_CAPACITY_COMMANDS: Final = 200_000
+_CAPACITY_COMMANDS: Final = 300_000
 _FIXED: Final = " commands a second"
 
 
@@ -33,9 +34,7 @@ class Steps:
     """The loads of one run. All runs get the same rates."""
 
     def __init__(self) -> None:
-        self._rates = [
-            *map(int, (os.environ.get("RATES") or "1000,1500,2200,3300,5000").split(","))
-        ]
+        self._rates = [*map(int, (os.environ.get("RATES") or "500,1000,2000,4000").split(","))]
         self._seconds = int(os.environ.get("LASTING") or 60)
         self._half = 0
 
@@ -43,7 +42,7 @@ class Steps:
         """Yield the name and the figures of each load."""
         yield "a lone order", stage.ask("alone", 1_000)
         yield "two busy makers", stage.requote(4_000, 40_000, 2)
-        capacity = stage.requote(0, _CAPACITY_COMMANDS)
+        capacity = stage.requote(0, _CAPACITY_COMMANDS, has_snapshot=True)
         yield "capacity", capacity
         self._half = self._half or int(round(capacity["commands a second"] / 2, -2))
         for rate in sorted({*self._rates, self._half}):
