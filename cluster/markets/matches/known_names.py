@@ -50,6 +50,8 @@ _SAME: Final = (
     "truiden, truidense",
     "union st gilloise, union sg",
     "oh leuven, oud heverlee leuven",
+    "gaziantep, gazisehir gaziantep",
+    "odense, ob odense",
     "aalborg, aab",
     "hamkam, hamarkameratene",
     "ferencvaros, ferencvarosi",

@@ -15,10 +15,10 @@ _KINDS: Final = re.compile(
     r"|jong|castilla|atletic|promesas|mestalla|fabril|primavera|futuro|blue(?: stars)?$)\b"
 )
 """With one of these words, a name is that of a second team, a women's team or another college."""
-_IGNORED: Final = re.compile(r"[bfijs]k|[fi]f|boldklub|fodbold|fotball|1fc")
-"""These mean "FC" in other languages."""
+_INITIALS: Final = re.compile(r"a[cs]|c[ades]|ec|rcd?|sd|ssc?|u[cds]|[ft]?sv|vf[bl]|[bfijs]k|[fi]f")
+"""Two clubs of a town may differ only in these, as UD Ibiza and CD Ibiza do."""
 _FORMS: Final = re.compile(
-    r"a[cs]|c[ades]|ec|rcd?|sd|ssc?|u[cds]|[ft]?sv|vf[bl]|clube?|calcio|d[aeo]|of|the"
+    rf"{_INITIALS.pattern}|1fc|clube?|calcio|boldklub|fodbold|fotball|d[aeo]|of|the"
     r"|team|e|e?sports?|gaming|\d\d|1[89]\d\d"
 )
 """Names may differ in these words only if all others are equal: AC Milan is not Inter Milan."""
@@ -27,7 +27,7 @@ _COMMON: Final = re.compile(r".|\d+|united|city|town|real|st")
 _SPELLINGS: Final = re.compile(r"(?<=[aou])e|(?<=a)a|(?<=\w{4})s$")
 """Some write ö as oe and å as aa. Djurgården is also Djurgårdens IF."""
 _TRANSCRIBED: Final = str.maketrans("yk", "ic")
-"""As in Dynamo and Dinamo, or Olympiakos and Olympiacos."""
+"""As in Dynamo and Dinamo, or Olympiakos and Olympiacos. Short words stay: Lyon is not Lions."""
 _STATE: Final = frozenset({"st", "state", "saint"})
 
 
@@ -53,6 +53,9 @@ def _share_words(one: str, other: str) -> bool:
         return True
     if short.kinds != long.kinds or all(map(_COMMON.fullmatch, short.core)):
         return False
+    first, second = ({*filter(_INITIALS.fullmatch, name.words)} for name in (short, long))
+    if first and second and not first & second:
+        return False
     return short.core == long.core or long.needed <= short.words <= long.words
 
 
@@ -61,7 +64,7 @@ def _read(name: str) -> _Name:
     kinds = {one["age"] or one.lastgroup or one[0] for one in _KINDS.finditer(name)}
     # The words of a kind with several spellings count only as that kind.
     rest = _KINDS.sub(lambda one: "" if one.lastgroup else one[0], name).split()
-    words = [_simplified(one) for one in rest if not _IGNORED.fullmatch(one)]
+    words = [_simplified(one) for one in rest]
     core = {one for one in words if not _FORMS.fullmatch(one)}
     letters = _simplified(name.replace(" ", ""))
     return _Name(letters, kinds, {*words}, core, {*words[1:]} & _STATE)
@@ -70,4 +73,5 @@ def _read(name: str) -> _Name:
 def _simplified(word: str) -> str:
     if len(word) < 4 or _COMMON.fullmatch(word) or _FORMS.fullmatch(word):
         return word
-    return _SPELLINGS.sub("", word).translate(_TRANSCRIBED)
+    word = _SPELLINGS.sub("", word)
+    return word.translate(_TRANSCRIBED) if len(word) >= 6 else word
