@@ -2,6 +2,8 @@
 
 `python -m tests.benchmarks.parlays [PARLAYS [LEGS]]`, 50,000 with 8 legs by default. This runs the
 engine alone, bound to a vault of version 3. Prints one JSON object; times are processor times.
+A virtual machine's pauses count as such time. All three runs have the same entries, so
+`longest_at_best_ms` takes each entry's least time. `longest_ms` has the raw figure of each run.
 """
 
 from __future__ import annotations
@@ -10,6 +12,7 @@ import gc
 import json
 import sys
 import time
+from multiprocessing import get_context
 from random import Random
 from typing import Final
 
@@ -76,11 +79,10 @@ class Bookmaker(SettledVenue):
         self._apply([], _GROUP_NS)
         self._settle(range(self.vault.posted + 1, self.vault.sequence + 1))
 
-    def phase(self) -> dict[str, float]:
-        """Return the figures of the entries since the last call."""
+    def phase(self) -> list[int]:
+        """Return the times of the entries since the last call."""
         times, self.entries_ns = self.entries_ns, []
-        longest_ms, seconds = round(max(times) / 1e6, 2), round(sum(times) / 1e9, 2)
-        return {"entries": len(times), "longest_ms": longest_ms, "seconds": seconds}
+        return times
 
     def _apply(self, records: list[bytes], after_ns: int = 0) -> None:
         began = time.process_time_ns()
@@ -88,8 +90,8 @@ class Bookmaker(SettledVenue):
         self.entries_ns.append(time.process_time_ns() - began)
 
 
-def measure(count: int = 50_000, legs: int = 8) -> dict[str, object]:
-    """Sell parlays, end them, and wait until they are deleted."""
+def run_once(count: int, legs: int) -> tuple[int, dict[str, list[int]]]:
+    """Sell parlays, end them, and wait until they are deleted. Return megabytes and times."""
     stage, random = Bookmaker(count), Random(1)
     before = resident_bytes()
     for _ in range(count // _BETS_A_GROUP):
@@ -102,6 +104,27 @@ def measure(count: int = 50_000, legs: int = 8) -> dict[str, object]:
         stage.tick()
     phases["deleting"] = stage.phase()
     assert sum(stage.venue.rejections) == 0
+    return megabytes, phases
+
+
+def figures(runs: list[list[int]]) -> dict[str, object]:
+    """Sum up one phase of all runs."""
+    return {
+        "entries": len(runs[0]),
+        "longest_ms": [round(max(one) / 1e6, 2) for one in runs],
+        "longest_at_best_ms": round(max(map(min, zip(*runs, strict=True))) / 1e6, 2),
+        "seconds": [round(sum(one) / 1e9, 2) for one in runs],
+    }
+
+
+def measure(count: int = 50_000, legs: int = 8) -> dict[str, object]:
+    """Run three times, each in a new process, so that none finds its memory already mapped."""
+    runs = []
+    for _ in range(3):
+        with get_context("fork").Pool(1) as process:
+            runs.append(process.apply(run_once, (count, legs)))
+    megabytes = max(size for size, _ in runs)
+    phases = {name: figures([times[name] for _, times in runs]) for name in runs[0][1]}
     return {"form": build_form(), "parlays": count, "legs": legs, "megabytes": megabytes, **phases}
 
 
