@@ -133,6 +133,9 @@ def test_prompt_that_is_never_answered_does_not_lock_the_form(visitor: Visitor) 
         page.get_by_role("button", name="Stop waiting for the wallet").click()
         expect(page.get_by_text(words)).to_be_visible()
 
+    amount = page.get_by_label("Amount in USDC")
+    expect(amount).to_have_value("")  # The wallet may still send it, so one tap must not repeat it.
+    amount.fill("200")
     deposit.click()
 
     expect(page.get_by_text("$200.00 is in your cash.")).to_be_visible()

@@ -35,7 +35,7 @@ import {
 import { stopWaitingView } from '../wallet/prompts';
 import { UNSURE, Withdrawals } from './withdrawals';
 import { isInUse } from '../state/attention';
-import { Unconfirmed } from './receipts';
+import { Abandoned, Unconfirmed } from './receipts';
 import { withMarkup } from '../text/language';
 import { limitView, openWithdrawals, paidWithdrawals } from './money-views';
 import { translatable } from '../text/translatable';
@@ -349,7 +349,7 @@ export class MoneyPanel extends View {
     } catch (error) {
       this.trouble = walletTrouble(error);
       this.#awaitsAccount ||= error instanceof Unconfirmed;
-      if (this.trouble === UNSURE) this.amount = '';
+      if (this.trouble === UNSURE || error instanceof Abandoned) this.amount = '';
     }
     this.step = 0;
     this.works = false;

@@ -32,6 +32,9 @@ export class Unconfirmed extends Error {
   }
 }
 
+/** The user has stopped waiting for the wallet, which may still send the transaction. */
+export class Abandoned extends Unconfirmed {}
+
 /** Reads from the chain. A failed look must not be reported as a failed transaction, so it gives undefined. */
 export async function readChain<T>(wallet: Wallet, method: string, ...params: unknown[]): Promise<T | undefined> {
   const answer = await Promise.race([wallet.request({ method, params }), sleep(ANSWER_MS)]).catch(() => undefined);

@@ -2,7 +2,7 @@
 // decides when to stop waiting. A signature that comes later is not used.
 import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
-import { Unconfirmed } from '../money/receipts';
+import { Abandoned } from '../money/receipts';
 import { redrawNow } from '../parts/view';
 import { ABANDONED } from './network';
 import type { Wallet, WalletCall } from './wallet';
@@ -16,7 +16,7 @@ export function askWallet(provider: Wallet, call: WalletCall): Promise<unknown> 
   if (!PROMPTS.test(call.method)) return answer;
   let own: () => void;
   const abandoned = new Promise((_, reject) => {
-    abandon = own = () => reject(call.method === 'eth_sendTransaction' ? new Unconfirmed() : { code: ABANDONED });
+    abandon = own = () => reject(call.method === 'eth_sendTransaction' ? new Abandoned() : { code: ABANDONED });
   });
   redrawNow();
   return Promise.race([answer, abandoned]).finally(() => {
