@@ -75,7 +75,12 @@ export class OperatorPage extends View {
         <p role="alert">${this.trouble}</p>
         <p>Run <code>quorumbook web login</code> on the exchange’s machine, and open the address that it prints.</p>`;
     }
-    return this.#overview.show((overview) => this.#view(overview));
+    let hasHeading = false;
+    const content = this.#overview.show((overview) => {
+      hasHeading = true;
+      return this.#view(overview);
+    });
+    return html`${hasHeading ? '' : html`<h1>Operator</h1>`}${content}`;
   }
 
   #view({
