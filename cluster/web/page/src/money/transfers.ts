@@ -128,7 +128,8 @@ async function sendDeposit(wallet: Wallet, amount: string, confirmed: () => void
       toBlock: 'latest',
     };
     const payment = (await readChain<Log[]>(wallet, 'eth_getLogs', filter))?.at(-1);
-    return payment && readChain<Receipt>(wallet, 'eth_getTransactionReceipt', payment.transactionHash);
+    if (!payment) throw error;
+    return readChain<Receipt>(wallet, 'eth_getTransactionReceipt', payment.transactionHash);
   });
 }
 

@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h,i}from"./chunk-U6SK7S4H.js";import"./chunk-IGIMD7AB.js";import"./chunk-L5WODPR3.js";export{b as CHAT_APP,h as JoinDialog,i as PlayPanel,a as STORED,e as getGrant,f as joinAtOnce,d as knownWallet,c as newWallet,g as openDialog};
