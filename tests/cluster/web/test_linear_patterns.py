@@ -33,6 +33,8 @@ def patterns_in(file: Path) -> Iterator[tuple[int, re.Pattern[str], str]]:
         return
     name = ".".join(file.relative_to(ROOT).with_suffix("").parts)
     names = vars(import_module(f"quorumbook.{name}"))
+    re.purge()  # The result must not depend on what earlier tests have left in the cache.
+    patterns = {one: value for one, value in names.items() if isinstance(value, re.Pattern)}
     for call in ast.walk(ast.parse(source)):
         if not isinstance(call, ast.Call):
             continue
@@ -41,7 +43,7 @@ def patterns_in(file: Path) -> Iterator[tuple[int, re.Pattern[str], str]]:
             yield call.lineno, re.compile(eval(ast.unparse(field), names)), "search"  # noqa: S307 - the project's own code
         if function == "re.compile":
             compiled = eval(ast.unparse(call), names)  # noqa: S307
-            known = "|".join(one for one, value in names.items() if value is compiled)
+            known = "|".join(one for one, value in patterns.items() if value == compiled)
             used = set(re.findall(rf"\b(?:{known})\.({'|'.join(METHODS)})\b", source))
             yield from ((call.lineno, compiled, one) for one in used or ["fullmatch"])
         elif function.startswith("re.") and function[3:] in METHODS:
