@@ -5,12 +5,14 @@ import os
 import shutil
 import signal
 import time
+import tomllib
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from threading import Event
 
 import pytest
+from prometheus_client.parser import text_string_to_metric_families
 
 from quorumbook.client import Client
 from quorumbook.cluster.load.demonstration import await_final
@@ -21,6 +23,7 @@ from quorumbook.node.domain.terms import Intent
 from tests.support.backups import backup_command
 from tests.support.signed_exchange import SignedExchange, signed_exchange
 from tests.support.terminal import settle
+from tests.support.web.browser import Browser
 
 pytestmark = [pytest.mark.integration, pytest.mark.soak]
 
@@ -33,8 +36,24 @@ def qb(tmp_path_factory: pytest.TempPathFactory) -> Iterator[SignedExchange]:
         yield exchange
 
 
+def held_back_seconds(qb: SignedExchange, number: int, sequence: int) -> float:
+    """Return how long a settler has waited for confirmations; 0 until it has judged the batch."""
+    settings = tomllib.loads((qb.data / f"settler-{number}" / "settler.toml").read_text())
+    page = Browser(f"http://127.0.0.1:{settings['http_port']}")("GET", "/metrics")
+    values = {
+        (one.name, one.labels.get("step")): one.value
+        for family in text_string_to_metric_families(page.content.decode())
+        for one in family.samples
+    }
+    if values["quorumbook_settler_batch", "judged"] < sequence:
+        return 0
+    return values["quorumbook_settler_batch_unconfirmed_seconds", None]
+
+
 def assert_unsigned(qb: SignedExchange, sequence: int) -> None:
-    time.sleep(3)  # Settlers look several times a second.
+    """Check that the settlers of all running nodes have seen a batch, and hold it back."""
+    running = [one.number for one in qb.deployment.members if qb.deployment.running(one.number)]
+    settle(lambda: min(held_back_seconds(qb, one, sequence) for one in running) >= 3)
     batch = read(qb.data, lambda client: client.vault.batch(sequence))
     assert batch is not None
     assert not batch.signatures
