@@ -43,7 +43,7 @@ def run(
         with Cluster(Installed(work / "server", checkout), work / "cluster") as cluster:
             cluster.create(*_OPTIONS, "--backups", str(cluster.data / STORE))
             steps.open_accounts(cluster)
-            tiny_orders.place(cluster)
+            tiny_orders.place(version, cluster)
             cluster.up("--markets", str(file))
             community, traders = _Community(version, cluster, match), Traders(cluster, rate)
             with traders.running(old, old):
@@ -71,7 +71,7 @@ def run(
         match.starts, match.is_finished = int(time.time()) + 3_600, False
         with backup.restored(new, report, *_OPTIONS, "--markets", str(file)) as copy:
             community.check(copy, report)
-            _switch_rules(copy, report)
+            _switch_rules(version, copy, report)
 
 
 def _pull(checkout: Path, sources: Path) -> None:
@@ -98,14 +98,15 @@ def _upgrade(version: Version, cluster: Cluster, report: Report) -> None:
         lambda: steps.upgrade(cluster, _PROCESSES, version.rules),
     )
     check("commands name the play money", lambda: _names_currency(cluster))
-    _switch_rules(cluster, report)
+    _switch_rules(version, cluster, report)
 
 
-def _switch_rules(cluster: Cluster, report: Report) -> None:
+def _switch_rules(version: Version, cluster: Cluster, report: Report) -> None:
     check = report.check
     check("the newest rules apply", lambda: steps.switch_rules(cluster, cluster.quorumbook))
     check(
-        "old tiny orders stay, and no more are accepted", lambda: tiny_orders.are_limited(cluster)
+        "old tiny orders stay, and no more are accepted",
+        lambda: tiny_orders.are_limited(version, cluster),
     )
 
 

@@ -18,7 +18,7 @@ from tests.released.web.databases import web_address
 from tests.released.whole_upgrade import backups, markets, steps, tiny_orders
 from tests.released.whole_upgrade.balances import Balances
 from tests.released.whole_upgrade.traders import Traders
-from tests.released.whole_upgrade.versions import VERSION_0_4, VERSION_0_5, Version
+from tests.released.whole_upgrade.versions import VERSION_0_4, Version
 
 _PROCESSES: Final = steps.PROCESSES | markets.PROCESSES | {"backup", "claimer"}
 _OPTIONS: Final = ("--signed-commands", "--web", "--claimer")
@@ -30,7 +30,7 @@ def run(
     """Upgrade, restore an old backup, and print each promise with its result."""
     check, options = report.check, (*_OPTIONS, "--markets", str(markets.write_file(work)))
     with Cluster(old, work / "cluster") as cluster:
-        traders = _create(cluster, rate, options)
+        traders = _create(version, cluster, rate, options)
         if version != VERSION_0_4:  # Its operators have followed the changelog of 0.5 already.
             _name_three_providers(cluster)
             _limit_late_fills(cluster)
@@ -58,10 +58,10 @@ def run(
         check("its series goes on", lambda: markets.series_goes_on(copy, after_outage=True))
 
 
-def _create(cluster: Cluster, rate: int, options: tuple[str, ...]) -> Traders:
+def _create(version: Version, cluster: Cluster, rate: int, options: tuple[str, ...]) -> Traders:
     cluster.create(*_OPTIONS, "--backups", str(cluster.data / STORE))
     steps.open_accounts(cluster)
-    tiny_orders.place(cluster)
+    tiny_orders.place(version, cluster)
     cluster.up(*options)
     markets.await_quotes(cluster)
     buy(with_key(cluster, approved_key(cluster, "dave")), "yes", "0.9", markets.QUOTED)
@@ -73,11 +73,11 @@ def _upgrade(version: Version, cluster: Cluster, traders: Traders, report: Repor
     upgrade = partial(steps.upgrade, cluster, _PROCESSES, version.rules)
     add_web_process = partial(_add_web_process, cluster, traders)
     steps.name_proxy(cluster)
-    if version == VERSION_0_5:
+    if version != VERSION_0_4:
         check("a new web process serves beside the old one", add_web_process)
     check("`upgrade` restarts every old process", upgrade)
     check("trading and settlement go on", goes_on)
-    if version == VERSION_0_5:
+    if version != VERSION_0_4:
         check("the second web process stops", lambda: _remove_web_process(cluster))
     check(
         "`upgrade --back` returns every process",
@@ -135,5 +135,6 @@ def _switch_rules(version: Version, cluster: Cluster, report: Report) -> None:
         check("they limit late fills", lambda: _limit_late_fills(cluster))
     check("it is real", lambda: comparison.state({"kind": {"name": "real"}}, cluster.ask("status")))
     check(
-        "old tiny orders stay, and no more are accepted", lambda: tiny_orders.are_limited(cluster)
+        "old tiny orders stay, and no more are accepted",
+        lambda: tiny_orders.are_limited(version, cluster),
     )
