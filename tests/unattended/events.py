@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from quorumbook.node.consensus.journal.file_system import FileSystem
 from quorumbook.node.consensus.journal.journal_segment import SEGMENT_HEADER_SIZE, segment_name
 from quorumbook.node.consensus.journal.synced_position import POSITION_FILE, read_position
-from tests.support.namespaces.hosts import DATABASE
+from tests.support.namespaces.hosts import SERVER
 from tests.unattended.site import NODES, SERVERS, Site
 from tests.unattended.watching import leader
 
@@ -43,9 +43,9 @@ def _sources(site: Site) -> Iterator[None]:
 
 @contextmanager
 def _database(site: Site) -> Iterator[None]:
-    site.team.machines[DATABASE].run("systemctl stop postgresql 'postgresql@*'")
+    site.team.machines[SERVER].run("systemctl stop postgresql 'postgresql@*'")
     yield
-    site.team.machines[DATABASE].run("systemctl start postgresql")
+    site.team.machines[SERVER].run("systemctl start postgresql")
 
 
 def _leader() -> int:

@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import closing
 from typing import Final
 
-from tests.support.namespaces.hosts import PROXY, URL
+from tests.support.namespaces.hosts import SERVER, URL
 from tests.support.web.browser import Answer, Wallet, approve
 from tests.support.web.lean_client import PING, UPGRADE, Connection
 from tests.support.web.web_process import new_program
@@ -86,7 +86,7 @@ class GreedyClient:
     async def _connect(self, work: _Work) -> None:
         try:
             streams = await asyncio.open_connection(
-                f"10.0.0.{PROXY}",
+                f"10.0.0.{SERVER}",
                 443,
                 ssl=self._tls,
                 server_hostname=_NAME,

@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 from tests.unattended.growth import Sample, growing, levels
 
-KINDS: Final = ("deposit", "series payout", "match payout", "withdrawal")
+KINDS: Final = ("deposit", "series payout", "match payout", "parlay payout", "withdrawal")
 OF_HARDWARE: Final = frozenset(
     {"SlowDisk", "CommandsSlow", "LongPauses", "DiskFillsUp", "MachineDiskFillsUp"}
 )

@@ -17,10 +17,12 @@ from aiohttp import web
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from quorumbook.cluster.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.output.times import at_text
 from tests.support import sports
 from tests.support.namespaces.hosts import S3
 
 SOURCES: Final = "sources.example"
+VARIABLES: Final = (sports.VARIABLES[0], "QUORUMBOOK_FEED_ODDS_API")
 CHAIN_PORT: Final = 8_545
 _PORTS: Final = (8_546, 8_547, 8_548)
 PROVIDERS: Final = " ".join(f"http://{S3}:{port}" for port in _PORTS)
@@ -29,8 +31,8 @@ PERIOD_SECONDS: Final = 300
 WINNER: Final = "Harbour"
 """The first word of each home team, which always wins."""
 _MATCH_SECONDS: Final = 90
-_ANNOUNCED_SECONDS: Final = PERIOD_SECONDS + 120
-"""The source lists a match this long before its start, so that one is always open for bets."""
+_ANNOUNCED_SECONDS: Final = 2 * PERIOD_SECONDS + 120
+"""The source lists a match this long before its start, so that two are always open for a parlay."""
 _TIP: Final = b'"eth_maxPriorityFeePerGas"'
 _BASE_FEE: Final = b'"eth_gasPrice"'.ljust(len(_TIP))
 """Asked instead. Anvil's tip is 50 times Arbitrum's whole price, and would use up the wallets."""
@@ -53,7 +55,11 @@ def markets_file() -> str:
     """
     series = (sports.EXAMPLES / "crypto.toml").read_text()
     series = re.sub(r"data-\w+\.binance\.vision", SOURCES, series)
-    matches = sports.settings("football", f"https://{SOURCES}")
+    matches = sports.settings("football", f"https://{SOURCES}", liquidity=250, most=10)
+    matches += "".join(
+        sports.settings("espn", f"https://{SOURCES}").partition("[matches.odds]")[1:]
+    )
+    matches = matches.replace('poll = "3m"', 'poll = "30s"')  # Matches come at short notice.
     return re.sub(r"(?m)^(picture|challenge) = .*\n", "", series + matches)
 
 
@@ -102,6 +108,7 @@ class Services:
         app.router.add_get("/api/v3/klines", self._candle)
         app.router.add_get("/ws/{name}", self._stream)
         app.router.add_get("/v4/matches", self._matches)
+        app.router.add_get("/v4/sports/{league}/odds", self._odds)
         runner = web.AppRunner(app, access_log=None, shutdown_timeout=1)
         async with AsyncExitStack() as ending:
             await runner.setup()
@@ -144,6 +151,21 @@ class Services:
             games.append(sports.Game(number, first).played(starts, starts + _MATCH_SECONDS, (2, 1)))
         football.is_down = self.are_sources_down
         return football.answer(request)
+
+    async def _odds(self, _: web.Request) -> web.Response:
+        if self.are_sources_down:
+            return web.Response(status=503)
+        return web.json_response([self._line(one.first) for one in self._football.games[-4:]])
+
+    def _line(self, match: sports.State) -> dict[str, object]:
+        prices = [{"name": name, "price": 2.9} for name in (*match.teams, "Draw")]
+        market = {"key": "h2h", "last_update": at_text(time.time_ns()), "outcomes": prices}
+        return {
+            "commence_time": at_text(int(self._football.begins + match.starts) * 10**9),
+            "home_team": match.teams[0],
+            "away_team": match.teams[1],
+            "bookmakers": [{"markets": [market]}],
+        }
 
     async def _relay(
         self, port: int, client: asyncio.StreamReader, to_client: asyncio.StreamWriter

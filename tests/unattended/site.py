@@ -13,58 +13,37 @@ from tempfile import TemporaryDirectory
 from typing import Final
 
 import pytest
+from msgspec import structs
 
 from quorumbook.cluster.machines.roles import read_roles
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile, exchange_text, parse_exchange
 from tests.support import sports
 from tests.support.history.postgresql_server import find_programs
+from tests.support.monitoring.alert_stack import receiving_alerts
 from tests.support.namespaces.hosts import (
-    DATABASE,
     OPERATORS,
     PROGRAMS,
-    PROXY,
     S3,
-    URL,
-    WEB,
+    SERVER,
     prepare_outside,
 )
 from tests.support.namespaces.network import Network, _ip, isolated_network
 from tests.support.namespaces.team import NAMES, Team
+from tests.support.reference.public_file import GUIDE, guide_text
 from tests.support.releases import commit_release
 from tests.support.s3_server import S3Server, running_s3
 from tests.support.settlement.development_chain import need_anvil
 from tests.unattended.chain import Chain, running_chain
-from tests.unattended.services import PROVIDERS, SOURCES, Services, markets_file
+from tests.unattended.leak import plant_leak
+from tests.unattended.services import PROVIDERS, SOURCES, VARIABLES, Services, markets_file
 
-NODES: Final = (11, 12, 13, 14, 15)
-SERVERS: Final = (*NODES, WEB, PROXY, DATABASE)
+NODES: Final = (11, 12, 13)
+_RESOLVERS: Final = (SERVER, 4, 5)
+SERVERS: Final = (*NODES, *_RESOLVERS)
 GREEDY_ADDRESS: Final = "10.0.0.253"
 """A second address of the run itself, because quotas count by address."""
 _FIRST, _SECOND, _ = OPERATORS
 _MAKERS_MONEY: Final = 100_000 * 10**6
-_FILE: Final = """\
-url = "{url}"
-release = "{release}"
-backups = "s3://backups/exchange"
-markets = "markets.toml"
-late_limit = {late_limit}
-
-[hosts]
-nodes = ["10.0.0.11", "10.0.0.12", "10.0.0.13", "10.0.0.14", "10.0.0.15"]
-web = ["10.0.0.4"]
-proxy = "10.0.0.6"
-database = "10.0.0.7"
-resolvers = ["10.0.0.4", "10.0.0.6", "10.0.0.7"]
-claimer = "10.0.0.4"
-audit = "10.0.0.6"
-
-[vault]
-chain_id = 31337
-usdc = "{chain.usdc}"
-guardian = "{chain.guardian}"
-fee_owner = "{chain.fee_owner}"
-
-[operators]
-"""
 _SLOW_ELECTIONS: Final = "etc/systemd/system/quorumbook-node@.service.d/timing.conf"
 """Other tests of a launch lengthen the election timeout with this file."""
 _NODE_PRIORITY: Final = """[Service]
@@ -85,10 +64,12 @@ class Site:
     chain: Chain
     services: Services
     bucket: S3Server
+    webhook: str
+    """The address that takes all alerts."""
     is_flooded: bool = False
     """Whether the greedy client sends without pauses."""
 
-    def install(self, late_limit: int) -> str:
+    def install(self, late_limit: int, leak: str | None = None) -> str:
         """Start all machines, and return the exchange's public file."""
         team = self.team
         release = commit_release(team.outside / "source", "1")
@@ -99,16 +80,42 @@ class Site:
             (machine.root / "etc/ssl/certs/ca-certificates.crt").write_bytes(
                 self.services.authority
             )
+            if leak:
+                plant_leak(machine.root, leak)
             machine.run("mkdir /var/log/journal; journalctl --flush")
-            team.export(number, {sports.VARIABLES[0]: sports.TOKEN})
+            team.export(number, dict.fromkeys(VARIABLES, sports.TOKEN))
         # Debian's packages do this when they are installed.
-        team.machines[PROXY].run("systemctl enable caddy")
-        team.machines[DATABASE].run("systemctl enable postgresql prometheus")
-        file = _FILE.format(url=URL, release=release, chain=self.chain, late_limit=late_limit)
-        for number, name in NAMES.items():
-            key = re.findall("[0-9a-f]{64}", team.type(number, "quorumbook keys init operator"))[0]
-            file += f'{name} = "{key}"\n'
-        return file
+        team.machines[SERVER].run(
+            "systemctl enable caddy postgresql prometheus prometheus-alertmanager"
+        )
+        file = self._public_file(release, late_limit)
+        team.export(SERVER, dict.fromkeys(file.alerts.values(), self.webhook))
+        return exchange_text(file)
+
+    def _public_file(self, release: str, late_limit: int) -> ExchangeFile:
+        """Return the launch guide's file, with this chain, markets and parlays."""
+        file, chain = parse_exchange(guide_text(), str(GUIDE)), self.chain
+        resolvers = tuple(f"10.0.0.{number}" for number in _RESOLVERS)
+        shown = {
+            name: self.team.type(number, "quorumbook keys init operator")
+            for number, name in NAMES.items()
+        }
+        return structs.replace(
+            file,
+            release=release,
+            late_limit=late_limit,
+            markets="markets.toml",
+            parlays={"cash": 20_000},
+            operators={name: re.findall("[0-9a-f]{64}", text)[0] for name, text in shown.items()},
+            hosts=structs.replace(file.hosts, resolvers=resolvers, maker=resolvers[1]),
+            vault=structs.replace(
+                file.vault,
+                chain_id=31_337,
+                usdc=chain.usdc,
+                guardian=chain.guardian,
+                fee_owner=chain.fee_owner,
+            ),
+        )
 
     def launch(self, file: str, tell: Callable[[str], None]) -> None:
         """Launch the exchange, give the maker its money, and send the operators home."""
@@ -185,7 +192,7 @@ class Site:
         """Run the nightly trial restore, and return up to which entry the nodes confirm it."""
         unit = "quorumbook-backup-trial"
         command = f"systemctl start {unit}; journalctl --sync; journalctl -o cat -u {unit}"
-        return int(re.findall(r'"confirmed_index": ?(\d+)', self.team.type(DATABASE, command))[-1])
+        return int(re.findall(r'"confirmed_index": ?(\d+)', self.team.type(SERVER, command))[-1])
 
     def save_logs(self, folder: Path) -> None:
         """Write each machine's journal of all boots, and each node's own log."""
@@ -212,7 +219,7 @@ def running_site(logs: Path) -> Iterator[Site]:
         programs = (*PROGRAMS, "git", "make", "journalctl")
         network = ending.enter_context(isolated_network(folder / "machines", S3, programs))
         _ip(f"address add {GREEDY_ADDRESS}/24 dev switch")
-        network.names |= {"trade.example": f"10.0.0.{PROXY}", SOURCES: S3}
+        network.names |= {"trade.example": f"10.0.0.{SERVER}", SOURCES: S3}
         prepare_outside(folder / "outside")
         site = Site(
             network,
@@ -220,6 +227,7 @@ def running_site(logs: Path) -> Iterator[Site]:
             ending.enter_context(running_chain()),
             ending.enter_context(Services(folder).running()),
             ending.enter_context(running_s3(folder / "s3", host=S3)),
+            f"http://{S3}:{ending.enter_context(receiving_alerts([], S3))}/",
         )
         try:
             yield site

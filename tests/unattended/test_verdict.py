@@ -112,7 +112,7 @@ def test_logged_alarm_counts_once_the_launch_is_over(record: Record, event: str)
 
 
 def test_missing_double_and_untried_payments_fail_the_run(record: Record) -> None:
-    deposit, series, _, withdrawal = record.payments
+    deposit, series, *_, withdrawal = record.payments
     deposit.paid, series.began, withdrawal.paid = None, 90, Decimal(10)
     assert list(record.failures()) == [
         "no series payout has begun since the last event",

@@ -12,7 +12,7 @@ from http.client import HTTPConnection, HTTPException
 from itertools import combinations
 from typing import Any, Final
 
-from tests.support.namespaces.hosts import PROXY, URL
+from tests.support.namespaces.hosts import SERVER, URL
 from tests.support.web.browser import Answer, Browser, Wallet, approve
 from tests.unattended.record import Payment, Record, Request
 from tests.unattended.services import PERIOD_SECONDS, WINNER
@@ -23,6 +23,8 @@ _WITHDRAWALS: Final = 20
 """Of each trader in a run. The exchange allows 24 a day, and one must follow the last event."""
 _MONEY_SECONDS: Final = 60
 """From one deposit or withdrawal to the next."""
+_PARLAY_SECONDS: Final = 120
+"""A wallet may have 50 open parlays, and each waits for a challenge window of an hour."""
 _CHECK_SECONDS: Final = 15
 
 
@@ -54,7 +56,7 @@ class ProxiedBrowser(Browser):
         try:
             with closing(HTTPConnection(name)) as connection:
                 # Only the machines know the name.
-                plain = socket.create_connection((f"10.0.0.{PROXY}", 443), 20)
+                plain = socket.create_connection((f"10.0.0.{SERVER}", 443), 20)
                 connection.sock = self._tls.wrap_socket(plain, server_hostname=name)
                 connection.request(method, path, content or None, {"Origin": URL, **headers})
                 response = connection.getresponse()
@@ -88,6 +90,8 @@ class Trader:
         self._last: dict[str, float] = defaultdict(float)
         self._payments: dict[tuple[str, object], Payment] = {}
         self._markets: dict[int, Any] = {}
+        self._legs: dict[int, list[int]] = {}
+        """The markets of each parlay."""
         self._acknowledged: dict[int, Decimal] = defaultdict(Decimal)
         """Shares by market. The history may have more, from orders without an answer."""
 
@@ -112,6 +116,8 @@ class Trader:
                 amount = self._new_amount(10)
                 self._write("/v1/withdrawals", amount=str(amount))
                 self._payment("withdrawal", amount).due = amount
+            if self.is_active and self._is_due("parlay", _PARLAY_SECONDS):
+                self._place_parlay()
         except RefusedError as error:
             self._record.refusals[str(error)] += 1
 
@@ -152,6 +158,23 @@ class Trader:
             self._payment(*self._payout(market["id"]))
             self._record.fills.append(time.time())
 
+    def _place_parlay(self) -> None:
+        offered = self._browser("GET", "/v1/parlay-legs").json["data"]
+        random.shuffle(offered)
+        markets = [*{one["match"]: one["market"] for one in offered}.values()][:2]
+        if len(markets) == 2:
+            for number in markets:
+                self._markets[number] = self._browser("GET", f"/v1/markets/{number}").json
+            legs = [{"market": one, "outcome": self._outcome, "price": "0.99"} for one in markets]
+            placed = self._write("/v1/parlays", legs=legs, stake="2")
+            self._expect_parlay(placed["parlay"], markets, placed["payout"])
+
+    def _expect_parlay(self, parlay: int, markets: list[int], payout: str) -> None:
+        if parlay not in self._legs:
+            self._legs[parlay] = markets
+            worth = min(self._worth(self._markets[one]) for one in markets)
+            self._payment("parlay payout", parlay).due = Decimal(payout) * worth
+
     def _true_result(self, market: Any) -> Decimal:
         """Return what a YES share must pay by the sources, whatever the exchange says."""
         if market["series"]:
@@ -167,16 +190,24 @@ class Trader:
         """Compare newly proposed results with the sources, and note when they will be paid."""
         for number, market in self._markets.items():
             payment = self._payments.get(self._payout(number))
-            if payment is None or payment.payable_at is not None:
-                continue
-            if market["series"]:
-                deciding = [self._browser("GET", f"/v1/markets/{number}").json]
-            else:  # Of a match's three markets, only the winner's gets a proposal.
-                deciding = self._browser("GET", f"/v1/events/{market['event']}").json["markets"]
-            for one in deciding:
-                if (proposal := one["proposal"]) and proposal["final_at"]:
-                    assert Decimal(proposal["price"]) == self._true_result(one), one
-                    payment.payable_at = proposal["final_at"] / 1_000
+            if payment is not None and payment.payable_at is None:
+                payment.payable_at = self._final_at(market)
+        for parlay, markets in self._legs.items():
+            payment = self._payment("parlay payout", parlay)
+            if payment.payable_at is None and payment.paid is None:
+                times = [at for one in markets if (at := self._final_at(self._markets[one]))]
+                payment.payable_at = max(times) if len(times) == len(markets) else None
+
+    def _final_at(self, market: Any) -> float | None:
+        if market["series"]:
+            deciding = [self._browser("GET", f"/v1/markets/{market['id']}").json]
+        else:  # Of a match's three markets, only the winner's gets a proposal.
+            deciding = self._browser("GET", f"/v1/events/{market['event']}").json["markets"]
+        for one in deciding:
+            if (proposal := one["proposal"]) and proposal["final_at"]:
+                assert Decimal(proposal["price"]) == self._true_result(one), one
+                return float(proposal["final_at"] / 1_000)
+        return None
 
     def _activity(self) -> list[Any]:
         path = "/v1/activity?limit=500"
@@ -190,6 +221,9 @@ class Trader:
         paid: dict[tuple[str, object], Decimal] = defaultdict(Decimal)
         shares: dict[int, Decimal] = defaultdict(Decimal)
         transfers = self._site.chain.paid_to(self._wallet.address)
+        for one in self._browser("GET", "/v1/past-parlays?limit=100").json["data"]:
+            # Its bet may have had no answer.
+            self._expect_parlay(one["id"], [leg["market"] for leg in one["legs"]], one["payout"])
         for entry in self._activity():
             amount, market = Decimal(entry["amount"]), entry["market"]
             match entry["kind"]:
@@ -199,6 +233,8 @@ class Trader:
                     self._payment("withdrawal", -amount).due = -amount
                 case "fill":
                     shares[market] += Decimal(entry["shares"])
+                case "parlay_payout":
+                    paid["parlay payout", entry["parlay"]] += amount
                 case "redeem":
                     paid[self._payout(market)] += amount
         requested = sorted(one.due for one in self._payments.values() if one.kind == "withdrawal")

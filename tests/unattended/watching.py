@@ -13,7 +13,7 @@ from urllib.parse import quote
 from quorumbook.cluster.machines.placement import PROMETHEUS_PORT
 from quorumbook.node.confirmation.history import POINTS_KEPT
 from quorumbook.node.machine import DIGESTS_KEPT
-from tests.support.namespaces.hosts import DATABASE
+from tests.support.namespaces.hosts import SERVER
 from tests.unattended.growth import Sample
 from tests.unattended.record import Alert
 
@@ -33,7 +33,7 @@ _TIMED_UNITS: Final = ("-sync", "-dump", "-backup-trial")
 
 
 def _ask(path: str) -> Any:
-    connection = HTTPConnection(f"10.0.0.{DATABASE}", PROMETHEUS_PORT, timeout=5)
+    connection = HTTPConnection(f"10.0.0.{SERVER}", PROMETHEUS_PORT, timeout=5)
     with closing(connection), suppress(OSError, HTTPException, ValueError, KeyError):
         connection.request("GET", f"/api/v1/{path}")
         return json.load(connection.getresponse())["data"]
