@@ -21,6 +21,7 @@ from quorumbook.cluster.web.fairness.throttled_input import ThrottledInput
 from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.problems import Problem, refused
 from quorumbook.cluster.web.serving.fast_path import FastCycle, FastPath
+from quorumbook.cluster.web.serving.request_input import ESCAPES_MAX
 from quorumbook.cluster.web.websocket_upgrade import (
     VERSION,
     Accept,
@@ -197,6 +198,8 @@ class WebProtocol(HttpToolsProtocol):
         """Choose the path of the request, unless the client offers another protocol."""
         if self._head_bytes > HEAD_BYTES_MAX // 2 and self._head_size() > HEAD_BYTES_MAX:
             raise self._head_too_long()
+        if len(self.url) > ESCAPES_MAX and self.url.partition(b"?")[0].count(b"%") > ESCAPES_MAX:
+            raise Problem(414, "address_too_long", f"a path has up to {ESCAPES_MAX} escaped bytes")
         parser, path, headers = self.parser, self.sockets.fast_path, combine(self.headers)
         if self._is_proxy or self._slot.is_in_reserve:
             self._count_request(headers)

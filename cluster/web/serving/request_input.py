@@ -16,7 +16,7 @@ BODY_BYTES_MAX: Final = 1 << 18
 DISCARDED_BYTES_MAX: Final = 1 << 25
 PARAMETERS_MAX: Final = 1_000
 ESCAPES_MAX: Final = 2_500
-"""Percent signs in a query. Python decodes them one by one."""
+"""Percent signs in a path, and again in a query. Python decodes them one by one."""
 _SPACES: Final = b" \t\n\r\v\f"
 _JSON: Final = b"application/json"
 

@@ -9,7 +9,7 @@ from urllib.parse import quote, urlencode
 from msgspec import inspect
 
 from quorumbook.cluster.web.serving.http_protocol import HEAD_BYTES_MAX, HEADERS_MAX
-from quorumbook.cluster.web.serving.request_input import BODY_BYTES_MAX, PARAMETERS_MAX
+from quorumbook.cluster.web.serving.request_input import BODY_BYTES_MAX, ESCAPES_MAX, PARAMETERS_MAX
 
 ADDRESS_BYTES: Final = HEAD_BYTES_MAX - 1_000
 _BODY_BYTES: Final = BODY_BYTES_MAX - 2_000
@@ -36,6 +36,7 @@ def long_texts(size: int) -> dict[str, str]:
         "repeats": ",".join("1" * (size // 2)),
         "words": " ".join("e" * (size // 2)),
         "ligatures": "\ufdfa" * (size // 9),  # Each becomes 18 characters when it is normalised.
+        "permitted escapes": "a " * min(size // 2, ESCAPES_MAX),
     }
 
 

@@ -14,6 +14,7 @@ import pytest
 
 from quorumbook.cluster.web.serving.http_protocol import HEAD_BYTES_MAX
 from quorumbook.cluster.web.serving.open_files import RESERVED
+from quorumbook.cluster.web.serving.request_input import ESCAPES_MAX
 from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_api import another_process
 from tests.support.paths import ROOT
@@ -102,6 +103,8 @@ def test_head_requests_absolute_urls_and_half_closed_connections_are_served(venu
         (TIME[:-2] + b"A: b\r\n" * 10_000 + b"\r\n", 431),
         (PREVIEW + b"Transfer-Encoding: chunked\r\n\r\n0\r\nA: " + b"a" * 2_000_000, 431),
         (b"GET /" + b"a" * 100_000 + b" HTTP/1.1\r\n\r\n", 414),
+        (b"GET /v1/" + b"%41" * ESCAPES_MAX + b" HTTP/1.1\r\n\r\n", 404),
+        (b"GET /v1/" + b"%41" * (ESCAPES_MAX + 1) + b" HTTP/1.1\r\n\r\n", 414),
         (PREVIEW + b"Content-Length: 2\r\nContent-Length: 3\r\n\r\n{} ", 400),
         (PREVIEW + b"Content-Length: 2\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n", 400),
         (PREVIEW + b"Transfer-Encoding: chunked\r\n\r\nxyz\r\n", 400),
