@@ -4,8 +4,10 @@
 
 Fills a cluster of three (1,000,000 resting orders, 100,000 accounts, 10,000 markets) and waits for
 a snapshot. Then it sends 1,000 orders a second: alone, and during each kind of backup of the leader
-and of a follower. An order's latency counts from when it was due, so a pause hides nothing. Exits
-with code 1 if a backup raises p99 by more than 20 ms over the lower of the two runs without one.
+and of a follower. An order's latency counts from when it was due, so a pause hides nothing.
+
+One slow sync of the disk can decide a phase's p99. So the phases alternate for three rounds, and
+the table has their medians. The exit code is 1 if a backup raises that p99 by more than 20 ms.
 """
 
 import asyncio
@@ -13,6 +15,7 @@ import gc
 import json
 import sys
 import time
+from collections import defaultdict
 from collections.abc import Awaitable
 from pathlib import Path
 from statistics import median, quantiles
@@ -26,11 +29,14 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
 from quorumbook.cluster.local.processes import await_leader, start_node, stop_all
 from quorumbook.cluster.output.console import print_table
+from tests.benchmarks.quiet_disk import await_quiet_disk
 from tests.benchmarks.restart import ACCOUNTS, MARKETS, ORDERS, fill_and_save
 
 RATE: Final = 1_000
 ALONE_SECONDS: Final = 10
+ROUNDS: Final = 3
 RISE_MS_MAX: Final = 20
+_ALONE: Final = "no backup"
 Figures = dict[str, float]
 
 
@@ -44,11 +50,11 @@ def main(arguments: list[str]) -> int:
             for member in deployment.members:
                 start_node(deployment, member.number)
             fill_and_save(deployment, orders, accounts, markets)
+            await_quiet_disk()
             runs = uvloop.run(_measure(deployment, accounts, markets))
         finally:
             stop_all(deployment)
-    alone = min(runs["alone, before"]["p99_ms"], runs["alone, after"]["p99_ms"])
-    rise = max(run["p99_ms"] for name, run in runs.items() if "alone" not in name) - alone
+    rise = max(run["p99_ms"] for run in runs.values()) - runs[_ALONE]["p99_ms"]
     print_table(
         f"{RATE:,} orders a second beside {orders:,} resting ones",
         ("during", "seconds", "p50 ms", "p99 ms", "longest ms"),
@@ -61,20 +67,27 @@ def main(arguments: list[str]) -> int:
 async def _measure(deployment: Deployment, accounts: int, markets: int) -> dict[str, Figures]:
     leader = await_leader(deployment).node
     gc.disable()  # This process's own pauses would count as latency.
+    runs: defaultdict[str, list[Figures]] = defaultdict(list)
     async with Client.local(deployment.root) as client:
 
-        async def during(work: Awaitable[None]) -> Figures:
-            return await _trade_during(client, accounts, markets, asyncio.ensure_future(work))
+        async def during(name: str, work: Awaitable[None]) -> None:
+            figures = await _trade_during(client, accounts, markets, asyncio.ensure_future(work))
+            print(f"{name}: {figures}", file=sys.stderr)
+            runs[name].append(figures)
 
-        await during(asyncio.sleep(1))
-        runs = {"alone, before": await during(asyncio.sleep(ALONE_SECONDS))}
-        for role, number in (("leader", leader), ("follower", leader % 3 + 1)):
-            for words in (("create",), ("run", "--once")):
-                target = deployment.root.with_name(f"{words[0]}-{role}")
-                backup = _back_up(deployment, *words, str(number), str(target))
-                runs[f"backup {' '.join(words)}, {role}"] = await during(backup)
-        runs["alone, after"] = await during(asyncio.sleep(ALONE_SECONDS))
-    return runs
+        await during("warm-up", asyncio.sleep(1))
+        runs.clear()
+        for turn in range(ROUNDS):
+            await during(_ALONE, asyncio.sleep(ALONE_SECONDS))
+            for role, number in (("leader", leader), ("follower", leader % 3 + 1)):
+                for words in (("create",), ("run", "--once")):
+                    target = deployment.root.with_name(f"{words[0]}-{role}-{turn}")
+                    backup = _back_up(deployment, *words, str(number), str(target))
+                    await during(f"backup {' '.join(words)}, {role}", backup)
+    return {
+        name: {figure: median(one[figure] for one in some) for figure in some[0]}
+        for name, some in runs.items()
+    }
 
 
 async def _back_up(deployment: Deployment, *words: str) -> None:
