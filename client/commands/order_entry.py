@@ -16,7 +16,8 @@ from quorumbook.client.arguments import (
     rule_of,
 )
 from quorumbook.client.commands.batch import NewOrder, QuoteLeg
-from quorumbook.client.commands.command_sender import CommandSender, ReplyWaiters, SlotSender, Write
+from quorumbook.client.commands.batch_checks import cancelling, terms_of
+from quorumbook.client.commands.command_sender import CommandSender, ReplyWaiters, SlotSender
 from quorumbook.client.commands.delayed_orders import DelayedOrders, OrderTerms, writes_of
 from quorumbook.client.commands.lone_orders import LoneOrders
 from quorumbook.client.commands.random_ids import id_source
@@ -41,7 +42,6 @@ __all__ = ["CommandSender", "OrderEntry", "ReplyWaiters"]
 Terms = tuple[int, int, int, int, int, int, int]
 MoreTerms = tuple[int, int, int, int, int, int]
 """Both are released names."""
-_ORDER_ID = rule_of("order_id", "int")
 _SLOT = rule_of("slot", "int")
 _NO_ORDER_NAMED = (
     "The call named no order, so yours may still be open. The first argument is the market: "
@@ -196,21 +196,10 @@ class OrderEntry:
             check_kind(one, NewOrder, f"order {number + 1}")
             if isinstance(one.market, str):
                 rows[number] = replace(one, market=await self.sender.names.market(one.market))
-        checked_orders = [self._terms_of(owner, one) for one in rows]
+        checked_orders = [terms_of(owner, one, self._name) for one in rows]
         if self.delayed is None:
             return await self.sender.execute_many(writes_of(checked_orders, may_wait=False))
         return await self.delayed.place_many(self.sender, checked_orders)
-
-    def _terms_of(self, owner: int, one: NewOrder) -> OrderTerms | ClientError:
-        """Return the terms of an order of a batch, or what is wrong with them."""
-        try:
-            check_fields(one, NewOrder)
-        except ArgumentError as error:
-            return error
-        name = self._name(one.client_order_id)
-        terms = (owner, one.market, name, one.price, one.intent, one.time_in_force, one.lots)
-        times = (one.expiry_ns, one.accept_by_ns)
-        return OrderTerms(*terms, *times, one.self_trade, one.flags, one.spend, one.group)
 
     async def quote(
         self,
@@ -262,7 +251,7 @@ class OrderEntry:
         They are sent and executed as in `place_many`.
         """
         owner = self.sender.owner(account)
-        return await self.sender.execute_many(_cancelling(owner, one) for one in order_ids)
+        return await self.sender.execute_many(cancelling(owner, one) for one in order_ids)
 
     async def cancel(
         self,
@@ -507,12 +496,3 @@ class OrderEntry:
 
 
 _check_place = checker_of(OrderEntry.place)
-
-
-def _cancelling(owner: int, order_id: int) -> Write | ClientError:
-    """Return what cancels an order of a batch, or what is wrong with its id."""
-    try:
-        _ORDER_ID.check("order_id", order_id)
-    except ArgumentError as error:
-        return error
-    return lambda frames: frames.cancel(owner, 0, order_id, 0)
