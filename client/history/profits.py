@@ -7,6 +7,7 @@ from typing import Final
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import array_text, in_lists
+from quorumbook.client.history.record_lists import checked_limit
 from quorumbook.client.history.records import Standing
 from quorumbook.client.history.totals import results_table
 
@@ -68,3 +69,15 @@ def read_standings(transaction: Transaction, accounts: Sequence[int]) -> list[St
             values,
         )
     ]
+
+
+def read_leaders(transaction: Transaction, by: str, market: int, limit: int) -> list[Standing]:
+    """Return the answer of `History.leaders`, which has checked that `by` is a column."""
+    chosen = "history_positions WHERE market = ?" if market else results_table(transaction)
+    rows = transaction.rows(
+        "SELECT account, SUM(profit) AS profit, SUM(volume) AS volume, SUM(fees) AS fees "  # noqa: S608
+        f"FROM {chosen} GROUP BY account "
+        f"ORDER BY {by} DESC, account LIMIT ?",
+        (*([market] if market else []), checked_limit(limit)),
+    )
+    return [Standing(*row) for row in rows]

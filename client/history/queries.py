@@ -6,7 +6,7 @@ import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, Final, NamedTuple, Self, TypeVar
+from typing import Any, Final, Self
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.event_types.vault_events import BatchCut
@@ -18,18 +18,31 @@ from quorumbook.client.history.candles import (
     read_price_moves,
     read_volumes,
 )
-from quorumbook.client.history.database import (
-    Database,
-    DatabaseError,
-    Transaction,
-    WaitLimits,
-    open_database,
-)
+from quorumbook.client.history.database import Database, Transaction, WaitLimits, open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.client.history.paging import Order, Page, cursor_of
-from quorumbook.client.history.parlays import LEGS, PARLAY_COLUMNS, PARLAYS, read_legs
+from quorumbook.client.history.markets import read_closing_times, read_markets
+from quorumbook.client.history.moments import (
+    FOREVER_NS,
+    check_kept,
+    checked_index,
+    read_moment,
+    read_recorded_index,
+)
+from quorumbook.client.history.moments import Moment as Moment  # noqa: PLC0414 - a released name
+from quorumbook.client.history.paging import Order, Page
+from quorumbook.client.history.parlays import PARLAY_COLUMNS, PARLAYS, read_legs
 from quorumbook.client.history.positions import read_costs, read_positions
-from quorumbook.client.history.profits import read_profits, read_standings
+from quorumbook.client.history.profits import read_leaders, read_profits, read_standings
+from quorumbook.client.history.record_lists import (
+    EVENT_ORDER,
+    LIMIT_MOST,
+    SCANNED,
+    Record,
+    Where,
+    market_is,
+    period,
+    read_page,
+)
 from quorumbook.client.history.records import (
     BookRecord,
     Candle,
@@ -38,7 +51,6 @@ from quorumbook.client.history.records import (
     FillRecord,
     MarketSummary,
     PastBalance,
-    PastLeg,
     PastOrder,
     PastParlay,
     PastPosition,
@@ -55,31 +67,16 @@ from quorumbook.client.history.source import (
     read_source,
     require_readable,
 )
-from quorumbook.client.history.tax_lots import disposals_of
-from quorumbook.client.history.totals import (
-    ChangedStandings,
-    TotalsMark,
-    read_changed_standings,
-    results_table,
-)
+from quorumbook.client.history.statements import read_balance, read_disposals
+from quorumbook.client.history.totals import ChangedStandings, TotalsMark, read_changed_standings
 from quorumbook.client.local_cluster import folder_of
 from quorumbook.client.parlay_legs import ParlayLeg
-from quorumbook.node.domain.terms import ASK, BID, CLOSED, FIRST_PARLAY
+from quorumbook.node.domain.terms import ASK, BID, FIRST_PARLAY
 
-Record = TypeVar("Record", bound=tuple[Any, ...])
-FOREVER_NS: Final = (1 << 63) - 1
 ORDERS_SEARCHED: Final = 50_000
-LIMIT_MOST: Final = 100_000
 _LOOK_SECONDS: Final = 0.05
 QUERY_LIMITS: Final = WaitLimits(statement=600.0)
 """A ranking or an export may read a whole table."""
-
-
-class Moment(NamedTuple):
-    """A place in the log: what is known there has both at most."""
-
-    stamp_ns: int
-    log_index: int
 
 
 class History:
@@ -145,7 +142,7 @@ class History:
     def recorded_index(self) -> int:
         """Return the log index up to which everything is recorded."""
         with self._reading() as transaction:
-            return _recorded_index(transaction)
+            return read_recorded_index(transaction)
 
     def await_index(self, log_index: int, seconds: float = 5.0) -> None:
         """Wait until everything up to a log index is recorded. Raises HistoryBehindError.
@@ -189,9 +186,9 @@ class History:
         oldest_first: bool = False,
     ) -> Page[FillRecord]:
         """Return an account's fills, in one market or (0) all."""
-        order = Order(_EVENT_ORDER, oldest_first, cursor)
-        where: _Where = [("account = ?", [account]), ("kind = ?", [int(EntryType.FILL)])]
-        where += [*_market_is(market), *_period("stamp_ns", since_ns, until_ns)]
+        order = Order(EVENT_ORDER, oldest_first, cursor)
+        where: Where = [("account = ?", [account]), ("kind = ?", [int(EntryType.FILL)])]
+        where += [*market_is(market), *period("stamp_ns", since_ns, until_ns)]
         return self._page(FillRecord, "history_entries", where, order, limit)
 
     def entries(
@@ -210,9 +207,9 @@ class History:
 
         With an EntryType as `kind`, only those: EntryType.REDEEM has the payouts of markets.
         """
-        order = Order((*_EVENT_ORDER, "part"), oldest_first, cursor)
-        where: _Where = [("account = ?", [account])]
-        where += [*_market_is(market), *_period("stamp_ns", since_ns, until_ns)]
+        order = Order((*EVENT_ORDER, "part"), oldest_first, cursor)
+        where: Where = [("account = ?", [account])]
+        where += [*market_is(market), *period("stamp_ns", since_ns, until_ns)]
         if kind:
             where.append(("kind = ?", [kind]))
         return self._page(StatementEntry, "history_entries", where, order, limit)
@@ -228,8 +225,8 @@ class History:
         oldest_first: bool = False,
     ) -> Page[TradeRecord]:
         """Return the fills of a market, without the accounts."""
-        order = Order(_EVENT_ORDER, oldest_first, cursor)
-        where: _Where = [("market = ?", [market]), *_period("stamp_ns", since_ns, until_ns)]
+        order = Order(EVENT_ORDER, oldest_first, cursor)
+        where: Where = [("market = ?", [market]), *period("stamp_ns", since_ns, until_ns)]
         return self._page(TradeRecord, "history_trades", where, order, limit)
 
     def orders(
@@ -249,8 +246,8 @@ class History:
         The period is that in which they were placed.
         """
         order = Order(("order_id",), oldest_first, cursor)
-        where: _Where = [("account = ?", [account])]
-        where += [*_market_is(market), *_period("opened_ns", since_ns, until_ns)]
+        where: Where = [("account = ?", [account])]
+        where += [*market_is(market), *period("opened_ns", since_ns, until_ns)]
         if state:
             where.append(("state = ?", [state]))
         return self._page(PastOrder, "history_orders", where, order, limit)
@@ -266,11 +263,11 @@ class History:
     ) -> Page[PastParlay]:
         """Return the parlays that an account has bought, open ones too: one, or (0) all."""
         order = Order(("market",), oldest_first, cursor)
-        where: _Where = [("account = ?", [account]), *_market_is(parlay)]
+        where: Where = [("account = ?", [account]), *market_is(parlay)]
         with self._reading() as transaction:
             if not transaction.has_table(PARLAYS):  # The recorder is of an older release.
                 return Page([], "")
-            page = _read_page(transaction, PastParlay, PARLAY_COLUMNS, PARLAYS, where, order, limit)
+            page = read_page(transaction, PastParlay, PARLAY_COLUMNS, PARLAYS, where, order, limit)
             legs = read_legs(transaction, account, [one.market for one in page.items])
         return Page([one._replace(legs=legs[one.market]) for one in page.items], page.cursor)
 
@@ -306,8 +303,8 @@ class History:
 
     def find_trade(self, fill_id: int, *, market: int = 0) -> TradeRecord | None:
         """Return the trade with a fill ID. This reads the trades of one market, or (0) of all."""
-        order = Order(_EVENT_ORDER, oldest_first=False, cursor="")
-        where: _Where = [*_market_is(market), ("fill_id = ?", [fill_id])]
+        order = Order(EVENT_ORDER, oldest_first=False, cursor="")
+        where: Where = [*market_is(market), ("fill_id = ?", [fill_id])]
         return next(iter(self._page(TradeRecord, "history_trades", where, order, 1).items), None)
 
     def fills_of(
@@ -315,10 +312,10 @@ class History:
     ) -> Page[FillRecord]:
         """Return the fills of an order, the oldest first, in one log entry or (0) all."""
         key = [order.account, order.market, order.order_id, int(EntryType.FILL)]
-        where: _Where = [("account = ? AND market = ? AND order_id = ? AND kind = ?", key)]
-        where += _period("stamp_ns", order.opened_ns, order.changed_ns + 1)
+        where: Where = [("account = ? AND market = ? AND order_id = ? AND kind = ?", key)]
+        where += period("stamp_ns", order.opened_ns, order.changed_ns + 1)
         where += [("log_index = ?", [log_index])] if log_index else []
-        by_time = Order(_EVENT_ORDER, oldest_first=True, cursor=cursor)
+        by_time = Order(EVENT_ORDER, oldest_first=True, cursor=cursor)
         return self._page(FillRecord, "history_entries", where, by_time, limit)
 
     def batches_of(self, fills: Sequence[FillRecord]) -> dict[FillRecord, BatchCut | None]:
@@ -331,7 +328,7 @@ class History:
         with self._reading() as transaction:
             return read_batch_times(transaction, batch)
 
-    def _newest_order(self, where: _Where) -> PastOrder | None:
+    def _newest_order(self, where: Where) -> PastOrder | None:
         order = Order(("order_id",), oldest_first=False, cursor="")
         return next(iter(self._page(PastOrder, "history_orders", where, order, 1).items), None)
 
@@ -351,8 +348,8 @@ class History:
         `record` is FillRecord, TradeRecord, PastOrder, StatementEntry or PastLeg. They are sorted
         by account, or trades by market, and then by time.
         """
-        table, columns, time = _SCANNED[record]
-        where: _Where = [*_market_is(market), *_period(time, since_ns, until_ns)]
+        table, columns, time = SCANNED[record]
+        where: Where = [*market_is(market), *period(time, since_ns, until_ns)]
         if account:
             where.append(("account = ?", [account]))
         if record is FillRecord:
@@ -363,7 +360,7 @@ class History:
 
     def last_key(self, record: type[Any]) -> int:
         """Return the highest account, or market of trades, in `scan`. Parlays do not count."""
-        table, (key, *_), _ = _SCANNED[record]
+        table, (key, *_), _ = SCANNED[record]
         with self._reading() as transaction:
             query = f"SELECT MAX({key}) FROM {table} WHERE {key} < ?"  # noqa: S608
             row = transaction.row(query, (FIRST_PARLAY,))
@@ -387,11 +384,7 @@ class History:
     ) -> list[MarketSummary]:
         """Return the markets with what was traded in whole hours of a period."""
         with self._reading() as transaction:
-            rows = transaction.rows(
-                _MARKETS + ("WHERE m.event = ? " if event else "") + "ORDER BY m.market",
-                (since_ns, until_ns, *([event] if event else [])),
-            )
-        return [MarketSummary(*row) for row in rows]
+            return read_markets(transaction, event, since_ns, until_ns)
 
     def volumes(self, markets: Sequence[int], since_ns: int) -> dict[int, int]:
         """Return the lots that some markets have traded in the whole hours since a time."""
@@ -411,17 +404,13 @@ class History:
     def closing_times(self) -> dict[int, int]:
         """Return when each market that no longer trades was closed, in nanoseconds."""
         with self._reading() as transaction:
-            rows = transaction.rows(
-                "SELECT market, stamp_ns FROM history_market_states WHERE state = ? AND market < ?",
-                (CLOSED, FIRST_PARLAY),
-            )
-        return {row[0]: row[1] for row in rows}
+            return read_closing_times(transaction)
 
     def book(self, market: int, log_index: int = 0) -> BookRecord:
         """Return a market's depth after a log entry, by default the last recorded one."""
         with self._reading() as transaction:
-            index = _check_recorded(transaction, log_index)
-            _check_kept(transaction, index)
+            index = checked_index(transaction, log_index)
+            check_kept(transaction, index)
             levels = levels_at(transaction, market, index)
         bids = sorted(((price, lots) for (side, price), lots in levels.items() if side == BID))
         asks = sorted(((price, lots) for (side, price), lots in levels.items() if side == ASK))
@@ -432,21 +421,15 @@ class History:
     def balance(self, account: int, *, log_index: int = 0, at_ns: int = 0) -> PastBalance:
         """Return an account's cash."""
         with self._reading() as transaction:
-            moment = _moment(transaction, log_index, at_ns)
-            row = transaction.row(
-                "SELECT account, cash, log_index FROM history_entries WHERE account = ? "
-                "AND stamp_ns <= ? AND log_index <= ? "
-                "ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC, part DESC LIMIT 1",
-                (account, *moment),
-            )
-        return PastBalance(*row) if row else PastBalance(account, 0, 0)
+            moment = read_moment(transaction, log_index, at_ns)
+            return read_balance(transaction, account, moment)
 
     def positions(
         self, account: int, *, market: int = 0, log_index: int = 0, at_ns: int = 0
     ) -> list[PastPosition]:
         """Return an account's positions with their profit, also those that are closed."""
         with self._reading() as transaction:
-            moment = _moment(transaction, log_index, at_ns)
+            moment = read_moment(transaction, log_index, at_ns)
             return read_positions(transaction, account, market, moment)
 
     def costs(self, account: int, markets: Sequence[int]) -> list[PositionCost]:
@@ -465,28 +448,14 @@ class History:
         The period is for the sales; purchases can be older.
         """
         with self._reading() as transaction:
-            names = ", ".join(StatementEntry._fields)
-            rows = transaction.iterate(
-                f"SELECT {names} FROM history_entries WHERE account = ? AND stamp_ns < ? "  # noqa: S608
-                "ORDER BY stamp_ns, log_index, ordinal, part",
-                (account, until_ns),
-            )
-            entries = (StatementEntry(*row) for part in rows for row in part)
-            return [one for one in disposals_of(entries) if one.disposed_ns >= since_ns]
+            return read_disposals(transaction, account, since_ns, until_ns)
 
     def leaders(self, *, by: str = "profit", market: int = 0, limit: int = 100) -> list[Standing]:
         """Return the accounts with the highest realized `profit`, `volume` or `fees`."""
         if by not in Standing._fields[1:]:
             raise ArgumentError("by", by, f"one of {', '.join(Standing._fields[1:])}")
         with self._reading() as transaction:
-            chosen = "history_positions WHERE market = ?" if market else results_table(transaction)
-            rows = transaction.rows(
-                "SELECT account, SUM(profit) AS profit, SUM(volume) AS volume, SUM(fees) AS fees "  # noqa: S608
-                f"FROM {chosen} GROUP BY account "
-                f"ORDER BY {by} DESC, account LIMIT ?",
-                (*([market] if market else []), _limited(limit)),
-            )
-        return [Standing(*row) for row in rows]
+            return read_leaders(transaction, by, market, limit)
 
     def standings(self, accounts: Sequence[int]) -> list[Standing]:
         """Return the realized profit, volume and fees of those accounts that have traded."""
@@ -507,114 +476,8 @@ class History:
             return read_profits(transaction, account, since_ns)
 
     def _page(
-        self, record: type[Record], table: str, where: _Where, order: Order, limit: int
+        self, record: type[Record], table: str, where: Where, order: Order, limit: int
     ) -> Page[Record]:
         names: Sequence[str] = record._fields  # type: ignore[attr-defined]
         with self._reading() as transaction:
-            return _read_page(transaction, record, names, table, where, order, limit)
-
-
-_Where = list[tuple[str, list[int]]]
-"""Conditions with their parameters."""
-
-
-def _read_page(
-    transaction: Transaction,
-    record: type[Record],
-    names: Sequence[str],
-    table: str,
-    where: _Where,
-    order: Order,
-    limit: int,
-) -> Page[Record]:
-    conditions = [*where, *order.conditions()]
-    chosen = " AND ".join(text for text, _ in conditions) or "1 = 1"
-    statement = f"SELECT {', '.join(names)} FROM {table} WHERE {chosen} {order.clause} LIMIT ?"  # noqa: S608 - names of this program
-    values = [value for _, own in conditions for value in own]
-    rows = transaction.rows(statement, (*values, _limited(limit) + 1))
-    items = [record(*row) for row in rows[:limit]]
-    if len(rows) <= limit:
-        return Page(items, "")
-    return Page(items, cursor_of([getattr(items[-1], name) for name in order.columns]))
-
-
-def _market_is(market: int) -> Iterator[tuple[str, list[int]]]:
-    if market:
-        yield "market = ?", [market]
-
-
-def _period(column: str, since_ns: int, until_ns: int) -> Iterator[tuple[str, list[int]]]:
-    if since_ns > 0:
-        yield f"{column} >= ?", [since_ns]
-    if until_ns < FOREVER_NS:
-        yield f"{column} < ?", [until_ns]
-
-
-def _limited(limit: int) -> int:
-    if not 1 <= limit <= LIMIT_MOST:
-        raise ArgumentError("limit", limit, f"from 1 to {LIMIT_MOST:,}")
-    return limit
-
-
-def _recorded_index(transaction: Transaction) -> int:
-    row = transaction.row("SELECT MIN(complete_index), COUNT(*) FROM history_streams")
-    return int(row[0]) if row and row[1] == _FEEDS else 0
-
-
-def _check_recorded(transaction: Transaction, log_index: int) -> int:
-    """Return a log index, or the last recorded one for 0. Raises DatabaseError for a later one."""
-    newest = _recorded_index(transaction)
-    if log_index > newest:
-        raise DatabaseError(f"log index {log_index} is not recorded yet: the last one is {newest}")
-    return log_index or newest
-
-
-def _check_kept(transaction: Transaction, log_index: int, at_ns: int = 0) -> None:
-    """Raise DatabaseError if events were removed that a question about this moment needs."""
-    removed = transaction.row("SELECT before_ns, log_index FROM history_removed")
-    if removed is not None and (0 < at_ns < removed[0] or 0 < log_index < removed[1]):
-        raise DatabaseError(
-            f"the events up to log index {removed[1]} were removed: choose a later moment"
-        )
-
-
-def _moment(transaction: Transaction, log_index: int, at_ns: int) -> Moment:
-    """Return the moment that a question is about: a log index, a time, or (0) now."""
-    if log_index and at_ns:
-        raise ArgumentError("at_ns", at_ns, "0 if there is a log_index")
-    if log_index or at_ns:
-        _check_kept(transaction, log_index, at_ns)
-    if at_ns:
-        return Moment(at_ns, FOREVER_NS)
-    index = _check_recorded(transaction, log_index)
-    if not log_index:
-        return Moment(FOREVER_NS, index)
-    # Rows are sorted by time: the next event that is known by its log index says how far to look.
-    row = transaction.row(
-        "SELECT stamp_ns FROM history_log WHERE log_index > ? ORDER BY log_index LIMIT 1", (index,)
-    )
-    return Moment(int(row[0]) if row else FOREVER_NS, index)
-
-
-_FEEDS: Final = 3
-_EVENT_ORDER: Final = ("stamp_ns", "log_index", "ordinal")
-_SCANNED: Final[dict[type[Any], tuple[str, tuple[str, ...], str]]] = {
-    FillRecord: ("history_entries", ("account", *_EVENT_ORDER), "stamp_ns"),
-    StatementEntry: ("history_entries", ("account", *_EVENT_ORDER, "part"), "stamp_ns"),
-    TradeRecord: ("history_trades", ("market", *_EVENT_ORDER), "stamp_ns"),
-    PastOrder: ("history_orders", ("account", "order_id"), "opened_ns"),
-    PastLeg: (LEGS, ("account", "market", "leg"), "placed_ns"),
-}
-"""By record: the table, the columns of its key, and that of the time."""
-_MARKETS: Final = f"""
-    SELECT m.market, m.name, m.event,
-    COALESCE((SELECT state FROM history_market_states s WHERE s.market = m.market
-              ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC LIMIT 1), 1),
-    COALESCE(c.lots, 0), COALESCE(c.value, 0), COALESCE(c.trades, 0), COALESCE(p.yes, 0)
-    FROM history_markets m
-    LEFT JOIN (SELECT market, SUM(lots) AS lots, SUM(value) AS value, SUM(trades) AS trades
-               FROM history_candles WHERE width_ns = 3600000000000 AND start_ns >= ?
-               AND start_ns < ? GROUP BY market) c ON c.market = m.market
-    LEFT JOIN (SELECT market, SUM(yes) AS yes FROM history_positions
-               WHERE market < {FIRST_PARLAY} GROUP BY market) p ON p.market = m.market
-"""  # noqa: S608 - a constant
+            return read_page(transaction, record, names, table, where, order, limit)

@@ -8,8 +8,8 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.event_types.public_events import Fill
 from quorumbook.client.history import History
+from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.paging import all_items
-from quorumbook.client.history.queries import FOREVER_NS
 from quorumbook.client.history.records import EntryType, StatementEntry, TradeRecord
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.cluster.web.http.problems import Problem

@@ -1,0 +1,33 @@
+"""What follows from an account's statement: its cash at a moment, and its disposals."""
+
+from __future__ import annotations
+
+from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.moments import Moment
+from quorumbook.client.history.records import Disposal, PastBalance, StatementEntry
+from quorumbook.client.history.tax_lots import disposals_of
+
+
+def read_balance(transaction: Transaction, account: int, moment: Moment) -> PastBalance:
+    """Return the answer of `History.balance`."""
+    row = transaction.row(
+        "SELECT account, cash, log_index FROM history_entries WHERE account = ? "
+        "AND stamp_ns <= ? AND log_index <= ? "
+        "ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC, part DESC LIMIT 1",
+        (account, *moment),
+    )
+    return PastBalance(*row) if row else PastBalance(account, 0, 0)
+
+
+def read_disposals(
+    transaction: Transaction, account: int, since_ns: int, until_ns: int
+) -> list[Disposal]:
+    """Return the answer of `History.disposals`."""
+    names = ", ".join(StatementEntry._fields)
+    rows = transaction.iterate(
+        f"SELECT {names} FROM history_entries WHERE account = ? AND stamp_ns < ? "  # noqa: S608
+        "ORDER BY stamp_ns, log_index, ordinal, part",
+        (account, until_ns),
+    )
+    entries = (StatementEntry(*row) for part in rows for row in part)
+    return [one for one in disposals_of(entries) if one.disposed_ns >= since_ns]
