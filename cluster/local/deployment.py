@@ -13,7 +13,7 @@ One folder a node, the keys that belong to none of them, and who is running.
 import secrets
 import shutil
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -23,6 +23,8 @@ from nacl.signing import SigningKey
 
 from quorumbook.client.local_cluster import authorities_in
 from quorumbook.cluster.local.folder_lock import locked
+from quorumbook.cluster.local.node_settings import members_toml as members_toml  # noqa: PLC0414 - a released name
+from quorumbook.cluster.local.node_settings import node_toml
 from quorumbook.cluster.local.own_key import own_key_file
 from quorumbook.cluster.local.ownership import keep_owner_of_new_cluster
 from quorumbook.cluster.local.placement import (
@@ -356,12 +358,10 @@ def _fill(draft: Path, plan: Plan, members: tuple[Member, ...], limits: tuple[in
     genesis = Genesis(cluster_id, 0, bytes(operator.verify_key), limits, plan.rules).encode()
     cluster_key = secrets.token_bytes(CLUSTER_KEY_SIZE)
     for member in members:
-        _write_node(
-            draft / f"node-{member.number}",
-            _node_toml(member.number, members, plan),
-            genesis,
-            cluster_key,
+        settings = node_toml(
+            member.number, members, plan.profile, peer_tls=plan.peer_tls, client_tls=plan.client_tls
         )
+        _write_node(draft / f"node-{member.number}", settings, genesis, cluster_key)
     if plan.peer_tls or plan.client_tls:
         from quorumbook.cluster.local.certificates import Certificates
 
@@ -482,33 +482,3 @@ def _write_node(folder: Path, settings: str, genesis: bytes, cluster_key: bytes)
     create(folder / "fresh", b"")  # Never started: its empty journal has lost nothing.
     create(folder / CLUSTER_KEY, cluster_key)
     create(folder / "node.toml", settings.encode())
-
-
-def _node_toml(number: int, members: tuple[Member, ...], plan: Plan) -> str:
-    lines = [
-        "# This node's own settings; anything that its profile sets can be set here instead.",
-        f"number = {number}",
-        'data = "."',
-        f'profile = "{plan.profile}"',
-        "",
-        "[tls]",
-        f"peers = {str(plan.peer_tls).lower()}",
-        f"clients = {str(plan.client_tls).lower()}",
-    ]
-    return "\n".join([*lines, *members_toml(members)]) + "\n"
-
-
-def members_toml(members: Iterable[Member]) -> list[str]:
-    """Return the lines of `node.toml` that list the members."""
-    lines = []
-    for member in members:
-        lines += [
-            "",
-            "[[members]]",
-            f"number = {member.number}",
-            f'host = "{member.host}"',
-            f"client_port = {member.client_port}",
-            f"peer_port = {member.peer_port}",
-            f"http_port = {member.http_port}",
-        ]
-    return lines

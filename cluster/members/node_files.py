@@ -14,9 +14,9 @@ from quorumbook.cluster.local.deployment import (
     CLUSTER_KEY,
     CLUSTER_KEY_SIZE,
     Deployment,
-    members_toml,
     node_folders,
 )
+from quorumbook.cluster.local.node_settings import members_toml
 from quorumbook.cluster.local.secret_files import create, make_folder, replace, sync_folder
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import ConfigError, Member, load_node
