@@ -38,7 +38,12 @@ from quorumbook.cluster.markets.resolvers.reading import (
 )
 from quorumbook.cluster.markets.resolvers.sources import Sources
 from quorumbook.cluster.markets.resolvers.trials import Trials
-from quorumbook.cluster.markets.resolvers.verdicts import Verdict, is_attested, verdict
+from quorumbook.cluster.markets.resolvers.verdicts import (
+    Verdict,
+    next_command,
+    verdict_of,
+    vouches_for,
+)
 from quorumbook.cluster.markets.safeguards import span_words
 from quorumbook.cluster.markets.second_source import second_rule
 from quorumbook.cluster.markets.source import (
@@ -297,7 +302,7 @@ class Resolver:
             and case.is_proposed
             and (self._clock() >= case.next_reading_ns(resolution))
         )
-        if case.finding is None or is_due or case.is_loser or _next_command(case, resolution):
+        if case.finding is None or is_due or case.is_loser or next_command(case, resolution):
             try:
                 await self._find_in_time(case, resolution)
             except (NotYetError, SourceFailedError) as error:
@@ -306,7 +311,7 @@ class Resolver:
             resolution = await self._resolution(case)
             await self._act(case, resolution)
         case.failure = ""
-        case.is_contested = case.is_proposed and _verdict(case, resolution) is not Verdict.AGREE
+        case.is_contested = case.is_proposed and verdict_of(case, resolution) is not Verdict.AGREE
         pause = _backoff(case, _PAUSE_MAX_SECONDS)
         if resolution is not None and resolution.stage == ResolutionStage.PROPOSED:
             # A changed proposal has at least the time that this one has left.
@@ -352,7 +357,8 @@ class Resolver:
     async def _find_in_time(self, case: Case, resolution: ResolutionRecord | None) -> None:
         """Read the source, but leave the time to dispute before a window ends."""
         seconds = None
-        if resolution is not None and self._vouches_for(case, resolution):
+        own_key = self._client.session.key_number
+        if resolution is not None and vouches_for(case, resolution, own_key):
             left_ns = resolution.final_at_ns - self._clock()
             if left_ns > 0:
                 seconds = max(left_ns - case.margin_ns // 2, left_ns // 2) / NANOSECONDS_PER_SECOND
@@ -425,30 +431,21 @@ class Resolver:
         """
         case.is_doubted |= not (case.listed.plan.match and isinstance(error, NoAccessError))
         found = await self._resolution(case) if case.is_proposed or case.found else None
-        if found is None or not self._vouches_for(case, found):
+        if found is None or not vouches_for(case, found, self._client.session.key_number):
             return
         is_withdrawn = isinstance(error, NotYetError)
         is_own = found.evidence in case.found and not case.has_given_up
         # The last reading may have found another result, whose dispute a leader has dropped.
-        is_wrong = case.finding is not None and _next_command(case, found) is Verdict.DISPUTE
+        is_wrong = case.finding is not None and next_command(case, found) is Verdict.DISPUTE
         is_unconfirmed = case.is_doubted and case.is_unconfirmed(found, self._clock())
         if (is_withdrawn and is_own) or is_wrong or is_unconfirmed:
             await self._dispute(case, found, "the source does not confirm the result")
             # An outage has its own warning, and resolvers decide by themselves when it ends.
             case.is_contested = is_withdrawn or is_wrong or isinstance(error, ContradictionError)
 
-    def _vouches_for(self, case: Case, resolution: ResolutionRecord) -> bool:
-        """Return whether resolvers' result is proposed, and this one has ever read the source.
-
-        Its attestation shows that also after a restart. One that never could must not delay others.
-        """
-        keys = (one.key for one in resolution.attestations)
-        has_read = bool(case.found) or self._client.session.key_number in keys
-        return has_read and resolution.stage == ResolutionStage.PROPOSED and is_attested(resolution)
-
     async def _act(self, case: Case, resolution: ResolutionRecord | None) -> None:
         assert case.finding is not None
-        command = _next_command(case, resolution)
+        command = next_command(case, resolution)
         if command is Verdict.ATTEST:
             await self._attest(case, case.finding, resolution.round if resolution else 0)
         elif command is Verdict.DISPUTE and resolution is not None:
@@ -488,29 +485,6 @@ class Resolver:
                 "resolver_failed", market=market.number, name=market.plan.name, reason=reason
             )
         case.failure = reason
-
-
-def _verdict(case: Case, resolution: ResolutionRecord | None) -> Verdict:
-    assert case.finding is not None
-    is_own_dispute = resolution is not None and resolution.round == case.disputed_round
-    step = verdict(
-        resolution,
-        case.finding.price,
-        has_disputed=case.has_disputed,
-        is_among_resolvers=is_own_dispute or case.shows_holds,
-        was_own_result=resolution is not None and resolution.evidence in case.found,
-    )
-    # Who has no value does not contradict those who have one.
-    return Verdict.LEAVE_TO_OPERATOR if step is Verdict.DISPUTE and case.has_given_up else step
-
-
-def _next_command(case: Case, resolution: ResolutionRecord | None) -> Verdict | None:
-    """Return ATTEST or DISPUTE if the last finding calls for one."""
-    if case.is_loser:  # A 0 that is paid out first could not follow a correction.
-        return None
-    step, turn = _verdict(case, resolution), resolution.round if resolution else 0
-    is_missing = case.attested_round != turn or not (resolution and resolution.attestations)
-    return step if step is Verdict.DISPUTE or (step is Verdict.ATTEST and is_missing) else None
 
 
 def _backoff(case: Case, most: float) -> float:
