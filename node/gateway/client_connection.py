@@ -1,17 +1,26 @@
-"""What the parts of the gateway need from a connection, which in turn calls them."""
+"""What the parts of the gateway need from a connection, which in turn calls them.
+
+The audit log describes a client by the same attributes.
+"""
 
 from collections.abc import Callable
 from typing import Protocol
 
+from quorumbook.node.domain.terms import Role
 from quorumbook.node.gateway.budgets import Client
 from quorumbook.node.gateway.interfaces import KeyView, LeaderAddress
+from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.handshake import Handshake
+from quorumbook.node.telemetry.audit_log import Note
+
+_PURPOSES = {messages.TRADE: "trade", messages.READ: "read"}
 
 
 class ClientConnection(Protocol):
     """A client's connection. `Connection` implements it."""
 
     handshake: Handshake
+    number: int
     address: str
     client: Client
     purpose: int
@@ -73,3 +82,26 @@ class ClientConnection(Protocol):
 
     def abort(self) -> None:
         """Close at once and drop unread output."""
+
+
+def note_client(
+    note: Note,
+    connection: ClientConnection,
+    event: str,
+    reason: int = refusals.NONE,
+    detail: int = 0,
+) -> None:
+    """Write a line about a client and the event to the audit log."""
+    key = connection.key
+    facts = {"reason": refusals.Refusal(reason).name, "detail": detail} if reason else {}
+    note(
+        event,
+        **facts,
+        address=connection.address,
+        connection=connection.number,
+        public_key=connection.public_key.hex(),
+        role=Role(key.role).name if key is not None else "",
+        account=key.account if key is not None else 0,
+        purpose=_PURPOSES.get(connection.purpose, ""),
+        session=connection.session,
+    )

@@ -11,14 +11,15 @@ from collections import deque
 from collections.abc import Callable
 from typing import TYPE_CHECKING, cast
 
-from quorumbook.node.domain.commands import FRAME_TYPE
 from quorumbook.node.domain.identifiers import NONCE_SIZE
 from quorumbook.node.domain.terms import Role
 from quorumbook.node.gateway import budgets
+from quorumbook.node.gateway.client_connection import note_client
 from quorumbook.node.gateway.command_queue import Backlog
 from quorumbook.node.gateway.connection_register import charge_connection, origin
 from quorumbook.node.gateway.idle_timer import IdleTimer
 from quorumbook.node.gateway.leader_redirect import redirect_to
+from quorumbook.node.gateway.services import Services, serve_message
 from quorumbook.node.protocol import encoding, handshake, messages, refusals, versions
 from quorumbook.node.protocol.attestation import is_attested
 from quorumbook.node.protocol.framing import FrameScanner
@@ -26,7 +27,6 @@ from quorumbook.node.tls.tls_handshake import unsent
 
 if TYPE_CHECKING:
     from quorumbook.node.gateway.interfaces import KeyView, LeaderAddress
-    from quorumbook.node.gateway.services import Services
     from quorumbook.node.telemetry.tracing import Traced
 
 
@@ -263,7 +263,7 @@ class Connection(asyncio.Protocol):
         said = self._unserved.popleft()
         turns.count(self.client, -1)
         if isinstance(said, bytes):
-            self._serve(said)
+            serve_message(self._services, self, said, self._finish)
         else:
             self.refuse(*said)
         if self._unserved:
@@ -343,25 +343,10 @@ class Connection(asyncio.Protocol):
             return
         frame = self._refusal(reason, detail, resend_from, request, closing=True)
         was_in = self.handshake.state in _LOGGED_IN
-        self._note("connection_cut" if was_in else "login_refused", reason, detail)
+        event = "connection_cut" if was_in else "login_refused"
+        note_client(self._services.note, self, event, reason, detail)
         self.handshake.take(handshake.REFUSAL_SENT)
         self._finish(frame)
-
-    def _note(self, event: str, reason: int = refusals.NONE, detail: int = 0) -> None:
-        """Write a line about this client and the event to the audit log."""
-        key = self.key
-        facts = {"reason": refusals.Refusal(reason).name, "detail": detail} if reason else {}
-        self._services.note(
-            event,
-            **facts,
-            address=self.address,
-            connection=self.number,
-            public_key=self.public_key.hex(),
-            role=Role(key.role).name if key is not None else "",
-            account=key.account if key is not None else 0,
-            purpose=_PURPOSES.get(self.purpose, ""),
-            session=self.session,
-        )
 
     def redirect(self, leader: LeaderAddress | None) -> None:
         """Send the client to the leader, or to look for one, and end the connection."""
@@ -410,31 +395,6 @@ class Connection(asyncio.Protocol):
 
     # Steps.
 
-    def _serve(self, frame: bytes) -> None:
-        """Handle one session-layer message, if the handshake allows it now."""
-        kind = int.from_bytes(frame[FRAME_TYPE : FRAME_TYPE + 2], "little")
-        step = _STEPS[kind]
-        if not self.handshake.take(step):
-            self.refuse(refusals.STEP_INVALID, kind)
-            return
-        services = self._services
-        services.turns.charge(self.client, kind)
-        if kind == messages.LOGIN:
-            services.opening.login(self, frame)
-        elif kind in {messages.REGISTER, messages.APPROVE}:
-            services.registrations.register(self, frame)
-        elif kind in {messages.QUERY, messages.PREVIEW}:
-            services.queries.ask(self, frame)
-        elif kind in {messages.MEMBERS_CHANGE, messages.MEMBERS_CHANGE_SIGNED} and services.members:
-            services.members.change(self, frame)
-        elif kind == messages.SUBSCRIBE:
-            services.feeds.subscribe(self, frame)
-        elif kind == messages.UNSUBSCRIBE:
-            services.feeds.unsubscribe(self, frame)
-        elif kind == messages.LOGOUT:
-            services.disconnect_monitor.note_logout(self.session)
-            self._finish(encoding.encode_logout())
-
     def _accepted(
         self, purpose: int, session: int, window: int, next_sequence: int, log_index: int
     ) -> None:
@@ -443,7 +403,7 @@ class Connection(asyncio.Protocol):
         self._cancel_timer()
         self._services.counters.logins_accepted += 1
         self.purpose = purpose
-        self._note("login_accepted")
+        note_client(self._services.note, self, "login_accepted")
         self.send(
             encoding.encode_login_accepted(
                 session,
@@ -519,7 +479,6 @@ _MESSAGES_MOST = 16
 
 So commands do not wait for heartbeats.
 """
-_PURPOSES = {messages.TRADE: "trade", messages.READ: "read"}
 _ATTESTING = frozenset({Role.RESOLVER, Role.OPERATOR})
 _LOGGED_IN = frozenset({handshake.TRADING, handshake.READING})
 _LOGGING_IN = frozenset(
@@ -530,16 +489,3 @@ _LOGGING_IN = frozenset(
         handshake.OPENING,
     }
 )
-_STEPS = {
-    messages.LOGIN: handshake.LOGIN_RECEIVED,
-    messages.REGISTER: handshake.REGISTRATION_RECEIVED,
-    messages.APPROVE: handshake.REGISTRATION_RECEIVED,
-    messages.HEARTBEAT: handshake.HEARTBEAT_RECEIVED,
-    messages.LOGOUT: handshake.LOGOUT_RECEIVED,
-    messages.SUBSCRIBE: handshake.SUBSCRIPTION_RECEIVED,
-    messages.UNSUBSCRIBE: handshake.SUBSCRIPTION_RECEIVED,
-    messages.QUERY: handshake.QUERY_RECEIVED,
-    messages.PREVIEW: handshake.QUERY_RECEIVED,
-    messages.MEMBERS_CHANGE: handshake.QUERY_RECEIVED,
-    messages.MEMBERS_CHANGE_SIGNED: handshake.QUERY_RECEIVED,
-}
