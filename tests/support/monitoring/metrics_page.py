@@ -7,7 +7,8 @@ from typing import Final
 
 from prometheus_client.core import HistogramMetricFamily, Metric
 
-from quorumbook.node.telemetry.metrics import CLUSTER, DISTRIBUTIONS, SCALARS, build_info
+from quorumbook.node.telemetry.metric_table import DISTRIBUTIONS, SCALARS
+from quorumbook.node.telemetry.metrics import CLUSTER, build_info
 from tests.support.monitoring.exposition import collectors
 from tests.support.paths import ROOT
 
