@@ -21,7 +21,14 @@ from quorumbook.node.garbage_collection import (
 from quorumbook.node.machine import Machine
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.storage.snapshot_store import SnapshotStore
-from tests.node.test_runtime import GENESIS, GENESIS_HASH, group_of, machine_of, opening, populate
+from tests.support.node.small_venue import (
+    GENESIS,
+    GENESIS_HASH,
+    group_of,
+    machine_of,
+    opening,
+    populate,
+)
 
 
 @pytest.fixture(autouse=True)

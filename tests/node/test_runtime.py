@@ -1,4 +1,4 @@
-"""The runtime's parts together: state machine, proposer, checkpoints and queries."""
+"""The runtime's parts together: state machine, checkpoints and queries."""
 
 import asyncio
 import subprocess
@@ -15,100 +15,30 @@ from structlog.testing import capture_logs
 from quorumbook.node.assembly import Assembly
 from quorumbook.node.consensus.journal.synced_position import SyncedPosition
 from quorumbook.node.consensus.journal_check import JournalLoss
-from quorumbook.node.consensus.log_group import build_group, group_stamp_ns
-from quorumbook.node.domain import commands, records, terms
-from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import GROUP_COUNT
+from quorumbook.node.domain import records
 from quorumbook.node.engine.snapshot.checkpoint import Checkpoint, digests
 from quorumbook.node.engine.venue import Venue, restore
 from quorumbook.node.gateway.interfaces import QueryResult
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
-from quorumbook.node.machine import DivergenceAlarm, Machine
-from quorumbook.node.proposer import Proposer
+from quorumbook.node.machine import DivergenceAlarm
 from quorumbook.node.protocol import messages
-from quorumbook.node.protocol.command_frames import CommandFrames
-from quorumbook.node.protocol.encoding import encode_session_open
 from quorumbook.node.storage.checkpointer import Checkpointer
-from quorumbook.node.storage.event_journal import EventJournal
 from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.storage.snapshot_store import SnapshotStore
-from quorumbook.node.telemetry.stages import StageClock
-from tests.support.commands.frames import records_of
-from tests.support.signed_writes import SigningVenue
-
-OPERATOR = bytes(range(32))
-GENESIS = Genesis(b"the-test-cluster", 0, OPERATOR, default_limits())
-GENESIS_HASH = bytes(32)
-SESSION = 1
-
-
-def group_of(write: Callable[[CommandFrames], None], first_sequence: int, stamp_ns: int) -> bytes:
-    """Return a group of the operator's session with the commands that `write` writes."""
-    out = CommandFrames(first_sequence)
-    write(out)
-    records = records_of(SESSION, out.take())
-    return build_group(records, len(records), stamp_ns)
-
-
-def opening() -> bytes:
-    """Return the group that opens the operator's session."""
-    return build_group([encode_session_open(OPERATOR, 64, bytes(32), bytes(64))], 1, 1)
-
-
-def populate(out: CommandFrames) -> None:
-    """Create an event with two open markets, two funded accounts and three resting orders."""
-    out.event_create(True, "race")
-    for name in ("one", "two"):
-        out.market_create(1, 1, 0, 0, name)
-    for market in (1, 2):
-        out.lifecycle(commands.MARKET_OPEN, market, 0)
-    for number in (1, 2):
-        identity = bytes([number]) * 32
-        out.account_open(terms.NET, identity[:20], identity)
-        out.deposit(number, 1_000_000_000, number)
-    for number, market in ((1, 1), (2, 2), (3, 1)):
-        out.place(1, market, number, 4_000, terms.BUY_YES, terms.GTC, 100)
+from tests.support.node.small_venue import (
+    GENESIS,
+    GENESIS_HASH,
+    group_of,
+    machine_of,
+    meta_of,
+    populated_venue,
+)
 
 
 @pytest.fixture
 def venue() -> Venue:
-    """A venue after the commands of `populate`."""
-    made = Venue(GENESIS)
-    made.apply(1, opening())
-    made.apply(2, group_of(populate, 1, 2))
-    assert sum(made.rejections) == 0
-    return made
-
-
-def machine_of(venue: Venue, store: SnapshotStore) -> tuple[Machine, list[SnapshotMeta], list[int]]:
-    """Return a machine over `venue`, the snapshots made durable, and the sizes of replies."""
-    durable: list[SnapshotMeta] = []
-    published: list[int] = []
-    checkpointer = Checkpointer(store, lambda meta, _ns: durable.append(meta), _fail, monotonic_ns)
-    machine = Machine(
-        venue, EventJournal(0, 1 << 20, applied_index=2), checkpointer, StageClock(monotonic_ns)
-    )
-    machine.publish = lambda replies, _events: published.append(len(replies))
-    machine.describe = _describe
-    return machine, durable, published
-
-
-def _fail(error: BaseException) -> None:
-    raise error
-
-
-def _describe(checkpoint: Checkpoint) -> SnapshotMeta:
-    return SnapshotMeta(
-        checkpoint.log_index,
-        1,
-        1,
-        checkpoint.chain_digest,
-        checkpoint.state_digest,
-        checkpoint.ledger_digest,
-        checkpoint.page_count,
-        checkpoint.stamp_ns,
-        GENESIS_HASH,
-    )
+    """A venue with two markets, two accounts and three resting orders."""
+    return populated_venue()
 
 
 def test_checkpoint_saves_the_state_at_its_index_while_entries_are_applied(
@@ -190,7 +120,7 @@ def test_error_at_any_step_of_a_checkpoint_is_reported(
         store.commit = fail  # type: ignore[assignment, method-assign]
 
     async def run() -> None:
-        describe: Callable[[Checkpoint], SnapshotMeta] = _describe
+        describe: Callable[[Checkpoint], SnapshotMeta] = meta_of
         if where == "describe":
             describe = fail
         on_durable = fail if where == "on_durable" else lambda *_: None
@@ -214,7 +144,7 @@ def test_frozen_pages_count_while_the_next_checkpoint_is_deferred(
 
     async def run() -> None:
         checkpointer = Checkpointer(store, lambda *_: None, lambda _: None, lambda: 0)
-        checkpointer.begin(venue.freeze(), _describe)
+        checkpointer.begin(venue.freeze(), meta_of)
         pages = checkpointer.frozen_pages
         await asyncio.sleep(0)  # The clock stands still, so one slice encodes all pages.
         assert checkpointer.frozen_pages == 0
@@ -256,163 +186,6 @@ def test_state_digest_can_be_looked_up_by_log_index(venue: Venue, tmp_path: Path
     assert machine.digest_at(8_192 + 2) == venue.digest, (
         "what follows the last group changes nothing"
     )
-
-
-def test_proposed_entry_holds_the_timestamp_and_the_queued_commands(
-    venue: Venue, tmp_path: Path
-) -> None:
-    store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
-    proposer = Proposer(machine_of(venue, store)[0], monotonic_ns)
-    waiting: list[tuple[list[bytes], int]] = [([b"r" * 56, b"r" * 112], 3)]
-    proposer.take = lambda _most: waiting.pop() if waiting else None
-    proposer.waiting = lambda: len(waiting)
-    proposer.stamp = lambda: 77
-    had_group = proposer.has_group()
-    group = proposer.take_group(1_000)
-    store.close()
-
-    assert had_group
-    assert not proposer.has_group()
-    assert group is not None
-    assert group_stamp_ns(group) == 77
-    assert int.from_bytes(group[GROUP_COUNT : GROUP_COUNT + 4], "little") == 3
-    assert proposer.take_group(1_000) is None
-
-
-def test_entry_size_is_reduced_temporarily_after_a_slow_entry(venue: Venue, tmp_path: Path) -> None:
-    """Otherwise expensive commands could repeatedly delay the leader's heartbeats."""
-    store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
-    machine = machine_of(venue, store)[0]
-    now = [1]
-    machine.stages = StageClock(lambda: now[0])
-    proposer = Proposer(machine, lambda: now[0])
-    asked: list[int] = []
-    proposer.take = asked.append
-    for size, took_ns, later_ns in (
-        (200_000, 49_000_000, 0),
-        (200_000, 200_000_000, 0),
-        (2_000, 200_000_000, 0),
-        (20_000, 100_000_000, 0),
-        (10, 0, 10_000_000_000),
-    ):
-        machine.stages.committed(0, 1, size)
-        now[0] += took_ns
-        machine.stages.applied()
-        now[0] += later_ns
-        proposer.take_group(256_024)
-    store.close()
-
-    assert asked == [256_000, 19_976, 19_976, 4_072, 256_000]
-
-
-@pytest.mark.parametrize(
-    ("commit_ms", "waiting", "in_flight", "later_ms", "is_proposed"),
-    [
-        (1, 5, 1, 1, False),
-        (1, 5, 0, 1, True),
-        (1, 64, 1, 1, True),
-        (1, 5, 1, 10, True),
-        (20, 5, 1, 1, True),
-    ],
-)
-def test_few_commands_wait_only_for_a_commit_that_is_near(
-    venue: Venue,
-    tmp_path: Path,
-    commit_ms: int,
-    waiting: int,
-    in_flight: int,
-    later_ms: int,
-    *,
-    is_proposed: bool,
-) -> None:
-    store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
-    machine, now = machine_of(venue, store)[0], [1]
-    store.close()
-    machine.stages = StageClock(lambda: now[0])
-    proposer = Proposer(machine, lambda: now[0])
-    proposer.take = lambda _most: ([], 0)
-    proposer.take_group(1_000)
-    now[0] += commit_ms * 1_000_000
-    machine.stages.committed(0, 0, 24)
-    proposer.take_group(1_000)
-
-    now[0] += later_ms * 1_000_000
-    proposer.waiting, proposer.in_flight = lambda: waiting, lambda: in_flight
-
-    assert proposer.has_group() == is_proposed
-
-
-@pytest.mark.parametrize(
-    ("per_second", "waiting", "later_ms", "is_proposed"),
-    [
-        (5_000, 100, 1, True),
-        (20_000, 100, 1, False),
-        (20_000, 1_024, 1, True),
-        (20_000, 1, 50, True),
-    ],
-)
-def test_commands_share_one_entry_in_flight_under_heavy_load(
-    venue: Venue, tmp_path: Path, per_second: int, waiting: int, later_ms: int, *, is_proposed: bool
-) -> None:
-    store, now = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH), [1]
-    proposer = Proposer(machine_of(venue, store)[0], lambda: now[0])
-    store.close()
-    proposer.take = lambda _most: ([], per_second // 200)
-    for _ in range(200):
-        now[0] += 5_000_000
-        proposer.take_group(1_000)
-
-    now[0] += later_ms * 1_000_000
-    proposer.waiting, proposer.in_flight = lambda: waiting, lambda: 1
-
-    assert proposer.has_group() == is_proposed
-
-
-@pytest.mark.parametrize(
-    ("writes", "commit_ms", "is_proposed"), [(1, 5, True), (5, 5, False), (5, 30, True)]
-)
-def test_many_signed_writes_are_a_heavy_load_unless_nodes_are_distant(
-    tmp_path: Path, writes: int, commit_ms: int, *, is_proposed: bool
-) -> None:
-    store, now = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH), [1]
-    machine = machine_of(SigningVenue().require_signatures().venue, store)[0]
-    machine.stages.least_quorum_ns = commit_ms * 1_000_000
-    proposer = Proposer(machine, lambda: now[0])
-    store.close()
-    proposer.take = lambda _most: ([b"w" * 192] * writes, 2 * writes)
-    for _ in range(200):
-        now[0] += 5_000_000
-        proposer.take_group(1_000)
-
-    proposer.waiting, proposer.in_flight = lambda: 100, lambda: 1
-
-    assert proposer.has_group() == is_proposed
-
-
-def test_empty_entries_are_proposed_while_background_jobs_are_pending(
-    venue: Venue, tmp_path: Path
-) -> None:
-    store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
-    machine, _, _ = machine_of(venue, store)
-    proposer = Proposer(machine, monotonic_ns)
-    proposer.stamp = lambda: 9
-    flying = [0]
-    proposer.in_flight = lambda: flying[0]
-    before = proposer.take_group(1_000)
-    venue.state.jobs.add(1, 1, 0)
-    flying[0] = 1
-    had_group = proposer.has_group()
-    during = proposer.take_group(1_000)
-    flying[0] = 0
-    has_group = proposer.has_group()
-    empty = proposer.take_group(1_000)
-    store.close()
-
-    assert (had_group, has_group) == (False, True)
-    assert before is None
-    assert during is None
-    assert empty is not None
-    assert int.from_bytes(empty[GROUP_COUNT : GROUP_COUNT + 4], "little") == 0
 
 
 def test_node_stops_only_when_a_majority_has_another_digest() -> None:
@@ -504,7 +277,7 @@ def test_depth_query_returns_one_record_per_price_level(venue: Venue) -> None:
 @pytest.mark.integration
 def test_exception_in_apply_exits_with_70(tmp_path: Path) -> None:
     program = (
-        "from tests.node.test_runtime import *; from pathlib import Path;"
+        "from tests.support.node.small_venue import *; from pathlib import Path;"
         f"venue = Venue(GENESIS); store = SnapshotStore(Path({str(tmp_path)!r}));"
         "machine, _, published = machine_of(venue, store); machine.apply(5, 1, opening());"
         "print('applied', published, flush=True); machine.apply(5, 1, opening()); print('went on')"
