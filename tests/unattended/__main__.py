@@ -12,7 +12,6 @@ from typing import Final
 import pytest
 
 from tests.unattended.events import EVENTS
-from tests.unattended.leak import UNITS
 from tests.unattended.running import Plan, Run
 from tests.unattended.site import running_site
 
@@ -40,7 +39,6 @@ def _options() -> argparse.Namespace:
     add("--events", nargs="*", choices=EVENTS, default=[*EVENTS], metavar="EVENT", help="in order")
     add("--patience", type=minutes, default="35", help="minutes for the last payments and alerts")
     add("--late-limit", type=int, default=1_000, help="USDC; see signed-commands.md")
-    add("--leak", choices=UNITS, help="plant a leak, with which a run of 25 minutes must fail")
     add("--folder", type=Path, default=".soak", help="gets a folder with the report")
     return parser.parse_args()
 
@@ -60,7 +58,8 @@ def main() -> int:
     try:
         with running_site(folder / "logs") as site:
             _tell(f"the machines start. Report and logs will be in {folder}")
-            site.launch(site.install(options.late_limit, options.leak), _tell)
+            site.has_leak = plan.must_judge_growth
+            site.launch(site.install(options.late_limit), _tell)
             run = Run(site, plan, _tell)
             run.run(folder)
     except pytest.skip.Exception as lack:

@@ -95,16 +95,20 @@ def _flood(site: Site) -> Iterator[None]:
 
 EVENTS: Final = {
     "crash-leader": Outage(_leaders_power, 90),
-    "provider-hangs": Outage(lambda site: _provider(site, "hangs"), 220, spares_traders=True),
-    "reboot-all": Outage(lambda site: site.switched_off(SERVERS, is_orderly=True), 30),
-    "sources": Outage(_sources, 220, logs="resolver: live_price_missing"),
     "reboot-leader": Outage(_leaders_machine, 90),
-    "bucket": Outage(lambda site: site.bucket.frozen(), 120, spares_traders=True),
-    "truncated-journal": Outage(_truncated_journal, 30, logs="node: journal_truncated"),
+    "reboot-all": Outage(lambda site: site.switched_off(SERVERS, is_orderly=True), 30),
     "flood": Outage(_flood, 180, spares_traders=True),
+    "truncated-journal": Outage(_truncated_journal, 30, logs="node: journal_truncated"),
+    "provider-hangs": Outage(lambda site: _provider(site, "hangs"), 220, spares_traders=True),
+    "sources": Outage(_sources, 220, logs="resolver: live_price_missing"),
+    "bucket": Outage(lambda site: site.bucket.frozen(), 120, spares_traders=True),
     "provider-refuses": Outage(lambda site: _provider(site, "refuses"), 220, spares_traders=True),
     "database": Outage(_database, 30),
     "bucket-down": Outage(_bucket_down, 120, spares_traders=True, logs="backup: backup_failed"),
     "crash-all": Outage(lambda site: site.switched_off(SERVERS, is_orderly=False), 30),
 }
-"""An hour has all of them. Most restarts come early, because their alert lasts for 30 minutes."""
+"""An hour has all of them. Most restarts come early, because their alert lasts for 30 minutes.
+
+The flood follows `reboot-all`, so that it ends within the nodes' warm-up. It fills their buffers
+fast, and in a judged quarter, the allowance for them could hide a leak.
+"""

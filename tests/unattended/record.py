@@ -21,6 +21,9 @@ OF_AN_OUTAGE: Final = frozenset(
     {"NoLeader", "NoSettler", "VaultNotAudited", "WebUnavailable", "WebWithoutDatabase"}
 )
 """Critical alerts that only name what the run has switched off."""
+_RESTARTS_OF_ALL: Final = ("reboot-all", "crash-all")
+_REPLAY_SECONDS: Final = 180
+"""After those events, the leader may wait for a follower that still replays its log."""
 _ALARMS: Final = ("settlement_alarm_raised", "two nodes contradict", "false_owner")
 """Logged errors on which the manual tells somebody to act."""
 _NOTICE_SECONDS: Final = 60
@@ -113,6 +116,8 @@ class Record:
     other_failures: list[str] = field(default_factory=list)
     must_judge_growth: bool = False
     """Whether the run fails if a program never stays up long enough to show a leak."""
+    planted_leak: str = ""
+    """The program with a planted leak. The run fails unless its memory is found to grow."""
 
     def note_alerts(self, firing: Collection[Alert], now: float) -> list[Firing]:
         """Take the alerts that fire now, and return those that began or cleared."""
@@ -144,8 +149,22 @@ class Record:
 
     def asks(self) -> list[str]:
         """Return each time that the exchange asked for a person, even if it then went on."""
-        alerts = (one.alert for one in self.firings if one.alert.asks_for_a_person)
+        firings = (one for one in self.firings if not self._is_wait_for_replay(one))
+        alerts = (one.alert for one in firings if one.alert.asks_for_a_person)
         return [f"alert {one.name} {one.subject}" for one in alerts] + self.other_asks
+
+    def _is_wait_for_replay(self, firing: Firing) -> bool:
+        """Return whether an alert only continues `NoLeader` after a restart of all nodes."""
+        last = firing.cleared or firing.began
+        return firing.alert.name == "TradingStandsStill" and any(
+            one.began <= firing.began and last <= one.ended + _REPLAY_SECONDS
+            for one in self.events
+            if one.name in _RESTARTS_OF_ALL
+        )
+
+    def has_found_planted_leak(self) -> bool:
+        """Return whether the check that judges all programs finds it."""
+        return "megabytes" in growing(self.samples.get(self.planted_leak, []))
 
     def untried(self) -> list[str]:
         """Return the kinds of payments of which none has begun since the last event."""
@@ -202,7 +221,14 @@ class Record:
         for one in self.payments:
             if one.paid not in {None, one.due}:
                 yield f"{one.kind} {one.name} has paid {one.paid} USDC instead of {one.due}"
+        yield from self._failures_of_growth()
+
+    def _failures_of_growth(self) -> Iterator[str]:
+        if self.planted_leak and not self.has_found_planted_leak():
+            yield f"the leak that was planted in {self.planted_leak} was not found"
         for program, samples in self.samples.items():
-            yield from (f"the {what} of {program} keep growing" for what in growing(samples))
+            for what in growing(samples):
+                if (program, what) != (self.planted_leak, "megabytes"):
+                    yield f"the {what} of {program} keep growing"
             if self.must_judge_growth and not any(levels(samples, "megabytes")):
                 yield f"{program} never ran long enough without a restart to judge its growth"

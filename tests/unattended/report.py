@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from statistics import median
 
 from tests.unattended.growth import Sample, levels, lives
+from tests.unattended.leak import MEGABYTES_A_MINUTE
 from tests.unattended.record import KINDS, Record
 
 
@@ -23,6 +24,7 @@ def report(record: Record) -> str:
         "Programs: starts, share of a core, and use by quarters of each long uptime": [
             f"{name:24}{_use(samples)}" for name, samples in sorted(record.samples.items())
         ],
+        "Planted leak": list(_planted_leak(record)),
         "Failed requests": [f"{n:5} {what}" for what, n in record.refusals.most_common()],
         "Answers to the greedy client": [
             f"{n:7} {what}" for what, n in sorted(record.greedy_answers.items())
@@ -66,6 +68,12 @@ def _alerts(record: Record) -> Iterator[str]:
     for one in record.firings:
         end = "the end" if one.cleared is None else clock(one.cleared - record.began)
         yield f"{clock(one.began - record.began)} to {end} {' '.join(filter(None, one.alert))}"
+
+
+def _planted_leak(record: Record) -> Iterator[str]:
+    if record.planted_leak:
+        result = "found" if record.has_found_planted_leak() else "NOT found"
+        yield f"{MEGABYTES_A_MINUTE} MB a minute in {record.planted_leak}: {result}"
 
 
 def _use(samples: Sequence[Sample]) -> str:

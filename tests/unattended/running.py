@@ -13,6 +13,7 @@ import msgspec
 from quorumbook.cluster.public_file.exchange_file import DEFAULT_LIMITS
 from tests.unattended.events import EVENTS
 from tests.unattended.greedy import GreedyClient
+from tests.unattended.leak import LEAKING_PROGRAM
 from tests.unattended.record import OF_HARDWARE, Event, Record
 from tests.unattended.report import report
 from tests.unattended.site import SERVERS, Site
@@ -37,6 +38,11 @@ class Plan(NamedTuple):
     events: Sequence[str]
     patience: float
 
+    @property
+    def must_judge_growth(self) -> bool:
+        """Whether the run is long enough to judge every program, and to find a planted leak."""
+        return self.length >= _HOUR_SECONDS
+
     def schedule(self) -> Iterator[tuple[float, str]]:
         """Yield an event for the middle of each interval. Even the shortest run has one."""
         interval = min(self.interval, self.length)
@@ -49,7 +55,11 @@ class Run:
 
     def __init__(self, site: Site, plan: Plan, tell: Callable[[str], None]) -> None:
         """Begin the record."""
-        self.record: Final = Record(time.time(), must_judge_growth=plan.length >= _HOUR_SECONDS)
+        self.record: Final = Record(
+            time.time(),
+            must_judge_growth=plan.must_judge_growth,
+            planted_leak=LEAKING_PROGRAM if site.has_leak else "",
+        )
         self._site, self._plan, self._tell = site, plan, tell
         self._traders = [
             Trader(site, self.record, number, plan.length) for number in range(_TRADERS)
@@ -161,7 +171,12 @@ class Run:
         record = self.record
         arrived = sum(one.paid is not None for one in record.payments)
         firing = sorted({one.alert.name for one in record.firings if one.cleared is None})
+        parlays = sum(one.kind == "parlay payout" for one in record.payments)
+        nodes = (record.samples[one] for one in sorted(record.samples) if one.startswith("node@"))
+        memory = " ".join(f"{one[-1].judged('megabytes'):.1f}" for one in nodes if one)
         self._tell(
-            f"{len(record.fills)} fills, {arrived} of {len(record.payments)} payments, "
+            f"{len(record.fills)} fills, {parlays} parlays, "
+            f"{arrived} of {len(record.payments)} payments, "
+            f"nodes' MB without buffers: {memory or 'unknown'}, "
             f"{len(record.asks())} asks for a person, alerts: {' '.join(firing) or 'none'}"
         )

@@ -55,7 +55,7 @@ def markets_file() -> str:
     """
     series = (sports.EXAMPLES / "crypto.toml").read_text()
     series = re.sub(r"data-\w+\.binance\.vision", SOURCES, series)
-    matches = sports.settings("football", f"https://{SOURCES}", liquidity=250, most=10)
+    matches = sports.settings("football", f"https://{SOURCES}")
     matches += "".join(
         sports.settings("espn", f"https://{SOURCES}").partition("[matches.odds]")[1:]
     )

@@ -34,7 +34,7 @@ from tests.support.releases import commit_release
 from tests.support.s3_server import S3Server, running_s3
 from tests.support.settlement.development_chain import need_anvil
 from tests.unattended.chain import Chain, running_chain
-from tests.unattended.leak import plant_leak
+from tests.unattended.leak import LEAK_NOTICE, LEAKING_MACHINE, LEAKING_UNIT, plant_leak
 from tests.unattended.services import PROVIDERS, SOURCES, VARIABLES, Services, markets_file
 
 NODES: Final = (11, 12, 13)
@@ -44,6 +44,7 @@ GREEDY_ADDRESS: Final = "10.0.0.253"
 """A second address of the run itself, because quotas count by address."""
 _FIRST, _SECOND, _ = OPERATORS
 _MAKERS_MONEY: Final = 100_000 * 10**6
+"""It includes the cash that the maker moves to the house."""
 _SLOW_ELECTIONS: Final = "etc/systemd/system/quorumbook-node@.service.d/timing.conf"
 """Other tests of a launch lengthen the election timeout with this file."""
 _NODE_PRIORITY: Final = """[Service]
@@ -68,8 +69,10 @@ class Site:
     """The address that takes all alerts."""
     is_flooded: bool = False
     """Whether the greedy client sends without pauses."""
+    has_leak: bool = False
+    """Whether `install` plants a leak in one node."""
 
-    def install(self, late_limit: int, leak: str | None = None) -> str:
+    def install(self, late_limit: int) -> str:
         """Start all machines, and return the exchange's public file."""
         team = self.team
         release = commit_release(team.outside / "source", "1")
@@ -80,8 +83,8 @@ class Site:
             (machine.root / "etc/ssl/certs/ca-certificates.crt").write_bytes(
                 self.services.authority
             )
-            if leak:
-                plant_leak(machine.root, leak)
+            if self.has_leak and number == LEAKING_MACHINE:
+                plant_leak(machine.root)
             machine.run("mkdir /var/log/journal; journalctl --flush")
             team.export(number, dict.fromkeys(VARIABLES, sports.TOKEN))
         # Debian's packages do this when they are installed.
@@ -93,7 +96,7 @@ class Site:
         return exchange_text(file)
 
     def _public_file(self, release: str, late_limit: int) -> ExchangeFile:
-        """Return the launch guide's file, with this chain, markets and parlays."""
+        """Return the launch guide's file, with this chain, markets, parlays and an audit."""
         file, chain = parse_exchange(guide_text(), str(GUIDE)), self.chain
         resolvers = tuple(f"10.0.0.{number}" for number in _RESOLVERS)
         shown = {
@@ -107,7 +110,9 @@ class Site:
             markets="markets.toml",
             parlays={"cash": 20_000},
             operators={name: re.findall("[0-9a-f]{64}", text)[0] for name, text in shown.items()},
-            hosts=structs.replace(file.hosts, resolvers=resolvers, maker=resolvers[1]),
+            hosts=structs.replace(
+                file.hosts, resolvers=resolvers, maker=resolvers[1], audit=resolvers[2]
+            ),
             vault=structs.replace(
                 file.vault,
                 chain_id=31_337,
@@ -136,6 +141,11 @@ class Site:
         self.chain.deposit(maker, _MAKERS_MONEY)
         for number in NODES:
             assert "[timing]" not in (self.node_folder(number) / "node.toml").read_text()
+        if self.has_leak:
+            command = f"journalctl --sync; journalctl -o cat -u {LEAKING_UNIT}"
+            journal = team.machines[LEAKING_MACHINE].run(command)
+            assert LEAK_NOTICE in journal, f"the node has not loaded the planted leak:\n{journal}"
+            tell(f"{LEAK_NOTICE} in {LEAKING_UNIT}")
         for number in OPERATORS:
             team.machines[number].switch_off()
 

@@ -21,6 +21,7 @@ def test_default_hour_has_every_event_once() -> None:
     plan = Plan(options.minutes, options.interval, options.events, options.patience)
 
     assert plan.length == 3_600
+    assert plan.must_judge_growth
     assert [name for at, name in plan.schedule() if at < plan.length] == list(EVENTS)
 
 

@@ -9,6 +9,7 @@ import pytest
 
 from tests.support.paths import ROOT
 from tests.unattended.growth import Sample, growing, levels
+from tests.unattended.leak import MEGABYTES_A_MINUTE
 from tests.unattended.record import (
     KINDS,
     OF_AN_OUTAGE,
@@ -66,6 +67,50 @@ def test_node_that_becomes_the_leader_after_each_restart_does_not_grow() -> None
     assert not growing(node)
 
 
+def filling_node(leak: float, overhead: float) -> list[Sample]:
+    """Return 44 minutes of a node that leaks so many MB a minute, and buffers 65 MB an hour.
+
+    The buffers take `overhead` times their size, in huge pages of 2 MB.
+    """
+    buffers = {at: 65 * at / 3_600 for at in range(0, 44 * 60, 5)}
+    return [
+        Sample(at, 1, 80 + overhead * size // 2 * 2 + leak * at / 60, 9, buffered=size)
+        for at, size in buffers.items()
+    ]
+
+
+@pytest.mark.parametrize("overhead", [1.07, 1.28], ids=["follower", "leader"])
+def test_planted_leak_is_found_in_a_node_whose_buffers_fill(
+    record: Record, overhead: float
+) -> None:
+    record.planted_leak = "node@3"
+    record.samples = {
+        "node@2": filling_node(0, overhead),
+        "node@3": filling_node(MEGABYTES_A_MINUTE, overhead),
+    }
+    assert not list(record.failures())
+    assert "0.5 MB a minute in node@3: found" in report(record)
+
+
+@pytest.mark.parametrize("seen", [{}, {"node@3": filling_node(0, 1.07)}])
+def test_run_fails_unless_it_finds_the_planted_leak(
+    record: Record, seen: dict[str, list[Sample]]
+) -> None:
+    record.planted_leak, record.samples = "node@3", seen
+    assert list(record.failures()) == ["the leak that was planted in node@3 was not found"]
+    assert "in node@3: NOT found" in report(record)
+
+
+def test_planted_leak_excuses_no_other_growth(record: Record) -> None:
+    leak = filling_node(MEGABYTES_A_MINUTE, 1.07)
+    record.planted_leak = "node@3"
+    record.samples = {"node@2": leak, "node@3": [one._replace(files=int(one.at)) for one in leak]}
+    assert list(record.failures()) == [
+        "the megabytes of node@2 keep growing",
+        "the files of node@3 keep growing",
+    ]
+
+
 def test_warming_up_peaks_and_a_full_cache_are_no_growth() -> None:
     assert list(levels(samples(lambda age: min(age, 600)), "megabytes")) == [[600] * 4]
     assert not growing(samples(lambda age: 80 + age * (age % 60 == 0)))
@@ -76,6 +121,25 @@ def test_short_run_says_that_it_has_not_judged_growth(record: Record) -> None:
     record.samples["web"] = samples(float)[:60]
     assert not list(record.failures())
     assert "too short to judge growth" in report(record)
+
+
+@pytest.mark.parametrize(
+    ("event", "began", "cleared", "asks"),
+    [
+        ("crash-all", 150, 170, 0),
+        ("crash-all", 90, 170, 1),
+        ("crash-all", 150, 400, 1),
+        ("crash-leader", 150, 170, 1),
+    ],
+)
+def test_trading_may_stand_still_only_just_after_all_nodes_have_restarted(
+    record: Record, event: str, began: int, cleared: int, asks: int
+) -> None:
+    record.events = [Event(event, 100, 130)]
+    record.note_alerts([Alert("TradingStandsStill", "a", "critical")], began)
+    assert "alert TradingStandsStill a has not cleared" in list(record.failures())
+    record.note_alerts([], cleared)
+    assert list(record.failures()) == asks * ["a person was asked: alert TradingStandsStill a"]
 
 
 def test_alert_of_an_outage_must_clear_each_time(record: Record) -> None:
@@ -173,4 +237,4 @@ def test_transfer_pays_several_withdrawals_only_with_their_exact_sum() -> None:
 def test_alerts_that_the_verdict_names_are_shipped() -> None:
     rules = (ROOT / "config/monitoring/alerts.yml").read_text()
     shipped = set(re.findall(r"alert: Quorumbook(\w+)", rules))
-    assert {"NodeCannotConfirm", *OF_HARDWARE, *OF_AN_OUTAGE} <= shipped
+    assert {"NodeCannotConfirm", "TradingStandsStill", *OF_HARDWARE, *OF_AN_OUTAGE} <= shipped

@@ -116,7 +116,7 @@ class Trader:
                 amount = self._new_amount(10)
                 self._write("/v1/withdrawals", amount=str(amount))
                 self._payment("withdrawal", amount).due = amount
-            if self.is_active and self._is_due("parlay", _PARLAY_SECONDS):
+            if self.is_active and time.time() >= self._last["parlay"] + _PARLAY_SECONDS:
                 self._place_parlay()
         except RefusedError as error:
             self._record.refusals[str(error)] += 1
@@ -159,20 +159,30 @@ class Trader:
             self._record.fills.append(time.time())
 
     def _place_parlay(self) -> None:
-        offered = self._browser("GET", "/v1/parlay-legs").json["data"]
-        random.shuffle(offered)
-        markets = [*{one["match"]: one["market"] for one in offered}.values()][:2]
-        if len(markets) == 2:
-            for number in markets:
-                self._markets[number] = self._browser("GET", f"/v1/markets/{number}").json
-            legs = [{"market": one, "outcome": self._outcome, "price": "0.99"} for one in markets]
-            placed = self._write("/v1/parlays", legs=legs, stake="2")
-            self._expect_parlay(placed["parlay"], markets, placed["payout"])
+        """Bet on the next two matches. If that fails, the next round tries again."""
+        by_match: dict[int, list[int]] = defaultdict(list)
+        for one in self._browser("GET", "/v1/parlay-legs").json["data"]:
+            by_match[one["match"]].append(one["market"])
+        if len(by_match) < 2:
+            return
+        legs = [self._leg(random.choice(markets)) for markets in list(by_match.values())[:2]]
+        placed = self._write("/v1/parlays", legs=legs, stake="2")
+        self._expect_parlay(placed["parlay"], legs, placed["payout"])
 
-    def _expect_parlay(self, parlay: int, markets: list[int], payout: str) -> None:
+    def _leg(self, number: int) -> dict[str, object]:
+        market = self._markets[number] = self._browser("GET", f"/v1/markets/{number}").json
+        outcome = self._outcome
+        # Only the earliest parlays end within an hour's run, so chance must not decide them.
+        if not self._legs:
+            must_win = self._number % 2 == 0
+            outcome = "yes" if bool(self._true_result(market)) == must_win else "no"
+        return {"market": number, "outcome": outcome, "price": "0.99"}
+
+    def _expect_parlay(self, parlay: int, legs: list[Any], payout: str) -> None:
         if parlay not in self._legs:
-            self._legs[parlay] = markets
-            worth = min(self._worth(self._markets[one]) for one in markets)
+            self._last["parlay"] = time.time()
+            self._legs[parlay] = [one["market"] for one in legs]
+            worth = min(self._worth(one["market"], one["outcome"]) for one in legs)
             self._payment("parlay payout", parlay).due = Decimal(payout) * worth
 
     def _true_result(self, market: Any) -> Decimal:
@@ -182,9 +192,9 @@ class Trader:
             return (Decimal(price(end)).compare(price(end - PERIOD_SECONDS)) + 1) / 2
         return Decimal(market["name"].startswith(WINNER))
 
-    def _worth(self, market: Any) -> Decimal:
-        yes = self._true_result(market)
-        return yes if self._outcome == "yes" else 1 - yes
+    def _worth(self, market: int, outcome: str) -> Decimal:
+        yes = self._true_result(self._markets[market])
+        return yes if outcome == "yes" else 1 - yes
 
     def _check_proposals(self) -> None:
         """Compare newly proposed results with the sources, and note when they will be paid."""
@@ -223,7 +233,7 @@ class Trader:
         transfers = self._site.chain.paid_to(self._wallet.address)
         for one in self._browser("GET", "/v1/past-parlays?limit=100").json["data"]:
             # Its bet may have had no answer.
-            self._expect_parlay(one["id"], [leg["market"] for leg in one["legs"]], one["payout"])
+            self._expect_parlay(one["id"], one["legs"], one["payout"])
         for entry in self._activity():
             amount, market = Decimal(entry["amount"]), entry["market"]
             match entry["kind"]:
@@ -244,7 +254,7 @@ class Trader:
         for market, recorded in shares.items():
             payment = self._payment(*self._payout(market))
             held = max(recorded, self._acknowledged[market])
-            payment.due = held * self._worth(self._markets[market])
+            payment.due = held * self._worth(market, self._outcome)
         for key, amount in paid.items():
             payment = self._payment(*key)
             payment.paid, payment.arrived = amount, payment.arrived or time.time()
