@@ -14,7 +14,7 @@ from tests.released.kinds.member import buy, log_in, new_key, until_answered, wi
 from tests.released.report import Report
 from tests.released.web.callers import Caller, login
 from tests.released.web.databases import web_address
-from tests.released.whole_upgrade import backups, markets, steps, tiny_orders
+from tests.released.whole_upgrade import backups, markets, rate_factors, steps, tiny_orders
 from tests.released.whole_upgrade.balances import Balances
 from tests.released.whole_upgrade.traders import Traders
 from tests.released.whole_upgrade.versions import VERSION_0_4, Version
@@ -103,7 +103,9 @@ def _upgrade(version: Version, cluster: Cluster, report: Report) -> None:
 
 def _switch_rules(version: Version, cluster: Cluster, report: Report) -> None:
     check = report.check
+    check("the old rules have no rate factors", lambda: rate_factors.is_refused(cluster))
     check("the newest rules apply", lambda: steps.switch_rules(cluster, cluster.quorumbook))
+    check("an owner gets a rate factor", lambda: rate_factors.applies(cluster, cluster.quorumbook))
     check(
         "old tiny orders stay, and no more are accepted",
         lambda: tiny_orders.are_limited(version, cluster),

@@ -15,7 +15,7 @@ from tests.released.kinds.member import approved_key, buy, with_key
 from tests.released.report import Report
 from tests.released.web.callers import KeyCaller
 from tests.released.web.databases import web_address
-from tests.released.whole_upgrade import backups, markets, steps, tiny_orders
+from tests.released.whole_upgrade import backups, markets, rate_factors, steps, tiny_orders
 from tests.released.whole_upgrade.balances import Balances
 from tests.released.whole_upgrade.traders import Traders
 from tests.released.whole_upgrade.versions import VERSION_0_4, Version
@@ -126,11 +126,10 @@ def _limit_late_fills(cluster: Cluster) -> None:
 
 
 def _switch_rules(version: Version, cluster: Cluster, report: Report) -> None:
-    check = report.check
-    check(
-        "two operators switch to the newest rules",
-        lambda: steps.switch_rules(cluster, partial(steps.vote, cluster)),
-    )
+    check, vote = report.check, partial(steps.vote, cluster)
+    check("the old rules have no rate factors", lambda: rate_factors.is_refused(cluster))
+    check("two operators switch to the newest rules", lambda: steps.switch_rules(cluster, vote))
+    check("they give an owner a rate factor", lambda: rate_factors.applies(cluster, vote))
     if version == VERSION_0_4:  # Its rules had no such limit.
         check("they limit late fills", lambda: _limit_late_fills(cluster))
     check("it is real", lambda: comparison.state({"kind": {"name": "real"}}, cluster.ask("status")))

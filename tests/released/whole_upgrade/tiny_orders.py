@@ -1,4 +1,4 @@
-"""Tiny orders at or above the limit of rules 6. They show which rules the engine applies."""
+"""Tiny orders at or above the limit of rules 6. They must outlast a switch of the rules."""
 
 from collections.abc import Iterator
 from typing import Final
