@@ -21,6 +21,15 @@ _POLL_SECONDS: Final = 0.5
 _CHECK_SECONDS: Final = 300
 _STEADY_SECONDS: Final = 10
 """A program that fails soon after each start looks ready for a moment."""
+_PARSE: Final = """
+import sys
+from quorumbook.cluster.machines.exchange_file import parse_exchange
+try:
+    parse_exchange(sys.stdin.buffer.read().decode(), "exchange.toml")
+except Exception as error:
+    sys.exit(" ".join(str(error).split()))
+"""
+"""Every release since 0.5.0 has the module under this name."""
 
 
 @dataclass(slots=True)
@@ -41,10 +50,20 @@ class Switching:
 
     def why_unreadable(self, release: Path, *, must_know: bool = False) -> str:
         """Ask a release whether it can run with the data here; return its reason, or ""."""
-        python, module = release / ".venv/bin/python", f"{__package__}.readable"
+        arguments = ["-m", f"{__package__}.readable", str(self.deployment.root.resolve())]
+        return self._ask(release, arguments, must_know=must_know)
+
+    def why_refused(self, release: Path, public_file: str) -> str:
+        """Ask a release to parse the text of the public file; return its reason, or ""."""
+        return self._ask(release, ["-c", _PARSE], public_file)
+
+    def _ask(
+        self, release: Path, arguments: list[str], text: str = "", *, must_know: bool = False
+    ) -> str:
+        python = release / ".venv/bin/python"
         if not python.exists():
             return f"{python} is gone"
-        words = [str(python), "-I", "-m", module, str(self.deployment.root.resolve())]
+        words = [str(python), "-I", *arguments]
         owner = self.deployment.root.stat()
         if owner.st_uid != os.geteuid():  # Programs can write the settings that it reads.
             user = [f"--reuid={owner.st_uid}", f"--regid={owner.st_gid}", "--clear-groups"]
@@ -52,9 +71,9 @@ class Switching:
         try:
             done = subprocess.run(
                 words,
-                input="",
+                input=text,
                 capture_output=True,
-                text=True,
+                encoding="utf-8",
                 check=False,
                 cwd="/",
                 env={"PATH": os.defpath},

@@ -103,11 +103,20 @@ class MachineUpgrade:
                 raise DeploymentError("the last upgrade of this machine was not to this release")
             is_open = record.step != "done"
             if not is_open:
+                self._require_known_settings(Path(record.old))
                 record.units, record.ready = self._running()
             outcome = self._go_back(record, is_begun=is_open)
             if record.step != "done" or self._current() != record.old:
                 raise DeploymentError(outcome)
             self._await_rest(record)
+
+    def _require_known_settings(self, old: Path) -> None:
+        """Refuse a release that cannot read the public file: it could not even upgrade again."""
+        if reason := self.steps.why_refused(old, read_text(self._path)):
+            raise DeploymentError(
+                f"the old release cannot read {self._path} ({reason}), so nothing changes. First "
+                "remove newer settings with `quorumbook apply`, or in an outage from this copy"
+            )
 
     def _await_rest(self, record: Record) -> None:
         """Wait for programs that were not ready before. They are no reason to go back."""

@@ -1,5 +1,6 @@
 """What one machine accepts, and what it runs after a failure or a kill."""
 
+import sys
 from contextlib import suppress
 from itertools import count
 from pathlib import Path
@@ -15,6 +16,7 @@ from quorumbook.cluster.releases.signing import SignedRelease, read_release, sig
 from quorumbook.cluster.releases.upgrading import MachineUpgrade
 from tests.cluster.machines.example_file import KEYS, PUBLIC
 from tests.cluster.releases.server import SIGNER, Server
+from tests.released.rolling import UnavailableError, runnable_sources
 
 pytestmark = pytest.mark.integration
 
@@ -47,6 +49,30 @@ def test_machine_keeps_one_release_to_go_back_to(server: Server) -> None:
         server.command().back(second)
     server.command().back(third)
     assert_runs(server, "2")
+
+
+def test_machine_goes_back_only_with_settings_that_the_old_release_knows(
+    server: Server, tmp_path: Path
+) -> None:
+    try:
+        sources = runnable_sources("14e8473a", tmp_path / "sources")
+    except UnavailableError as reason:
+        pytest.skip(str(reason))
+    python = server.releases.link / ".venv/bin/python"
+    python.unlink()
+    python.write_text(f'#!/bin/sh\ncd "{sources}"; shift; exec "{sys.executable}" "$@"')
+    python.chmod(0o755)
+    server.command().forward(release := server.signed("2"))
+    known = server.file.read_text()
+    server.file.write_text(f"passkeys = true  # Café\n{known}")
+
+    with pytest.raises(DeploymentError, match=r"passkeys.*so nothing changes"):
+        server.command().back(release)
+    assert_runs(server, "2")
+
+    server.file.write_text(known)
+    server.command().back(release)
+    assert_runs(server, "1")
 
 
 def test_two_different_operators_must_sign_for_this_exchange(server: Server) -> None:
