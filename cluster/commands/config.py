@@ -137,7 +137,8 @@ def late_limit(amount: int, *, data: Path) -> Result:
 def rules(version: int | None, *, data: Path) -> Result:
     """Show the trading rules that apply, or switch to the newer rules VERSION.
 
-    All nodes must run and support the new rules. There is no way back.
+    All nodes must run and support the new rules. Upgrade all other programs first too, which this
+    command does not check. There is no way back.
 
     Example: quorumbook config rules 7
     """
