@@ -28,7 +28,7 @@ class Session:
         return self.sent
 
 
-@pytest.mark.parametrize(("age", "delay"), [(0.012, 0.003), (5, 0.008)])
+@pytest.mark.parametrize(("age", "delay"), [(0.027, 0.003), (5, 0.008)])
 def test_commands_share_a_write_that_leaves_without_any_reply(age: float, delay: float) -> None:
     session = Session(age)
     for commands in (1, 2, 3):
@@ -48,6 +48,6 @@ def test_delay_ends_early(base: int, commands: int) -> None:
 
 
 def test_nothing_is_delayed_while_the_exchange_answers_quickly() -> None:
-    session = Session(0.003)
+    session = Session(0.015)
     session.coalescing.send_soon(1, 1)
     assert session.sent == 1
