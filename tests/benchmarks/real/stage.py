@@ -7,7 +7,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -90,10 +90,10 @@ class Stage:
             self.exchange.wait(lambda: "the recorder" * (history.recorded_index() < needed))
 
     def signal(self, number: signal.Signals) -> None:
-        """Stop or continue our programs, so that they take no time from another exchange."""
-        for name, processes in self.exchange.process_ids().items():
-            for process in processes if name != "postgresql" else ():
-                os.kill(process, number)
+        """Stop or continue all programs, so that they take no time from another exchange."""
+        for processes in self.exchange.process_ids().values():
+            for process in processes:
+                _signal_with_children(process, number)
 
     def _sample(self, leader: int) -> Sample:
         processes = self.exchange.process_ids() | {"generator": [self._load.pid]}
@@ -110,6 +110,15 @@ class Stage:
         sample, address = self._sample(leader), self.exchange.address("node", leader)
         files = self.exchange.machines[address.host].data.glob("node-*/*/*.events")
         return sample._replace(metrics=read_metrics(address), event_files=frozenset(files))
+
+
+def _signal_with_children(process: int, number: signal.Signals) -> None:
+    """Backups and PostgreSQL's vacuum run in child processes."""
+    with suppress(FileNotFoundError, ProcessLookupError):  # A child may have just ended.
+        os.kill(process, number)
+        for task in Path(f"/proc/{process}/task").iterdir():
+            for child in (task / "children").read_text().split():
+                _signal_with_children(int(child), number)
 
 
 def leader_of(exchange: ReferenceExchange) -> int:

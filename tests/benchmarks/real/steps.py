@@ -61,7 +61,7 @@ def main_figure(results: Results) -> str:
 
 
 def measure(builds: list[Build]) -> None:
-    """Run the builds in turns. The last line of the output is JSON."""
+    """Run the builds in the order A B B A. The last line of the output is JSON."""
     steps, stages = Steps(), dict[Build, Stage]()
     runs: dict[Build, list[Results]] = {one: [] for one in builds}
     with ExitStack() as stack:
@@ -69,7 +69,8 @@ def measure(builds: list[Build]) -> None:
             build.install_for_server()
             stages[build] = stack.enter_context(staged(build))
             stages[build].signal(signal.SIGSTOP)
-        for build in builds * int(os.environ.get("RUNS") or 3):
+        pairs = range(int(os.environ.get("RUNS") or 3))
+        for build in (one for pair in pairs for one in builds[:: (-1) ** pair]):
             stage = stages[build]
             stage.signal(signal.SIGCONT)
             stage.exchange.await_ready()
