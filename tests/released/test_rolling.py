@@ -41,7 +41,7 @@ def test_upgrades_are_skipped_on_a_python_without_coincurve(
     ("words", "expected"),
     [
         (["--release", "5034f98e"], ["real-5034f98e", "play-5034f98e"]),
-        (["--kind", "play"], ["play-5034f98e", "play-9f14ec79"]),
+        (["--kind", "play"], ["play-14e8473a", "play-5034f98e", "play-9f14ec79"]),
         (["--release", "9f14ec79", "--kind", "real"], ["real-9f14ec79"]),
     ],
 )
