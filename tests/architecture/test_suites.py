@@ -5,6 +5,7 @@ import subprocess
 import sys
 from fnmatch import fnmatchcase
 from pathlib import Path
+from tempfile import gettempdir
 
 import pytest
 from hypothesis import settings
@@ -55,7 +56,8 @@ def run_pytest(folder: Path, *options: str) -> tuple[int, list[str]]:
     """Run the tests in a folder with our plugins. Return the exit code and the printed lines."""
     plugins = (f"-ptests.support.{name}" for name in ("resuming", "suites", "skips"))
     words = [sys.executable, "-m", "pytest", "--disable-plugin-autoload", *plugins, "-q", *options]
-    variables = {"PYTHONPATH": str(ROOT)}
+    # In the shared /tmp, pytest would spend minutes on deleting the folders of earlier runs.
+    variables = {"PYTHONPATH": str(ROOT), "TMPDIR": gettempdir()}
     done = subprocess.run(
         [*words, "."], cwd=folder, env=variables, capture_output=True, text=True, check=False
     )

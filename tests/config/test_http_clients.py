@@ -161,8 +161,11 @@ _USERS: Final = (
 
 def imports_client(path: Path) -> bool:
     """Return whether a source imports a library that sends HTTP requests."""
+    text = path.read_text()
+    if not any(one.partition(".")[0] in text for one in _LIBRARIES | _CONNECTIONS):
+        return False  # To parse every file would take many seconds.
     names: set[str] = set()
-    for node in ast.walk(ast.parse(path.read_text())):
+    for node in ast.walk(ast.parse(text)):
         if isinstance(node, ast.Import):
             names |= {one.name for one in node.names}
         elif isinstance(node, ast.ImportFrom):

@@ -160,7 +160,7 @@ def found(full: set[str]) -> Iterator[tuple[str, bytes]]:
     for scenario in scenarios():
         transcript = Transcript()
         for _, line in scenario.lines:
-            transcript.play(re.sub(r"\s+", " ", line.partition("->")[0].strip()))
+            transcript.play_unchecked(re.sub(r"\s+", " ", line.partition("->")[0].strip()))
             yield from records(transcript, full)
         yield from frames(transcript)
 

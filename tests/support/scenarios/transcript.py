@@ -83,7 +83,7 @@ class Transcript:
 
     def play(self, text: str) -> str:
         """Run one statement, check that money is conserved, and return its outcome."""
-        outcome = self._play(text)
+        outcome = self.play_unchecked(text)
         if self._driver is not None:
             check_conserved(self._driver)
             for market in filter(self._driver.venue.market, self.names.markets.values()):
@@ -91,7 +91,8 @@ class Transcript:
             self._driver.checkpoint()
         return outcome
 
-    def _play(self, text: str) -> str:
+    def play_unchecked(self, text: str) -> str:
+        """Run one statement, and return its outcome."""
         for pattern, method in QUESTIONS:
             if match := pattern.fullmatch(text):
                 return method(self, *match.groups())
