@@ -301,14 +301,19 @@ class Cluster(World):
         """Run until every client has its replies and all nodes have applied the same.
 
         The time starts again with each settled batch that was sealed before: a backlog may be long.
+        So it does with each new chunk of those and of the open batch, which can have a hundred.
         """
         waited, vault = 0.0, self.replay.venue.state.vault
         final, sealed = (vault.final, vault.sequence) if vault is not None else (0, 0)
+        chunks = 0
         while self.violation is None and waited < most_seconds:
             self.run(0.05)
             waited += 0.05
             if vault is not None and final < min(vault.final, sealed):
                 waited, final = 0.0, vault.final
+            published = self.settlement.published_chunks if self.settlement else 0
+            if vault is not None and vault.final <= sealed and published > chunks:
+                waited, chunks = 0.0, published
             is_idle = all(client.is_idle for client in self.clients)
             is_idle = is_idle and all(reader.is_idle for reader in self.readers)
             is_idle = is_idle and (self.wallet is None or self.wallet.is_idle)

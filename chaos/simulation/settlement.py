@@ -7,7 +7,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.chaos.simulation.chain.blocks import SimulatedChain
 from quorumbook.chaos.simulation.chain.chain_node import ChainNodeFaults, SimulatedChainNode
-from quorumbook.chaos.simulation.chain.root_vault import new_vault
+from quorumbook.chaos.simulation.chain.root_vault import SimulatedRootVault, new_vault
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
 from quorumbook.chaos.simulation.settler_host import SettlerHost
 from quorumbook.chaos.simulation.world import World
@@ -214,6 +214,19 @@ class Settlement:
         self._forget_batches()
 
     @property
+    def published_chunks(self) -> int:
+        """The number of different chunks on the chain."""
+        vault = self.chain.vault
+        return len(vault.published) if isinstance(vault, SimulatedRootVault) else 0
+
+    def _exit_awaits_taker_delay(self) -> bool:
+        """Return whether an exit cannot end yet, because a delayed order still locks cash."""
+        accounts = self._world.replay.venue.state.accounts
+        return bool(self.chain.vault.leaving) and any(
+            one.is_exiting and one.waiting_count for one in filter(None, accounts)
+        )
+
+    @property
     def is_idle(self) -> bool:
         """Whether chain and venue have all that the other had for them."""
         if not self.is_open:
@@ -227,6 +240,7 @@ class Settlement:
             not waits
             and venue.sequence + 1 not in venue.pieces  # The open batch has a sealed piece.
             and not self.chain.has_pending
+            and not self._exit_awaits_taker_delay()
             and venue.final == venue.sequence == seen.sequence
             and venue.inbox_cursor == seen.inbox_count == len(self.chain.vault.entries)
         )

@@ -24,6 +24,8 @@ def long_outage(injection: Injection) -> None:
 async def _keep_down(cluster: SignedCluster, injection: Injection) -> None:
     if not await _becomes_quiet(cluster, down=0):
         return
+    if len(cluster.hosts) < cluster.setting.nodes:
+        return  # A machine was destroyed meanwhile. Without a majority, late entries need a person.
     host = injection.random.choice(injection.hosts)
     injection.note(host.lane, "loses power for a long time")
     host.lose_power()

@@ -80,6 +80,17 @@ def test_exchange_settles_after_losing_a_machine(nodes: int, votes: int) -> None
     assert result.checks["batches settle"] > 0
 
 
+@pytest.mark.parametrize(
+    "seed",
+    [326, 357, 428],
+    ids=["a batch of 101 chunks", "an outage is due after a loss", "an exit in a taker delay"],
+)
+def test_signed_exchange_settles_after_a_rare_ending(seed: int) -> None:
+    result = CliRunner().invoke(command, ["--seeds", str(seed), "--signed"])
+
+    assert result.exit_code == 0, result.output
+
+
 def test_node_stops_when_the_disk_fails_to_keep_its_statement() -> None:
     """In these seeds, the write of a statement meets the failure."""
     results = [run_case(Case(seed, kinds=("sync-error",), is_signed=True)) for seed in (0, 1)]
