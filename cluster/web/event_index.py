@@ -26,6 +26,8 @@ _TRADING: Final = frozenset(
     {MarketState.OPEN, MarketState.AUCTION, MarketState.UNCROSSING, MarketState.HALTED}
 )
 _PREFERRED: Final = {"open": 0, "new": 1, "closed": 2, "over": 2}
+_Facts = list[str | int]
+"""An event's name, and then the number, state and volume of each of its markets."""
 
 
 class Row(NamedTuple):
@@ -50,6 +52,7 @@ class EventIndex:
         self._clock = clock
         self._made_at = self._all_made_at = float("-inf")
         self._by_number: dict[int, Row] = {}
+        self._made_from: dict[int, _Facts] = {}
         self._outdated: set[int] = set()
         self._rows: list[Row] = []
         self._series: dict[str, list[Row]] = {}
@@ -147,6 +150,7 @@ class EventIndex:
     def _note_entry(self, key: Key) -> None:
         kind, number = key
         if kind == Kind.EVENT.value:
+            self._texts.pop(number, None)
             if number in self._by_number:
                 self._outdated.add(number)
         elif market := self._markets.markets.get(number):
@@ -154,28 +158,44 @@ class EventIndex:
             if market.event in self._by_number:
                 self._outdated.add(market.event)
 
+    def _facts(self, event: int) -> _Facts:
+        markets = self._markets
+        facts: _Facts = [markets.events[event].name]
+        for number in markets.of_event.get(event, ()):
+            newest = markets.tickers.get(number) or markets.markets[number]
+            facts += number, newest.state, newest.volume
+        return facts
+
     def _refresh(self) -> None:
-        """Make the rows of the events that have changed; in a small exchange, all."""
+        """Make the rows of the events that have changed.
+
+        A large exchange relies on tickers to report changes. A small one compares all events.
+        """
         now, markets = self._clock(), self._markets
         is_large = len(self._rows) > EVENTS_SORTED_EACH_TIME
         if is_large and now - self._made_at < KEPT_SECONDS:
             return
-        if not is_large or now - self._all_made_at >= WHOLE_SECONDS:
-            self._by_number, self._texts, self._all_made_at = {}, {}, now
+        if now - self._all_made_at >= WHOLE_SECONDS:
+            self._by_number, self._made_from, self._texts, self._all_made_at = {}, {}, {}, now
             markets.moved.clear()
         current = markets.events.keys() - markets.lists.archived_events
         held = [one for one in markets.moved if one in markets.markets]
         outdated = self._outdated.union(
             current ^ self._by_number.keys(), (markets.markets[one].event for one in held)
         )
+        if not is_large:
+            outdated.update(one for one in current if self._facts(one) != self._made_from.get(one))
         markets.moved.difference_update(held)
         self._made_at, self._outdated = now, set()
         for number in outdated:
             self._texts.pop(number, None)
-            if number in current:
-                self._by_number[number] = self.row(markets.events[number])
-            else:
+            self._made_from.pop(number, None)
+            if number not in current:
                 self._by_number.pop(number, None)
+                continue
+            self._by_number[number] = self.row(markets.events[number])
+            if not is_large:
+                self._made_from[number] = self._facts(number)
         if outdated or not current:
             self._sort()
 

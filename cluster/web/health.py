@@ -3,6 +3,7 @@
 import ipaddress
 import time
 from collections.abc import Callable, Iterator
+from functools import partial
 from typing import Final
 
 from prometheus_client import CollectorRegistry, ProcessCollector
@@ -58,7 +59,7 @@ class WebMetrics(Collector):
         self._services = services
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/exchange/monitoring.md has the same list."""
+        """Yield every figure but the durations of requests."""
         services, sockets = self._services, WebProtocol.sockets
         checks = checks_of(services)
         ready = all(checks[name] for name in _FOR_ORDERS)
@@ -79,7 +80,7 @@ class WebMetrics(Collector):
         counts = {("", 500): 0, ("", 503): 0, **services.counters.requests}
         for (path, status), count in counts.items():
             requests.add_metric([path, str(status)], count)
-        yield from (requests, self._durations())
+        yield requests
         yield from counters(
             PREFIX,
             (
@@ -139,13 +140,6 @@ class WebMetrics(Collector):
             PREFIX, ("stream_queries", text, "role", self._services.followers.answers)
         )
 
-    def _durations(self) -> Metric:
-        text = "Time from a request's arrival to its answer"
-        family = HistogramMetricFamily(f"{PREFIX}_request_seconds", text, labels=["method", "path"])
-        for labels, one in self._services.counters.durations.items():
-            family.add_metric(labels, *cumulative(one.counts, one.total, 1e-9, _DURATION_BUCKETS))
-        return family
-
     def _of_shares(self) -> Iterator[Metric]:
         services = self._services
         yield from counters(
@@ -180,6 +174,19 @@ class WebMetrics(Collector):
         )
 
 
+def _durations(services: Services) -> Iterator[Metric]:
+    """Yield the histogram of requests in parts: an empty one, and then one for each route."""
+    text = "Time from a request's arrival to its answer"
+    new_part = partial(
+        HistogramMetricFamily, f"{PREFIX}_request_seconds", text, labels=["method", "path"]
+    )
+    yield new_part()
+    for labels, one in list(services.counters.durations.items()):
+        part = new_part()
+        part.add_metric(labels, *cumulative(one.counts, one.total, 1e-9, _DURATION_BUCKETS))
+        yield part
+
+
 def health_routes(services: Services) -> list[Route]:
     """Return /livez, /healthz, /readyz and /metrics, which mean the same as on a node."""
     registry = CollectorRegistry()
@@ -205,7 +212,8 @@ def health_routes(services: Services) -> list[Route]:
     async def metrics(request: Request) -> Response:
         if not may_read(request):
             return PlainTextResponse("metrics are for the operator's networks\n", 403)
-        return Response(await metrics_text(registry), 200, _UNCACHED, CONTENT_TYPE_PLAIN_0_0_4)
+        text = await metrics_text(registry, _durations(services))
+        return Response(text, 200, _UNCACHED, CONTENT_TYPE_PLAIN_0_0_4)
 
     return [
         Route("/livez", live),

@@ -3,8 +3,9 @@
 Each route has its own histogram, so a busy web process has thousands of samples.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from copy import copy
+from itertools import chain
 from typing import Final
 
 from prometheus_client.core import Metric
@@ -28,12 +29,18 @@ class _Part(Collector):
         return [self._metric]
 
 
-async def metrics_text(collector: Collector) -> bytes:
-    """Return what `generate_latest` returns, for metrics without `_created` samples."""
-    texts = []
-    for metric in list(collector.collect()):  # All values are read at the same moment.
+async def metrics_text(collector: Collector, parts: Iterable[Metric] = ()) -> bytes:
+    """Return what `generate_latest` returns, for metrics without `_created` samples.
+
+    `parts` adds a metric that is too large to make in one step. All its parts have the same name.
+    """
+    texts, last_header = [], b""
+    metrics = list(collector.collect())  # All values are read at the same moment.
+    for metric in chain(metrics, parts):
         header = generate_latest(_Part(metric, []))
-        texts.append(header)
+        if header != last_header:
+            texts.append(header)
+        last_header = header
         for begin in range(0, len(metric.samples), _SAMPLES_A_STEP):
             await end_long_step()
             part = _Part(metric, metric.samples[begin : begin + _SAMPLES_A_STEP])

@@ -153,6 +153,7 @@ async def search(call: Call, query: SearchQuery) -> Json:
     end = begin + query.limit_per_type
     places = await order.places(services, Kind.EVENT, [one.number for one in rows])
     page = islice(order.rows(services, Kind.EVENT, places), begin, end)
+    await next_turn()
     found = await _views(services, list(page), with_closed=query.keep_closed_markets)
     labels = await _tags(services) if query.search_tags else []
     return {

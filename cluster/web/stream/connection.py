@@ -310,7 +310,7 @@ class StreamConnection(WSListener):
             "book": request.book,
             "trades": request.trades,
         }
-        names = frozenset((channel, one) for channel, markets in lists.items() for one in markets)
+        names = frozenset((channel, one) for channel, some in lists.items() for one in set(some))
         if len(names) > CHANNELS_MAX:
             raise Problem(422, "too_many_channels", f"a connection watches up to {CHANNELS_MAX}")
         new = names.difference(self._hub.batches.names_of.get(self, ()))

@@ -1,4 +1,4 @@
-"""A large exchange's index follows changes, and a quiet market's trades come from the history."""
+"""The index of events follows changes, and a quiet market's trades come from the history."""
 
 from types import SimpleNamespace
 from typing import Any
@@ -30,11 +30,16 @@ class Held:
 
     def add(self, number: int) -> None:
         self.events[number] = SimpleNamespace(number=number, name="")
-        self.markets[number] = SimpleNamespace(event=number, volume=0, name="")
+        self.markets[number] = SimpleNamespace(
+            event=number, volume=0, name="", state=MarketState.OPEN
+        )
         self.of_event[number] = [number]
 
-    def state(self, _: int) -> int:
-        return MarketState.OPEN
+    def state(self, number: int) -> int:
+        return int(self.markets[number].state)
+
+    def title(self, market: Any) -> str:
+        return str(market.name)
 
     def about(self, _: Kind, number: int, name: str) -> About:
         self.read.append(number)
@@ -58,6 +63,37 @@ def test_only_the_rows_of_changed_events_are_made_again() -> None:
     assert [one.number for one in index.rows()[:3]] == [3, count + 1, count - 1]
     assert index.categories() == {"Sports": 1}
     assert sorted(set(held.read)) == [3, 4, count + 1]
+
+
+def test_small_exchange_shows_unreported_changes_at_once_and_keeps_the_other_rows() -> None:
+    held: Any = Held(10)
+    index = EventIndex(held, held, lambda: held.now)
+    assert index.rows()[0].number == 10
+    assert "draw" not in index.text(5)
+
+    held.read.clear()
+    held.tickers[3] = SimpleNamespace(volume=100, state=MarketState.OPEN)
+    held.markets[4].state = MarketState.CLOSED
+    held.markets[11] = SimpleNamespace(event=5, volume=0, name="Draw", state=MarketState.OPEN)
+    held.of_event[5].append(11)
+
+    assert index.rows()[0].number == 3
+    assert [one.number for one in index.rows() if one.stage == "closed"] == [4]
+    assert "draw" in index.text(5)
+    assert sorted(set(held.read)) == [3, 4, 5]
+
+
+def test_search_finds_the_corrected_text_of_an_archived_event() -> None:
+    held: Any = Held(1)
+    held.lists.archived_events.add(1)
+    index = EventIndex(held, held, lambda: held.now)
+    assert not index.rows()
+    assert "sports" not in index.text(1)
+
+    held.categories[1] = "Sports"
+    held.on_change((Kind.EVENT.value, 1))
+
+    assert "sports" in index.text(1)
 
 
 @in_event_loop

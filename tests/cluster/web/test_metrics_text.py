@@ -3,6 +3,7 @@
 import asyncio
 
 from prometheus_client import CollectorRegistry, Gauge, generate_latest
+from prometheus_client.core import GaugeMetricFamily
 
 from quorumbook.cluster.web.metrics_text import metrics_text
 
@@ -25,3 +26,14 @@ def test_large_metric_is_formatted_in_steps_with_the_values_of_one_moment() -> N
 
     assert asyncio.run(scrape()) == expected
     assert (registry.get_sample_value("turns") or 0) > 10
+
+
+def test_metric_in_parts_has_one_header() -> None:
+    whole = CollectorRegistry()
+    gauge = Gauge("large", "Many samples", ["path"], registry=whole)
+    parts = [GaugeMetricFamily("large", "Many samples", labels=["path"]) for _ in range(3)]
+    for number in (1, 2):
+        gauge.labels(f"/{number}").set(number)
+        parts[number].add_metric([f"/{number}"], number)
+
+    assert asyncio.run(metrics_text(CollectorRegistry(), parts)) == generate_latest(whole)
