@@ -42,6 +42,8 @@ class Answers:
             answer: bytes = await future
         finally:
             self._waiting.pop(request, None)
+            # A refusal refers to this frame. The cycle would need a pause of the garbage collector.
+            del future
         _, _, _, size, log_index, next_cursor, _ = formats.ANSWER.unpack_from(answer)
         return Answer(log_index, size, answer[messages.ANSWER_RECORDS :], next_cursor)
 

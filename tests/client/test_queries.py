@@ -1,12 +1,13 @@
 """Concurrent queries, order previews, and queries during `close`."""
 
 import asyncio
+import gc
 import random
 from decimal import Decimal
 
 import pytest
 
-from quorumbook.client import Client, ClientTiming, NotConnectedError
+from quorumbook.client import Client, ClientTiming, NotConnectedError, QueryRefusedError
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.transport.connection import Address
 from quorumbook.node.domain.codes import Code
@@ -131,3 +132,21 @@ def test_close_while_connecting_raises_not_connected_in_pending_queries() -> Non
                 await given_up
 
     asyncio.run(body())
+
+
+def test_query_for_something_missing_leaves_nothing_to_the_garbage_collector() -> None:
+    def refusals_in_memory() -> int:
+        return sum(type(one) is QueryRefusedError for one in gc.get_objects())
+
+    async def body() -> None:
+        async with single_node() as node, Client([("127.0.0.1", node.port)], OPERATOR) as client:
+            before = refusals_in_memory()
+            assert await client.queries.market(99) is None
+            await asyncio.sleep(0)  # Until then, the event loop holds the answer.
+            assert refusals_in_memory() == before
+
+    gc.disable()
+    try:
+        asyncio.run(body())
+    finally:
+        gc.enable()
