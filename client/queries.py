@@ -4,16 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from functools import partial
-from typing import TYPE_CHECKING, Final, NamedTuple
+from typing import Final, NamedTuple
 
 from quorumbook.client.arguments import checked
 from quorumbook.client.errors import QueryRefusedError
-from quorumbook.client.market_rules import key_number
 from quorumbook.client.previews import Preview, parse_preview
-from quorumbook.client.record_types import key_records, life_records, owner_records, records
-from quorumbook.client.record_types.key_records import KeyRecord, parse_keys
-from quorumbook.client.record_types.member_records import MemberRecord, parse_members
+from quorumbook.client.query_parts.markets import MarketQueries
+from quorumbook.client.query_parts.permissions import PermissionQueries
+from quorumbook.client.record_types import owner_records, records
 from quorumbook.client.record_types.parlay_records import (
     HouseRecord,
     ParlayRecord,
@@ -22,7 +20,6 @@ from quorumbook.client.record_types.parlay_records import (
 )
 from quorumbook.client.streams.book_view import BookView
 from quorumbook.client.units import (
-    EventId,
     MarketId,
     Money,
     Price,
@@ -31,18 +28,12 @@ from quorumbook.client.units import (
     money_units,
     price_units,
 )
-from quorumbook.node.domain.signing import SIGNING_RULES
-from quorumbook.node.domain.terms import Intent, PauseScope, Scope, SelfTrade, TimeInForce
-from quorumbook.node.domain.withdrawal_terms import FIRST_RULES
+from quorumbook.node.domain.terms import Intent, SelfTrade, TimeInForce
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_preview
 
-if TYPE_CHECKING:
-    from quorumbook.client.streams.answers import Answer
-    from quorumbook.client.streams.reader import Reader
-
-_SUBJECT_BITS: Final = 32
+_LIMIT_SHIFT: Final = 32
 _PAGE_MAX: Final = 1 << 20
 
 
@@ -78,7 +69,7 @@ def _unless_node_is_older() -> Iterator[None]:
 
 
 @checked
-class Queries:
+class Queries(MarketQueries, PermissionQueries):
     """Queries of the exchange's state.
 
     By default, answers are linearizable: they include every command that was acknowledged before
@@ -86,10 +77,6 @@ class Queries:
     what it has executed so far. That includes every command that was acknowledged over five
     seconds ago: a node that is further behind refuses, and the client asks another.
     """
-
-    def __init__(self, reader: Reader) -> None:
-        """Ask through `reader`."""
-        self._reader = reader
 
     async def account(
         self, number: int = 0, *, linearizable: bool = True
@@ -152,7 +139,7 @@ class Queries:
         found, before = list[records.OrderRecord](), cursor
         with _unless_node_is_older():
             while len(found) < limit:
-                wanted = min(limit - len(found), _PAGE_MAX) << _SUBJECT_BITS | market
+                wanted = min(limit - len(found), _PAGE_MAX) << _LIMIT_SHIFT | market
                 answer = await self._reader.ask(
                     messages.NEWEST_ORDERS, owner, wanted, cursor=cursor, linearizable=linearizable
                 )
@@ -312,238 +299,6 @@ class Queries:
         )
         return parse_preview(answer.log_index, answer.records)
 
-    async def market(
-        self, number: MarketId, *, linearizable: bool = True
-    ) -> records.MarketRecord | None:
-        """Return a market by number or name, or None if there is no market with that number."""
-        number = await self._reader.names.market(number)
-        found = await self._one(messages.MARKET, number, 0, linearizable)
-        return records.parse_markets(found)[0] if found else None
-
-    async def markets(
-        self, event: EventId = 0, *, archived: bool = True, linearizable: bool = True
-    ) -> list[records.MarketRecord]:
-        """Return the markets of an event, or all markets.
-
-        `archived=False` leaves out those that are completely paid out, which may be very many.
-        """
-        event = await self._reader.names.event(event)
-        which = 0 if archived else messages.NOT_ARCHIVED
-        answer = await self._reader.ask_all(
-            messages.MARKETS, event, which, linearizable=linearizable
-        )
-        return records.parse_markets(answer.records)
-
-    async def event(
-        self, number: EventId, *, linearizable: bool = True
-    ) -> records.EventRecord | None:
-        """Return an event by number or name, or None if there is no event with that number."""
-        number = await self._reader.names.event(number)
-        found = await self._one(messages.EVENT, number, 0, linearizable)
-        return records.parse_events(found)[0] if found else None
-
-    async def events(
-        self, *, archived: bool = True, linearizable: bool = True
-    ) -> list[records.EventRecord]:
-        """Return all events; with `archived=False`, only those that are not archived."""
-        which = 0 if archived else messages.NOT_ARCHIVED
-        answer = await self._reader.ask_all(messages.EVENTS, 0, which, linearizable=linearizable)
-        return records.parse_events(answer.records)
-
-    async def archived_markets(
-        self, *, before: int = 0, limit: int = 100, linearizable: bool = True
-    ) -> list[records.MarketRecord]:
-        """Return up to `limit` archived markets, the newest first, with numbers below `before`."""
-        found = await self._archived(messages.ARCHIVED_MARKETS, before, limit, linearizable)
-        return records.parse_markets(found)
-
-    async def archived_events(
-        self, *, before: int = 0, limit: int = 100, linearizable: bool = True
-    ) -> list[records.EventRecord]:
-        """Return archived events, as `archived_markets` does."""
-        found = await self._archived(messages.ARCHIVED_EVENTS, before, limit, linearizable)
-        return records.parse_events(found)
-
-    async def event_by_key(
-        self, key: str, *, linearizable: bool = True
-    ) -> records.EventRecord | None:
-        """Return the event that was created with a key, or None."""
-        found = await self._one(messages.EVENT_BY_KEY, 0, key_number(key), linearizable)
-        return records.parse_events(found)[0] if found else None
-
-    async def market_by_key(
-        self, key: str, *, linearizable: bool = True
-    ) -> records.MarketRecord | None:
-        """Return the market that was created with a key, or None."""
-        found = await self._one(messages.MARKET_BY_KEY, 0, key_number(key), linearizable)
-        return records.parse_markets(found)[0] if found else None
-
-    async def market_terms(
-        self, market: MarketId, *, linearizable: bool = True
-    ) -> life_records.TermsRecord | None:
-        """Return a market's challenge window, quorum and hash of its rules, if it exists."""
-        market = await self._reader.names.market(market)
-        found = await self._one(messages.MARKET_TERMS, market, 0, linearizable)
-        return life_records.parse_terms(found) if found else None
-
-    async def fee_schedules(self, *, linearizable: bool = True) -> list[records.ScheduleRecord]:
-        """Return all fee schedules."""
-        answer = await self._reader.ask_all(messages.SCHEDULES, linearizable=linearizable)
-        return records.parse_schedules(answer.records)
-
-    async def rules(
-        self, market: MarketId, *, linearizable: bool = True
-    ) -> records.RulesRecord | None:
-        """Return the trading rules of a market, or None if there is no such market."""
-        market = await self._reader.names.market(market)
-        found = await self._one(messages.RULES, market, 0, linearizable)
-        return records.parse_rules(found) if found else None
-
-    async def market_times(
-        self, market: MarketId, *, linearizable: bool = True
-    ) -> life_records.TimesRecord | None:
-        """Return when a market opens and closes by itself, or None if it does neither."""
-        market = await self._reader.names.market(market)
-        found = await self._one(messages.MARKET_TIMES, market, 0, linearizable)
-        return life_records.parse_times(found) if found else None
-
-    async def market_timers(
-        self, market: MarketId, *, linearizable: bool = True
-    ) -> life_records.TimersRecord | None:
-        """Return when a halted market opens again and its auction begins; None without a market."""
-        market = await self._reader.names.market(market)
-        found = await self._one(messages.MARKET_TIMERS, market, 0, linearizable)
-        return life_records.parse_timers(found) if found else None
-
-    async def resolution(
-        self, market: MarketId, *, linearizable: bool = True
-    ) -> life_records.ResolutionRecord | None:
-        """Return the pending resolution of a market; None before a proposal and once final."""
-        market = await self._reader.names.market(market)
-        found = await self._one(messages.RESOLUTION, market, 0, linearizable)
-        return life_records.parse_resolution(found) if found else None
-
-    async def pauses(
-        self, account: int | None = None, *, linearizable: bool = True
-    ) -> list[life_records.PauseRecord]:
-        """Return the active pauses of an account, the venue, events and markets.
-
-        Account 0 returns all of them, for operators; so does an operator's key by default.
-        """
-        owner = await self._own(0) if account is None else account
-        answer = await self._reader.ask_all(messages.PAUSES, owner, linearizable=linearizable)
-        return life_records.parse_pauses(answer.records)
-
-    async def kill_switches(
-        self, account: int | None = None, *, linearizable: bool = True
-    ) -> list[life_records.KillSwitchRecord]:
-        """Return the active kill switches of an account, its keys, the venue and the markets.
-
-        Account 0 is as in `pauses`.
-        """
-        owner = await self._own(0) if account is None else account
-        answer = await self._reader.ask_all(messages.STOPS, owner, linearizable=linearizable)
-        return life_records.parse_kill_switches(answer.records)
-
-    async def market_restrictions(
-        self, *, linearizable: bool = True
-    ) -> tuple[list[life_records.PauseRecord], list[life_records.KillSwitchRecord]]:
-        """Return the pauses and kill switches of the venue, of events and of markets.
-
-        Unlike `pauses` and `kill_switches`, it takes no longer where many accounts have them.
-        """
-        read = partial(self._scopes, linearizable=linearizable)
-        paused = await read(messages.PAUSES, 0, PauseScope.MARKET)
-        stopped = await read(messages.STOPS, Scope.MARKET, Scope.VENUE)
-        return (
-            [one for one in life_records.parse_pauses(paused) if one.scope != PauseScope.ACCOUNT],
-            life_records.parse_kill_switches(stopped),
-        )
-
-    async def keys(self, account: int = 0, *, linearizable: bool = True) -> list[KeyRecord]:
-        """Return the keys of an account, including those of agents and revoked ones."""
-        answer = await self._listed(messages.KEYS, account, 0, linearizable)
-        return parse_keys(answer.records)
-
-    async def own_key(self) -> int:
-        """Return the number of this client's key, as the node that answers queries has it."""
-        await self._reader.connected()
-        return self._reader.key_number
-
-    async def protection(self, *, linearizable: bool = True) -> key_records.ProtectionRecord:
-        """Return how many operators must agree; 0 if the exchange is not protected."""
-        answer = await self._reader.ask(messages.PROTECTION, linearizable=linearizable)
-        return key_records.parse_protection(answer.records)
-
-    async def signing(self, *, linearizable: bool = True) -> key_records.SigningRecord:
-        """Return whether every write must be signed, and since when. The client signs by itself."""
-        if (await self.status(linearizable=linearizable)).rules_version < SIGNING_RULES:
-            return key_records.SigningRecord(required=False, since_index=0, since_ns=0)
-        answer = await self._reader.ask(messages.SIGNING, linearizable=linearizable)
-        return key_records.parse_signing(answer.records)
-
-    async def members(self, *, linearizable: bool = True) -> list[MemberRecord]:
-        """Return the nodes of the cluster. Only the leader knows how far each one is."""
-        answer = await self._reader.ask(messages.MEMBERS, linearizable=linearizable)
-        return parse_members(answer.records)
-
-    async def votes(self, *, linearizable: bool = True) -> list[key_records.VoteRecord]:
-        """Return the votes of operators that wait for a quorum."""
-        answer = await self._reader.ask_all(messages.VOTES, 0, linearizable=linearizable)
-        return key_records.parse_votes(answer.records)
-
-    async def withdrawals(
-        self, account: int | None = None, *, linearizable: bool = True
-    ) -> list[owner_records.WithdrawalRecord]:
-        """Return the pending withdrawals of an account; 0 returns all, for operators."""
-        owner = await self._own(0) if account is None else account
-        answer = await self._reader.ask_all(messages.WITHDRAWALS, owner, linearizable=linearizable)
-        return owner_records.parse_withdrawals(answer.records)
-
-    async def withdrawal_terms(
-        self, *, linearizable: bool = True
-    ) -> owner_records.WithdrawalTermsRecord:
-        """Return the minimum, the fee and the daily limit of withdrawals; 0 before rules 4."""
-        if (await self.status(linearizable=linearizable)).rules_version < FIRST_RULES:
-            return owner_records.WithdrawalTermsRecord(0, 0, 0)  # Older nodes lack the query.
-        answer = await self._reader.ask(messages.WITHDRAWAL_TERMS, linearizable=linearizable)
-        return owner_records.parse_withdrawal_terms(answer.records)
-
-    async def trading_limits(
-        self, account: int | None = None, *, market: MarketId = 0, linearizable: bool = True
-    ) -> list[owner_records.TradingLimitsRecord]:
-        """Return the trading limits of an account, or of everybody in a market, if any are set.
-
-        Account 0 without a market returns all that are set, for operators.
-        """
-        market = await self._reader.names.market(market)
-        owner = await self._own(0) if account is None else account
-        answer = await self._reader.ask_all(
-            messages.BOUNDS, owner, market, linearizable=linearizable
-        )
-        return owner_records.parse_trading_limits(answer.records)
-
-    async def agents(
-        self, account: int = 0, *, linearizable: bool = True
-    ) -> list[owner_records.AgentRecord]:
-        """Return the budgets of an account's agents; `keys` has their public keys."""
-        answer = await self._listed(messages.AGENTS, account, 0, linearizable)
-        return owner_records.parse_agents(answer.records)
-
-    async def approvals(
-        self, account: int = 0, *, linearizable: bool = True
-    ) -> list[owner_records.ApprovalRecord]:
-        """Return what an account and its subaccounts have allowed brokers, also what has ended."""
-        answer = await self._listed(messages.APPROVALS, account, 0, linearizable)
-        return owner_records.parse_approvals(answer.records)
-
-    async def subaccounts(
-        self, account: int = 0, *, linearizable: bool = True
-    ) -> list[owner_records.SubaccountRecord]:
-        """Return an owner and its subaccounts, or nothing if it has none."""
-        answer = await self._listed(messages.SUBACCOUNTS, account, 0, linearizable)
-        return owner_records.parse_subaccounts(answer.records)
-
     async def depth(self, market: MarketId, *, linearizable: bool = True) -> Depth:
         """Return a market's best price levels, up to 2,000 on each side."""
         market = await self._reader.names.market(market)
@@ -565,68 +320,5 @@ class Queries:
         answer = await self._reader.ask(messages.STATUS, linearizable=linearizable)
         return records.parse_status(answer.records)
 
-    # Names of version 0.1.0.
+    # The name in version 0.1.0.
     clearing = auction_price
-    stops = kill_switches
-    bounds = trading_limits
-
-    async def _own(self, account: int) -> int:
-        """Return `account`, or the key's own when it is 0."""
-        if not account:
-            await self._reader.connected()
-            account = self._reader.account
-        return account
-
-    async def _scopes(self, subject: int, first: int, last: int, *, linearizable: bool) -> bytes:
-        """Return the records from one scope to at least another. A cursor begins with its scope."""
-        owner, cursor, parts = await self._own(0), first << _SUBJECT_BITS, []
-        while True:
-            answer = await self._reader.ask(
-                subject, owner, linearizable=linearizable, cursor=cursor
-            )
-            parts.append(answer.records)
-            cursor = answer.cursor
-            if not cursor or cursor >> _SUBJECT_BITS > last:
-                return b"".join(parts)
-
-    async def _archived(
-        self,
-        subject: int,
-        cursor: int,
-        limit: int,
-        linearizable: bool,  # noqa: FBT001
-    ) -> bytes:
-        parts = []
-        while limit > 0:
-            answer = await self._reader.ask(
-                subject, 0, limit, cursor=cursor, linearizable=linearizable
-            )
-            parts.append(answer.records)
-            cursor = answer.cursor
-            limit = limit - len(answer.records) // answer.record_size if cursor else 0
-        return b"".join(parts)
-
-    async def _listed(
-        self,
-        subject: int,
-        account: int,
-        identifier: int,
-        linearizable: bool,  # noqa: FBT001
-    ) -> Answer:
-        owner = await self._own(account)
-        return await self._reader.ask_all(subject, owner, identifier, linearizable=linearizable)
-
-    async def _one(
-        self,
-        subject: int,
-        number: int,
-        identifier: int,
-        linearizable: bool,  # noqa: FBT001
-    ) -> bytes:
-        try:
-            answer = await self._reader.ask(subject, number, identifier, linearizable=linearizable)
-        except QueryRefusedError as error:
-            if error.reason == refusals.NOT_FOUND:
-                return b""
-            raise
-        return answer.records

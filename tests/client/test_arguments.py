@@ -52,7 +52,7 @@ def commands_of(client: Client) -> dict[str, dict[str, str]]:
         }
         for part in PARTS
         for kind in (type(getattr(client, part)),)
-        for name in vars(kind)
+        for name in dir(kind)
         if not name.startswith("_") and iscoroutinefunction(getattr_static(kind, name))
     }
 

@@ -4,7 +4,7 @@ import re
 import subprocess
 import sys
 from importlib.util import find_spec
-from inspect import unwrap
+from inspect import getattr_static, unwrap
 from pathlib import Path
 from typing import get_args
 
@@ -46,7 +46,7 @@ def test_sync_client_has_every_method_of_the_async_client(group: type) -> None:
 
 def public(group: type) -> dict[str, object]:
     """Return the public methods of a class, without their decorators."""
-    return {name: unwrap(method) for name, method in vars(group).items() if name[0] != "_"}
+    return {name: unwrap(getattr_static(group, name)) for name in dir(group) if name[0] != "_"}
 
 
 @pytest.mark.skipif(find_spec("mypy") is None, reason="mypy is not installed: `make types`")
