@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from functools import partial
 from random import Random
-from typing import Protocol
+from typing import Final, Protocol
 
 from nacl.signing import SigningKey
 
@@ -53,6 +53,8 @@ READER = 9
 """The number of the client that only reads."""
 REST_SECONDS = 12.0
 """Time after the end of all faults within which progress is required."""
+
+_CHUNK_SECONDS: Final = 1.0
 
 
 class Checker(Protocol):
@@ -301,11 +303,11 @@ class Cluster(World):
         """Run until every client has its replies and all nodes have applied the same.
 
         The time starts again with each settled batch that was sealed before: a backlog may be long.
-        So it does with each new chunk of those and of the open batch, which can have a hundred.
+        Each new chunk of those and of the open batch, which can have a hundred, adds a little time.
         """
         waited, vault = 0.0, self.replay.venue.state.vault
         final, sealed = (vault.final, vault.sequence) if vault is not None else (0, 0)
-        chunks = 0
+        chunks = self.settlement.published_chunks if self.settlement else 0
         while self.violation is None and waited < most_seconds:
             self.run(0.05)
             waited += 0.05
@@ -313,7 +315,7 @@ class Cluster(World):
                 waited, final = 0.0, vault.final
             published = self.settlement.published_chunks if self.settlement else 0
             if vault is not None and vault.final <= sealed and published > chunks:
-                waited, chunks = 0.0, published
+                waited, chunks = max(0.0, waited - _CHUNK_SECONDS * (published - chunks)), published
             is_idle = all(client.is_idle for client in self.clients)
             is_idle = is_idle and all(reader.is_idle for reader in self.readers)
             is_idle = is_idle and (self.wallet is None or self.wallet.is_idle)

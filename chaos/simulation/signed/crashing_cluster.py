@@ -45,19 +45,28 @@ class CrashingCluster(SignedCluster):
 
     def _accept_without_witnesses(self) -> None:
         """Run `node accept` if a lost disk has left too few nodes that know the history."""
-        for turn in range(_ACCEPTS_MAX):
+        with_snapshot: set[str] = set()
+        for _ in range(_ACCEPTS_MAX):
             self.run_until(self._all_have_stated, _PATIENCE_SECONDS)
             hosts = self.hosts.values()
             found = [(host, host.node.confirmations) for host in hosts if host.node is not None]
             waiting = [(host, one) for host, one in found if one.reading().waits_for]
             has_witnesses = len(hosts) - len(waiting) >= witnesses_of(len(hosts))
             is_needed = not has_witnesses and any(host.has_lost_disk for host, _one in waiting)
-            # A node that has accepted a point on an empty disk is no witness of older statements.
-            is_cut_off = any(one.reading().waits_for == "other_history" for _host, one in waiting)
-            if not is_needed and not (turn and is_cut_off):
+            if not is_needed:
+                # A node that has accepted a point on an empty disk is no witness of older
+                # statements. So another node may stay unable to confirm the snapshot it accepted.
+                waiting = [
+                    (host, one)
+                    for host, one in waiting
+                    if host.lane in with_snapshot and one.reading().waits_for == "other_history"
+                ]
+            if not waiting:
                 return
             for host, one in waiting:
                 wait = one.reading()
+                if wait.waits_for == "snapshot":
+                    with_snapshot.add(host.lane)
                 self.note(host.lane, "accept", f"its administrator ends the wait: {wait.waits_for}")
                 point = Point(wait.waiting_index, bytes.fromhex(wait.waiting_digest))
                 self.histories.note_accepted(point.digest)

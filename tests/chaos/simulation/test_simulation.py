@@ -22,6 +22,8 @@ from tests.support.paths import ROOT
 pytestmark = pytest.mark.slow
 
 SEEDS = range(int(os.environ.get("CHAOS_SEEDS", "15")))
+WITH_DELAYED_FILL = 20
+"""With five nodes, this is the first seed in which an order fills after a taker delay."""
 VIOLATED_ONCE = (2436, 2488, 4547, 7105)
 """Seeds that once ended with a violation. What they found has a scenario of its own: as workloads
 grow, a seed comes to be another run."""
@@ -40,7 +42,7 @@ def test_every_invariant_holds_under_random_faults(nodes: int) -> None:
     acknowledged = 0
     kinds: set[str] = set()
     looked: set[str] = set()
-    for seed in SEEDS if nodes == 3 else SEEDS[len(SEEDS) // 3 :]:
+    for seed in SEEDS if nodes == 3 else (*SEEDS[len(SEEDS) // 3 :], WITH_DELAYED_FILL):
         result = run_case(Case(seed, nodes))
         assert result.held, f"{result.case.command()}: {result.invariant}: {result.what}"
         looked |= {name for name, times in result.checks.items() if times}
