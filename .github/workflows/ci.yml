@@ -59,6 +59,11 @@ jobs:
           persist-credentials: false
       - run: chown -R root:root .
       - run: make dist PYTHON=python${{ matrix.python }}
+      - name: Install the wheel, and run its demo
+        run: |
+          python -m venv /tmp/installed
+          /tmp/installed/bin/pip install "$(echo dist/quorumbook-*.whl)[settlement,web]"
+          cd /tmp && installed/bin/quorumbook demo --once
       - uses: actions/upload-artifact@v4
         with:
           name: wheels-${{ matrix.python }}

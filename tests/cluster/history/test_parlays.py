@@ -25,6 +25,8 @@ from quorumbook.node.protocol.messages import MARKET_DATA
 from tests.support.history.venue_log import feeds_of
 from tests.support.markets import USDC, file_of, running_exchange
 
+pytestmark = pytest.mark.integration
+
 MAKER, ALICE, HOUSE = 1, 2, 3
 WALLET = b"m" * 20
 Log = list[tuple[int, bytes]]

@@ -311,6 +311,7 @@ def test_every_table_has_an_owner(tmp_path: Path) -> None:
     assert {one for one in names if one.partition("_")[0] not in OWNERS} == {"schema_versions"}
 
 
+@pytest.mark.integration
 def test_maker_publishes_and_changes_many_legs_with_its_own_role(site: Site) -> None:
     legs = {one: OfferedLeg(one, f"match {one}", one, 5_200) for one in range(1, 601)}
     first = Offer(HouseTerms(2, 1, 1, 1, 1, 1, 1), legs)
