@@ -135,11 +135,12 @@ def fanout(full: bool) -> list[dict[str, Any]]:
     return found
 
 
-def settlement(full: bool) -> list[dict[str, object]]:
-    """Measure what a fill costs to settle, and how many can settle in a second."""
+def settlement(full: bool) -> list[dict[str, object]] | None:
+    """Measure what fills cost to settle; None if a run misses one of its limits."""
     found = measure_settlement()
     say_settlement(found)
-    return [one._asdict() for one in found] + say_runs(FULL if full else SHORT)
+    runs = say_runs(FULL if full else SHORT)
+    return None if any(one["missed"] for one in runs) else [one._asdict() for one in found] + runs
 
 
 def history(full: bool) -> dict[str, float]:

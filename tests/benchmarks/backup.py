@@ -29,6 +29,7 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
 from quorumbook.cluster.local.processes import await_leader, start_node, stop_all
 from quorumbook.cluster.output.console import print_table
+from tests.benchmarks.machine_pauses import watching_pauses
 from tests.benchmarks.quiet_disk import await_quiet_disk
 from tests.benchmarks.restart import ACCOUNTS, MARKETS, ORDERS, fill_and_save
 
@@ -57,7 +58,7 @@ def main(arguments: list[str]) -> int:
     rise = max(run["p99_ms"] for run in runs.values()) - runs[_ALONE]["p99_ms"]
     print_table(
         f"{RATE:,} orders a second beside {orders:,} resting ones",
-        ("during", "seconds", "p50 ms", "p99 ms", "longest ms"),
+        ("during", "seconds", "p50 ms", "p99 ms", "longest ms", "slowest sync", "machine's pause"),
         [(name, *run.values()) for name, run in runs.items()],
     )
     print(json.dumps({"orders": orders, "p99_rise_ms": round(rise, 2), "runs": runs}))
@@ -71,7 +72,10 @@ async def _measure(deployment: Deployment, accounts: int, markets: int) -> dict[
     async with Client.local(deployment.root) as client:
 
         async def during(name: str, work: Awaitable[None]) -> None:
-            figures = await _trade_during(client, accounts, markets, asyncio.ensure_future(work))
+            with watching_pauses() as pauses, watching_pauses(of_disk=True) as syncs:
+                running = asyncio.ensure_future(work)
+                figures = await _trade_during(client, accounts, markets, running)
+            figures |= {"longest_sync_ms": _longest(syncs), "machine_pause_ms": _longest(pauses)}
             print(f"{name}: {figures}", file=sys.stderr)
             runs[name].append(figures)
 
@@ -88,6 +92,10 @@ async def _measure(deployment: Deployment, accounts: int, markets: int) -> dict[
         name: {figure: median(one[figure] for one in some) for figure in some[0]}
         for name, some in runs.items()
     }
+
+
+def _longest(pauses: list[tuple[int, int]]) -> float:
+    return round(max((ended - began for began, ended in pauses), default=0) / 1e6, 1)
 
 
 async def _back_up(deployment: Deployment, *words: str) -> None:

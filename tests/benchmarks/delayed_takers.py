@@ -215,7 +215,7 @@ def honest(scenario: Scenario, periods: int, recorded: list[float] | None) -> bo
     kinds += [Buyers(3, TimeInForce.IOC, 50, at_once=3)]
     shares: dict[Buyers, list[float]] = {one: [] for one in kinds}
     for buyers in kinds:
-        for rules in (5, 6):
+        for rules in (5, scenario.rules):
             run = Honest(buyers, scenario._replace(rules=rules), recorded)
             for _ in range(periods):
                 run.period()
@@ -230,7 +230,7 @@ def honest(scenario: Scenario, periods: int, recorded: list[float] | None) -> bo
         for one, (old, new) in shares.items()
     ]
     print_table(
-        "the share of the money that is spent", ("makers", "orders", "rules 5", "rules 6"), rows
+        "the share of the money that is spent", ("makers", "orders", "rules 5", "newest"), rows
     )
     old, new = shares[kinds[0]]
     return new >= 0.97 * old
