@@ -21,9 +21,6 @@ OF_AN_OUTAGE: Final = frozenset(
     {"NoLeader", "NoSettler", "VaultNotAudited", "WebUnavailable", "WebWithoutDatabase"}
 )
 """Critical alerts that only name what the run has switched off."""
-_RESTARTS_OF_ALL: Final = ("reboot-all", "crash-all")
-_REPLAY_SECONDS: Final = 180
-"""After those events, the leader may wait for a follower that still replays its log."""
 _ALARMS: Final = ("settlement_alarm_raised", "two nodes contradict", "false_owner")
 """Logged errors on which the manual tells somebody to act."""
 _NOTICE_SECONDS: Final = 60
@@ -149,18 +146,8 @@ class Record:
 
     def asks(self) -> list[str]:
         """Return each time that the exchange asked for a person, even if it then went on."""
-        firings = (one for one in self.firings if not self._is_wait_for_replay(one))
-        alerts = (one.alert for one in firings if one.alert.asks_for_a_person)
+        alerts = (one.alert for one in self.firings if one.alert.asks_for_a_person)
         return [f"alert {one.name} {one.subject}" for one in alerts] + self.other_asks
-
-    def _is_wait_for_replay(self, firing: Firing) -> bool:
-        """Return whether an alert only continues `NoLeader` after a restart of all nodes."""
-        last = firing.cleared or firing.began
-        return firing.alert.name == "TradingStandsStill" and any(
-            one.began <= firing.began and last <= one.ended + _REPLAY_SECONDS
-            for one in self.events
-            if one.name in _RESTARTS_OF_ALL
-        )
 
     def has_found_planted_leak(self) -> bool:
         """Return whether the check that judges all programs finds it."""

@@ -123,25 +123,6 @@ def test_short_run_says_that_it_has_not_judged_growth(record: Record) -> None:
     assert "too short to judge growth" in report(record)
 
 
-@pytest.mark.parametrize(
-    ("event", "began", "cleared", "asks"),
-    [
-        ("crash-all", 150, 170, 0),
-        ("crash-all", 90, 170, 1),
-        ("crash-all", 150, 400, 1),
-        ("crash-leader", 150, 170, 1),
-    ],
-)
-def test_trading_may_stand_still_only_just_after_all_nodes_have_restarted(
-    record: Record, event: str, began: int, cleared: int, asks: int
-) -> None:
-    record.events = [Event(event, 100, 130)]
-    record.note_alerts([Alert("TradingStandsStill", "a", "critical")], began)
-    assert "alert TradingStandsStill a has not cleared" in list(record.failures())
-    record.note_alerts([], cleared)
-    assert list(record.failures()) == asks * ["a person was asked: alert TradingStandsStill a"]
-
-
 def test_alert_of_an_outage_must_clear_each_time(record: Record) -> None:
     alert = Alert("NoLeader", "a", "critical")
     for now, firing in ((110, [alert]), (120, [alert]), (140, [])):
@@ -237,4 +218,4 @@ def test_transfer_pays_several_withdrawals_only_with_their_exact_sum() -> None:
 def test_alerts_that_the_verdict_names_are_shipped() -> None:
     rules = (ROOT / "config/monitoring/alerts.yml").read_text()
     shipped = set(re.findall(r"alert: Quorumbook(\w+)", rules))
-    assert {"NodeCannotConfirm", "TradingStandsStill", *OF_HARDWARE, *OF_AN_OUTAGE} <= shipped
+    assert {"NodeCannotConfirm", *OF_HARDWARE, *OF_AN_OUTAGE} <= shipped
