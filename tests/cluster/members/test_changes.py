@@ -68,7 +68,8 @@ def test_cancelled_change_and_moved_nodes_survive_new_keys_and_a_restart(tmp_pat
         MemberChanges(cluster.deployment, print).request(
             Wish(Change.REPLACE, (3,), Place("127.0.0.1"))
         )
-        assert "has not connected yet" in cluster("members", "list")["members"][3]["state"]
+        # During an election, no node knows the others' states.
+        settle(lambda: "has not connected yet" in cluster("members", "list")["members"][3]["state"])
         assert not cluster("members", "cancel")["changing"]
         cluster("members", "replace", "3")
         cluster("leader", "transfer", "1")
