@@ -26,6 +26,7 @@ from quorumbook.cluster.markets.resolvers.resolver import ResolverStatus
 from quorumbook.cluster.markets.scheduler import Scheduler
 from quorumbook.cluster.rewards.status import PayerStatus
 from quorumbook.cluster.service.provider_metrics import ProviderMetrics
+from quorumbook.cluster.service.steps import StepMetrics
 from quorumbook.cluster.settlement.claimer.budget import Budget
 from quorumbook.cluster.settlement.claimer.claimer import ClaimerStatus
 from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
@@ -73,6 +74,7 @@ def collectors(folder: Path) -> dict[str, list[Any]]:
     return {
         "Settlers": [SettlerMetrics(SettlementWorld().settlers[0], "c1")],
         "The audit of the vault": [Follower(Audit(chain))],
+        "Every background program": [StepMetrics()],
         "Every program with chain providers": [ProviderMetrics({"": Health("localhost")})],
         "Recorders and publishers": [
             RecorderMetrics(Progress()),
