@@ -116,7 +116,8 @@ def backup_program(terminal: Terminal, store: Path | str, *words: str) -> Iterat
     address = f"127.0.0.1:{free_ports(1)[0]}"
     command = [sys.executable, "-m", "quorumbook.cluster", "backup", "run", "2", str(store), *words]
     options = ["--log-every", "0.2s", "--metrics", address, "--data", str(terminal.data)]
-    with subprocess.Popen([*command, *options]) as process:
+    # In the session of the other tests, its thread of low priority would get almost no time.
+    with subprocess.Popen([*command, *options], start_new_session=True) as process:
         try:
             yield Browser(f"http://{address}")
         finally:
