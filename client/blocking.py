@@ -21,6 +21,7 @@ from quorumbook.client.queries import Queries
 from quorumbook.client.streams.market_data import MarketData
 
 Methods = TypeVar("Methods")
+_Methods_co = TypeVar("_Methods_co", covariant=True)
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")
 
@@ -32,10 +33,10 @@ class Runner(Protocol):
         """Run a coroutine and return its result."""
 
 
-class Blocking(Generic[Methods]):
+class Blocking(Generic[_Methods_co]):
     """A group of asynchronous methods that block until they are done."""
 
-    def __init__(self, client: Runner, methods: Methods) -> None:
+    def __init__(self, client: Runner, methods: _Methods_co) -> None:
         """Run `methods` in the event loop of `client`."""
         self._client = client
         self._methods = methods

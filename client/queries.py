@@ -315,10 +315,5 @@ class Queries(MarketQueries, PermissionQueries):
         answer = await self._reader.ask(messages.TREASURY, linearizable=linearizable)
         return records.parse_treasury(answer.records)
 
-    async def status(self, *, linearizable: bool = False) -> records.StatusRecord:
-        """Return the exchange's own record, as a node has executed it."""
-        answer = await self._reader.ask(messages.STATUS, linearizable=linearizable)
-        return records.parse_status(answer.records)
-
     # The name in version 0.1.0.
     clearing = auction_price
