@@ -216,7 +216,8 @@ def _traced(watched: Watched, nodes: list[int], injection: str) -> Iterator[None
     words = ["strace", "-f", "-qq", "-o", "/dev/null", "-e", "signal=none"]
     words += [f"--inject={one}" for one in injection.split()]
     processes = [word for one in nodes for word in ("-p", str(watched.process(one)))]
-    with subprocess.Popen([*words, *processes]) as tracer:
+    # Every system call of the nodes waits for strace, so it needs its own share of the processor.
+    with subprocess.Popen([*words, *processes], start_new_session=True) as tracer:
         try:
             yield
         finally:
