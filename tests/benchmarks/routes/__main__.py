@@ -6,7 +6,8 @@ request's figure is its longest round, during which no order or cancel is read. 
 is sent three times and the best time counts, which leaves out unrelated work of the process.
 
 Routes that need a login get one, of a maker with 10,000 orders in 1,000 markets. The exit status
-is 1 if an anonymous request holds the loop for more than 10 ms.
+is 1 if an anonymous request holds the loop for more than 10 ms. A virtual machine can halve its
+speed at any moment, so the limit rises to the time of a fixed computation right after the request.
 """
 
 import asyncio
@@ -21,7 +22,9 @@ from collections.abc import Awaitable, Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from functools import partial
+from operator import attrgetter
 from typing import Any, Final, NamedTuple
+from urllib.parse import parse_qsl
 
 import uvloop
 from msgspec.structs import replace
@@ -52,6 +55,8 @@ from tests.support.web.browser import Wallet
 from tests.support.web.lean_client import PING, Connection, text_frame
 
 ANONYMOUS_MS_MAX: Final = 10.0
+_REFERENCE_QUERY: Final = "&".join(["%61=%62"] * 1_500)
+"""Parsing it takes just under 10 ms on a 2 GHz Xeon at full speed, with Python 3.11."""
 SHOWN: Final = 10
 _REPEATED_FROM_MS: Final = 4.0
 _SOCKET_SECONDS: Final = 0.7
@@ -62,10 +67,16 @@ class Cost(NamedTuple):
     """The most expensive request of one route."""
 
     held_ms: float
+    limit_ms: float
     route: str
     input: str
     status: int
     is_anonymous: bool
+
+    @property
+    def share(self) -> float:
+        """Return the share of its limit that it has used."""
+        return self.held_ms / self.limit_ms
 
 
 class Rounds:
@@ -242,21 +253,31 @@ def _socket_requests(services: Services) -> Iterator[_Request]:
             yield _Request(f"WebSocket {path.decode()}", name, True, sending)
 
 
+async def _cost_of(request: _Request, rounds: Rounds) -> Cost:
+    held_ms, status = await rounds.held_ms(request.send)
+    assert status != 500, request[:2]
+    limit_ms = ANONYMOUS_MS_MAX
+    if held_ms > _REPEATED_FROM_MS:
+        began = time.thread_time()
+        parse_qsl(_REFERENCE_QUERY)
+        limit_ms = max(limit_ms, (time.thread_time() - began) * 1_000)
+    times = round(held_ms, 1), round(limit_ms, 1)
+    return Cost(*times, request.route, request.input, status, request.is_anonymous)
+
+
 async def _send_all(requests: list[_Request], rounds: Rounds) -> list[Cost]:
     worst: dict[tuple[str, bool], Cost] = {}
     for count, one in enumerate(requests):
         if count % 500 == 0:
             print(f"{count:,} of {len(requests):,} requests", file=sys.stderr)
         known = worst.get((one.route, one.is_anonymous))
-        held_ms, status = await rounds.held_ms(one.send)
-        assert status != 500, one[:2]
+        cost = await _cost_of(one, rounds)
         for _ in range(2):
-            if held_ms > max(_REPEATED_FROM_MS, known.held_ms if known else 0):
-                held_ms = min(held_ms, (await rounds.held_ms(one.send))[0])
-        if known is None or held_ms > known.held_ms:
-            cost = Cost(round(held_ms, 1), one.route, one.input, status, one.is_anonymous)
+            if cost.held_ms > _REPEATED_FROM_MS and (known is None or cost.share > known.share):
+                cost = min(cost, await _cost_of(one, rounds), key=attrgetter("share"))
+        if known is None or cost.share > known.share:
             worst[one.route, one.is_anonymous] = cost
-    return sorted(worst.values(), reverse=True)
+    return sorted(worst.values(), key=attrgetter("share"), reverse=True)
 
 
 async def _measure(settings: WebSettings, wallet: Wallet, only: str) -> tuple[list[Cost], int]:
@@ -293,14 +314,14 @@ def main(only: str = "") -> int:
     logged_in = [one for one in costs if not one.is_anonymous][:SHOWN]
     routes = len({one.route for one in costs})
     for title, some in (("anonymous", anonymous), ("logged in", logged_in)):
-        columns = ("loop held, ms", "route", "input", "status")
+        columns = ("loop held, ms", "limit", "route", "input", "status")
         print_table(
-            f"{title}: {count:,} requests to {routes} routes", columns, [one[:4] for one in some]
+            f"{title}: {count:,} requests to {routes} routes", columns, [one[:5] for one in some]
         )
     print(
         json.dumps({"requests": count, "costs": [one._asdict() for one in anonymous + logged_in]})
     )
-    return int(any(one.held_ms > ANONYMOUS_MS_MAX for one in anonymous))
+    return int(any(one.share > 1 for one in anonymous))
 
 
 if __name__ == "__main__":
