@@ -178,6 +178,9 @@ class EventIndex:
         if now - self._all_made_at >= WHOLE_SECONDS:
             self._by_number, self._made_from, self._texts, self._all_made_at = {}, {}, {}, now
             markets.moved.clear()
+        # Or a search through the archive would leave the text of each event that it has passed.
+        for number in self._texts.keys() - markets.events.keys():
+            del self._texts[number]
         current = markets.events.keys() - markets.lists.archived_events
         held = [one for one in markets.moved if one in markets.markets]
         outdated = self._outdated.union(

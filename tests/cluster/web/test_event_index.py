@@ -83,7 +83,7 @@ def test_small_exchange_shows_unreported_changes_at_once_and_keeps_the_other_row
     assert sorted(set(held.read)) == [3, 4, 5]
 
 
-def test_search_finds_the_corrected_text_of_an_archived_event() -> None:
+def test_text_of_an_archived_event_follows_corrections_and_is_dropped_with_it() -> None:
     held: Any = Held(1)
     held.lists.archived_events.add(1)
     index = EventIndex(held, held, lambda: held.now)
@@ -94,6 +94,10 @@ def test_search_finds_the_corrected_text_of_an_archived_event() -> None:
     held.on_change((Kind.EVENT.value, 1))
 
     assert "sports" in index.text(1)
+
+    del held.events[1]
+    assert not index.rows()
+    assert index.text(1) == ""
 
 
 @in_event_loop
