@@ -6,7 +6,7 @@ fee, and takes each order that is in its favour. It acts before and after each p
 
 With `--prices`, the feed is a recording, and a trader who is one second ahead pays a fee of 1%.
 It runs without and with a taker delay. `following_cluster` does the same on a real cluster.
-With `--takers`, the traders of `delayed_takers.py` run instead, under rules 5 and 6.
+With `--takers`, the traders of `delayed_takers.py` run instead, under rules 5 and the newest.
 """
 
 import argparse
