@@ -365,7 +365,7 @@ async def _require_unfunded(client: Client, wish: SettlementOptions) -> None:
     if state is None and (await client.queries.treasury()).deposits:
         raise DeploymentError(
             "a vault is bound before the first deposit, and this cluster has money: start it "
-            "without --chain, or make a new one"
+            "without --chain, or make a new one by setting QUORUMBOOK_DATA to another folder"
         )
 
 

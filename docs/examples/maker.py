@@ -1,6 +1,7 @@
 """A small market maker: it offers to buy YES and NO, each a little below its value."""
 
 import asyncio
+from contextlib import suppress
 from decimal import Decimal
 
 from quorumbook import Client, Intent, OrderClosed, OrderFilled, RejectedError, Scope, TimeInForce
@@ -51,4 +52,5 @@ async def main() -> None:
                     break
 
 
-asyncio.run(main())
+with suppress(KeyboardInterrupt):
+    asyncio.run(main())

@@ -2,7 +2,7 @@ from secrets import token_bytes
 
 from quorumbook import Client, Intent, SyncClient, usdc
 
-with SyncClient(Client.local) as venue:  # with the operator's key in ./.quorumbook
+with SyncClient(Client.local) as venue:  # with the operator's key in the data folder
     event = venue.admin.create_event("First steps", exclusive=False).result
     market = venue.admin.create_market(event, "Snow tomorrow").result
     venue.admin.open_market(market)

@@ -4,6 +4,7 @@ import json
 import re
 import shlex
 import shutil
+import signal
 import subprocess
 import sys
 from pathlib import Path
@@ -52,6 +53,8 @@ def follow_first_bot(base_port: int, monkeypatch: pytest.MonkeyPatch) -> None:
                 printed = [bot.stdout.readline()]
                 in_new_terminal(trade, 0, monkeypatch)
                 printed.append(bot.stdout.readline())
+                bot.send_signal(signal.SIGINT)
+                assert bot.wait() == 0  # Ctrl-C ends it without a traceback.
             finally:
                 bot.kill()
         assert printed == blocks("text")

@@ -2,6 +2,8 @@
 
 import re
 import shlex
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -21,6 +23,7 @@ pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
 TUTORIAL = ROOT / "docs" / "exchange" / "tutorial.md"
 DATA = Path(".quorumbook")
+README_DATA = Path(".quorumbook-quickstart")
 
 
 def type_in(line: str) -> None:
@@ -29,6 +32,18 @@ def type_in(line: str) -> None:
         words += ["--base-port", str(free_base_port())]
     result = CliRunner().invoke(app, words)
     assert (program, result.exit_code) == ("quorumbook", 0), (line, result.output)
+
+
+def follow_readme(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Run the README's example, whose exchange must not get in the tutorial's way."""
+    section = (ROOT / "README.md").read_text().partition("## Trade from Python")[2]
+    _, export, up, run, down, unset = section.split("```")[1].strip().splitlines()
+    name, value = export.removeprefix("export ").split("=")
+    monkeypatch.setenv(name, value)
+    type_in(up)
+    subprocess.run([sys.executable, ROOT / run.removeprefix("python ")], check=True)
+    type_in(down)
+    monkeypatch.delenv(unset.removeprefix("unset "))
 
 
 def await_payout() -> None:
@@ -48,6 +63,7 @@ def test_tutorial_lists_trades_and_resolves_a_market_and_the_first_bot_follows(
     monkeypatch.delenv("QUORUMBOOK_DATA", raising=False)
     *blocks, (_, last) = re.findall(r"```(\w*)\n(.*?)```", TUTORIAL.read_text(), re.DOTALL)
     try:
+        follow_readme(monkeypatch)
         for language, text in blocks:
             if language == "toml":
                 with Path("markets.toml").open("a") as file:
@@ -60,5 +76,5 @@ def test_tutorial_lists_trades_and_resolves_a_market_and_the_first_bot_follows(
             type_in(line)
         follow_first_bot(open_deployment(DATA).base_port, monkeypatch)
     finally:
-        if holds_cluster(DATA):
-            stop_all(open_deployment(DATA))
+        for folder in filter(holds_cluster, (README_DATA, DATA)):
+            stop_all(open_deployment(folder))
