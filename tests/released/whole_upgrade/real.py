@@ -83,6 +83,8 @@ def _upgrade(version: Version, cluster: Cluster, traders: Traders, report: Repor
         "`upgrade --back` returns every process",
         lambda: steps.move(cluster, _PROCESSES, "upgrade", "--back"),
     )
+    if version == VERSION_0_4:  # The manual asks for this, because of a fault in its settlers.
+        check("`restart` restarts them", lambda: steps.move(cluster, _PROCESSES, "restart"))
     check("trading and settlement go on with the old version", goes_on)
     if version == VERSION_0_4:
         _name_three_providers(cluster)
