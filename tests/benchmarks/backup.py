@@ -6,9 +6,9 @@ Fills a cluster of three (1,000,000 resting orders, 100,000 accounts, 10,000 mar
 a snapshot. Then it sends 1,000 orders a second: alone, and during each kind of backup of the leader
 and of a follower. An order's latency counts from when it was due, so a pause hides nothing.
 
-One slow sync of the disk can decide a phase's p99, and a shared disk has those without any backup.
-So the phases run in three rounds, each in another order, and the table has their medians. The exit
-code is 1 if a kind of backup raises the p99 by more than 20 ms in every round.
+One slow sync of the disk can decide a phase's p99. So the phases run in three rounds, each in
+another order, and the table has their medians. The exit code is 1 if a backup raises that p99 by
+more than 20 ms.
 """
 
 import asyncio
@@ -39,10 +39,6 @@ ALONE_SECONDS: Final = 10
 ROUNDS: Final = 3
 RISE_MS_MAX: Final = 20
 _ALONE: Final = "no backup"
-_COLUMNS: Final = (
-    *("during", "seconds", "p50 ms", "p99 ms", "longest ms"),
-    *("slowest sync", "machine's pause", "least rise of p99"),
-)
 Figures = dict[str, float]
 
 
@@ -59,10 +55,10 @@ def main(arguments: list[str]) -> int:
             runs = uvloop.run(_measure(deployment, accounts, markets))
         finally:
             stop_all(deployment)
-    rise = max(run["least_rise_ms"] for run in runs.values())
+    rise = max(run["p99_ms"] for run in runs.values()) - runs[_ALONE]["p99_ms"]
     print_table(
         f"{RATE:,} orders a second beside {orders:,} resting ones",
-        _COLUMNS,
+        ("during", "seconds", "p50 ms", "p99 ms", "longest ms", "slowest sync", "machine's pause"),
         [(name, *run.values()) for name, run in runs.items()],
     )
     print(json.dumps({"orders": orders, "p99_rise_ms": round(rise, 2), "runs": runs}))
@@ -97,14 +93,10 @@ async def _measure(deployment: Deployment, accounts: int, markets: int) -> dict[
                 target = deployment.root.with_name(f"{words[0]}-{role}-{turn}")
                 backup = _back_up(deployment, *words, str(number), str(target))
                 await during(f"backup {' '.join(words)}, {role}", backup)
-    return {name: _summary(rounds, runs[_ALONE]) for name, rounds in runs.items()}
-
-
-def _summary(rounds: list[Figures], alone: list[Figures]) -> Figures:
-    """Return a phase's medians, and how far its best p99 is above the best without a backup."""
-    best, best_alone = (min(one["p99_ms"] for one in some) for some in (rounds, alone))
-    medians = {figure: median(one[figure] for one in rounds) for figure in rounds[0]}
-    return medians | {"least_rise_ms": round(best - best_alone, 2)}
+    return {
+        name: {figure: median(one[figure] for one in some) for figure in some[0]}
+        for name, some in runs.items()
+    }
 
 
 def _longest(pauses: list[tuple[int, int]]) -> float:
