@@ -14,6 +14,7 @@ more than 20 ms.
 import asyncio
 import gc
 import json
+import shutil
 import sys
 import time
 from collections import defaultdict
@@ -30,7 +31,7 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
 from quorumbook.cluster.local.processes import await_leader, start_node, stop_all
 from quorumbook.cluster.output.console import print_table
-from tests.benchmarks.machine_pauses import watching_pauses
+from tests.benchmarks.machine_pauses import longest_ms, watching_pauses
 from tests.benchmarks.quiet_disk import await_quiet_disk
 from tests.benchmarks.restart import ACCOUNTS, MARKETS, ORDERS, fill_and_save
 
@@ -81,7 +82,8 @@ async def _measure(deployment: Deployment, accounts: int, markets: int) -> dict[
             with watching_pauses() as pauses, watching_pauses(of_disk=True) as syncs:
                 running = asyncio.ensure_future(work)
                 figures = await _trade_during(client, accounts, markets, running)
-            figures |= {"longest_sync_ms": _longest(syncs), "machine_pause_ms": _longest(pauses)}
+            figures["longest_sync_ms"] = longest_ms(syncs)
+            figures["machine_pause_ms"] = longest_ms(pauses)
             print(f"{name}: {figures}", file=sys.stderr)
             runs[name].append(figures)
 
@@ -93,14 +95,12 @@ async def _measure(deployment: Deployment, accounts: int, markets: int) -> dict[
                 target = deployment.root.with_name(f"{words[0]}-{role}-{turn}")
                 backup = _back_up(deployment, *words, str(number), str(target))
                 await during(f"backup {' '.join(words)}, {role}", backup)
+                # Or the kernel frees its page cache during a later phase, which can stall the disk.
+                await asyncio.to_thread(shutil.rmtree, target)
     return {
         name: {figure: median(one[figure] for one in some) for figure in some[0]}
         for name, some in runs.items()
     }
-
-
-def _longest(pauses: list[tuple[int, int]]) -> float:
-    return round(max((ended - began for began, ended in pauses), default=0) / 1e6, 1)
 
 
 async def _back_up(deployment: Deployment, *words: str) -> None:

@@ -3,6 +3,10 @@
 The host of a virtual machine may limit its processor time, and stop all of it when that is used up.
 No program can answer meanwhile, so such pauses are a lower limit for p99. Nothing of Quorumbook
 runs here: some processes compute and sync a file, and another sleeps for a millisecond at a time.
+
+A virtual machine with free page reporting (virtio-balloon) also returns freed memory to its host,
+two seconds later, and its disk may wait meanwhile. So this compares the slowest sync of the idle
+machine with the slowest one after freeing a gibibyte.
 """
 
 import json
@@ -14,6 +18,8 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from statistics import median
 from typing import Final
+
+from tests.benchmarks.quiet_disk import await_quiet_disk
 
 SECONDS: Final = 5
 PAUSE_NS: Final = 4_000_000
@@ -68,8 +74,23 @@ def watching_pauses(*, of_disk: bool = False) -> Iterator[list[tuple[int, int]]]
         pauses.extend(map(tuple, json.loads(watcher.communicate()[0])))
 
 
+def longest_ms(pauses: list[tuple[int, int]]) -> float:
+    """Return the length of the longest pause, or 0 without any."""
+    return round(max((ended - began for began, ended in pauses), default=0) / 1e6, 1)
+
+
+def slowest_sync_ms(freed_bytes: int) -> float:
+    """Return the slowest sync in the seconds after this process has freed that much memory."""
+    memory = b"x" * freed_bytes
+    await_quiet_disk()
+    del memory
+    with watching_pauses(of_disk=True) as syncs:
+        time.sleep(SECONDS)
+    return longest_ms(syncs)
+
+
 def measure() -> dict[str, float]:
-    """Return how often a second the sleeping process woke up late, and by how much."""
+    """Return how often the sleeping process woke up late, by how much, and the slowest syncs."""
     with ExitStack() as ending:
         for program in (_COMPUTE, _SYNC) * (os.cpu_count() or 1):
             process = ending.enter_context(subprocess.Popen([sys.executable, "-c", program]))
@@ -80,6 +101,8 @@ def measure() -> dict[str, float]:
     return {
         "pauses_per_second": len(pauses) / SECONDS,
         "median_ms": round(median(pauses or [0]), 1),
+        "slowest_idle_sync_ms": slowest_sync_ms(0),
+        "slowest_sync_after_freeing_ms": slowest_sync_ms(1 << 30),
     }
 
 

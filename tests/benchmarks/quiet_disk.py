@@ -1,6 +1,7 @@
 """Waits until the disk has finished the work of earlier runs.
 
 After large files are deleted, a disk can hold up every sync for 0.1 s or more, every few seconds.
+One cause is that a virtual machine returns their page cache to its host; see `machine_pauses`.
 """
 
 import os
