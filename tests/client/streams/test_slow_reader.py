@@ -1,7 +1,6 @@
 """A client that reads too slowly is disconnected or gets a snapshot, and sees no gap."""
 
 import asyncio
-import os
 import socket
 import struct
 from collections.abc import AsyncIterator
@@ -19,6 +18,7 @@ from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.refusals import Refusal
 from tests.support.node.gateway_node import (
     BUY_YES,
+    narrow,
     place,
     replies,
     set_up_market,
@@ -140,12 +140,6 @@ def stop_reading(node: SingleNode, client: Client) -> asyncio.Transport:
         narrow(served._transport, socket.SO_SNDBUF)
     connection.transport.pause_reading()
     return connection.transport
-
-
-def narrow(transport: asyncio.BaseTransport, option: int) -> None:
-    """Shrink a socket buffer, so that unread output soon builds up in the node."""
-    with socket.socket(fileno=os.dup(transport.get_extra_info("socket").fileno())) as held:
-        held.setsockopt(socket.SOL_SOCKET, option, 4_096)
 
 
 def iterate_frames(frames: bytes) -> list[bytes]:

@@ -21,13 +21,14 @@ from quorumbook.node.protocol.encoding import (
     encode_subscribe,
 )
 from quorumbook.node.protocol.refusals import Refusal
-from tests.client.streams.test_slow_reader import narrow
 from tests.support.node.gateway_node import (
     BUY_YES,
     expect_refusal,
+    narrow,
     place,
     replies,
     set_up_market,
+    stop_reading,
     wait_until,
     with_single_node,
 )
@@ -220,7 +221,7 @@ async def test_slow_reader_is_disconnected(node: SingleNode) -> None:
     slow.send(encode_subscribe(1, messages.MARKET_DATA, 1, 0, 0, 0))
     assert (await slow.read_frame())[0] == messages.SUBSCRIBED
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
-    slow.reader._transport.pause_reading()  # type: ignore[attr-defined]
+    stop_reading(node, slow)
     sequence = 1
     while node.gateway.counters.refusals[Refusal.READER_TOO_SLOW] == 0:
         frames = CommandFrames(sequence)
@@ -293,7 +294,7 @@ async def test_disconnecting_a_slow_reader_during_publishing_does_not_affect_oth
     for feed, stream in ((messages.MARKET_DATA, 0), (messages.EXECUTIONS, 0), (messages.VENUE, 0)):
         slow.send(encode_subscribe(1, feed, stream, 0, 0, 0))
         assert (await slow.read_frame())[0] == messages.SUBSCRIBED
-    slow.reader._transport.pause_reading()  # type: ignore[attr-defined]
+    stop_reading(node, slow)
     sequence = 10
     while node.gateway.counters.refusals[Refusal.READER_TOO_SLOW] == 0:
         frames = CommandFrames(sequence)

@@ -13,13 +13,13 @@ from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_subscribe, encode_unsubscribe
 from quorumbook.node.protocol.refusals import Refusal
-from tests.client.streams.test_slow_reader import narrow
 from tests.support.node.gateway_node import (
     BUY_NO,
     BUY_YES,
     place,
     replies,
     set_up_market,
+    stop_reading,
     with_single_node,
 )
 from tests.support.node.raw_client import RawClient
@@ -104,17 +104,15 @@ async def test_slow_reader_skips_tickers_and_gets_the_latest(node: SingleNode) -
     reader = await RawClient.connect_reader(node.port, TRADERS[1])
     (served,) = [one for one in node.gateway._services.register.connections if one.purpose == 2]
     assert isinstance(served, Connection)
-    assert served._transport is not None
-    narrow(served._transport, 7)  # SO_SNDBUF
     await follow(reader, 1)
-    reader.writer.transport.pause_reading()  # type: ignore[attr-defined]
+    stop_reading(node, reader)
     price, sent = 0, CommandFrames(1)
     while served.waiting_bytes <= 65_536:
         price = price % 3_000 + 1
         place(sent, 1, BUY_YES, price, 1)
         trader.send(sent.take())
         await replies(trader, 1)
-        await asyncio.sleep(0)
+        await asyncio.sleep(0.001)  # Orders in the same millisecond would share one ticker.
     most = served.waiting_bytes
     for _ in range(500):
         place(sent, 1, BUY_YES, 3_000, 1)

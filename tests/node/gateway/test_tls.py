@@ -35,6 +35,7 @@ from tests.support.node.gateway_node import (
     place,
     replies,
     set_up_market,
+    stop_reading,
     wait_until,
     with_single_node,
 )
@@ -138,7 +139,7 @@ async def test_slow_tls_reader_is_disconnected(node: SingleNode) -> None:
     assert (await slow.read_frame())[0] == messages.SUBSCRIBED
     (connection,) = node.gateway._services.feeds.connections()
     trader = await RawClient.connect_trader(node.port, TRADERS[0], window=8_192)
-    slow.reader._transport.pause_reading()  # type: ignore[attr-defined]
+    stop_reading(node, slow)
     sequence, most = 1, 0
     while node.gateway.counters.refusals[Refusal.READER_TOO_SLOW] == 0:
         frames = CommandFrames(sequence)

@@ -1,15 +1,20 @@
 """Helpers for gateway tests: a node on real sockets, and common client requests."""
 
 import asyncio
+import os
+import socket
 import struct
 from collections.abc import Awaitable, Callable
-from typing import Any
+from dataclasses import replace
+from typing import Any, Final
 
 import uvloop
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import MARKET_OPEN
 from quorumbook.node.domain.replies import REPLY
+from quorumbook.node.gateway.connection import Connection
+from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.refusals import Refusal
 from tests.support.node.raw_client import RawClient, Reply, parse_reply
@@ -19,15 +24,30 @@ BUY_YES, SELL_YES, BUY_NO, SELL_NO = 1, 2, 3, 4
 
 
 GTC = 1
+_DEADLINE_SECONDS: Final = 60
+
+
+def _without_timeouts(limits: GatewayLimits) -> GatewayLimits:
+    """Move the login and idle timeouts past the deadline, unless the test has changed them.
+
+    A RawClient sends no heartbeats, so on a busy machine the node would drop it during the test.
+    """
+    usual, long_ms = GatewayLimits(), 2_000 * _DEADLINE_SECONDS
+    return replace(
+        limits,
+        login_ms=long_ms if limits.login_ms == usual.login_ms else limits.login_ms,
+        idle_ms=long_ms if limits.idle_ms == usual.idle_ms else limits.idle_ms,
+    )
 
 
 def with_single_node(**options: Any) -> Callable[..., Callable[[], None]]:
     """Run an asynchronous test against a fresh node, within a deadline that only a hang reaches."""
+    options["limits"] = _without_timeouts(options.get("limits") or GatewayLimits())
 
     def decorate(test: Callable[[SingleNode], Awaitable[None]]) -> Callable[[], None]:
         def run() -> None:
             async def body() -> None:
-                async with asyncio.timeout(60), single_node(**options) as node:
+                async with asyncio.timeout(_DEADLINE_SECONDS), single_node(**options) as node:
                     try:
                         await test(node)
                     finally:
@@ -75,6 +95,22 @@ def place(
 ) -> None:
     """Write a PLACE in market 1 with a client order id of its own."""
     frames.place(account, 1, name or frames.next_sequence, price, intent, GTC, lots)
+
+
+def narrow(transport: asyncio.BaseTransport, option: int) -> None:
+    """Shrink a socket buffer, so that unread output soon builds up in the node."""
+    with socket.socket(fileno=os.dup(transport.get_extra_info("socket").fileno())) as held:
+        held.setsockopt(socket.SOL_SOCKET, option, 4_096)
+
+
+def stop_reading(node: SingleNode, client: RawClient) -> None:
+    """Make a slow reader, whose output builds up in the node without first filling 4 MB."""
+    client.writer.transport.pause_reading()  # type: ignore[attr-defined]
+    address = client.writer.get_extra_info("sockname")
+    for served in node.gateway._services.register.connections:
+        assert isinstance(served, Connection)
+        if served._transport and served._transport.get_extra_info("peername") == address:
+            narrow(served._transport, socket.SO_SNDBUF)
 
 
 async def wait_until(condition: Callable[[], bool]) -> None:
