@@ -1,8 +1,10 @@
 """Whether a node's journal is worth copying: the node must follow its cluster."""
 
 import time
+from pathlib import Path
 from typing import Final
 
+from quorumbook.cluster.backups.priority import with_low_priority
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.status import NodeStatus, fetch_status
 from quorumbook.cluster.output.failure import DeploymentError
@@ -30,10 +32,27 @@ def await_commit_record(deployment: Deployment, number: int) -> None:
 
     An idle node writes that within a second.
     """
-    status, tail = _status(deployment, number), LogTail(deployment.folder(number))
+    status, node = _status(deployment, number), deployment.folder(number)
+    if status is not None and not with_low_priority(lambda: _reaches(node, status.commit_index)):
+        raise DeploymentError(f"node {number} has not written entry {status.commit_index}")
+
+
+def _reaches(node: Path, index: int) -> bool:
+    try:
+        return _read_up_to(LogTail(node), index)
+    except FileNotFoundError:  # The node has just deleted its old segments after a snapshot.
+        return _read_up_to(LogTail(node), index)
+
+
+def _read_up_to(tail: LogTail, index: int) -> bool:
+    # The deadline is for the node's writing. Reading a long journal may take longer.
     deadline = time.monotonic() + _COMMIT_RECORD_SECONDS
-    while status is not None and tail.reached_index < status.commit_index:
-        if time.monotonic() > deadline:
-            raise DeploymentError(f"node {number} has not written entry {status.commit_index}")
-        if not tail.read():
+    while True:
+        is_late = time.monotonic() > deadline
+        tail.read()
+        if tail.reached_index >= index:
+            return True
+        if not tail.has_more:
+            if is_late:
+                return False
             time.sleep(0.05)

@@ -1,4 +1,8 @@
-"""Lets a backup use only the processor time that a node leaves."""
+"""Gives a backup the lowest processor priority.
+
+Linux compares priorities only within a scheduling group, such as a systemd unit or a session.
+Between units, the higher `CPUWeight` of a node's unit decides.
+"""
 
 import os
 from collections.abc import Callable
