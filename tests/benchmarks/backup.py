@@ -6,15 +6,22 @@ Fills a cluster of three (1,000,000 resting orders, 100,000 accounts, 10,000 mar
 a snapshot. Then it sends 1,000 orders a second: alone, and during each kind of backup of the leader
 and of a follower. An order's latency counts from when it was due, so a pause hides nothing.
 
-One slow sync of the disk can decide a phase's p99. So the phases run in three rounds, each in
-another order, and the table has their medians. The exit code is 1 if a backup raises that p99 by
-more than 20 ms.
+On few cores, any busy process delays orders, and the machine's speed varies. So each backup is
+compared with a process that only computes, directly before and after it. The exit code is 1 if one
+kind of backup raises the orders' p99 by more than 20 ms in three of five rounds, because a single
+slow sync of the disk can decide one round. Each kind runs only until three of its rounds agree.
+Pauses that add up to less than 1% of a backup's time show only in the column "longest ms".
+
+`PAUSE_MS=50` shows that the check can fail: it stops the leader for that long in each second of a
+backup.
 """
 
 import asyncio
 import gc
 import json
+import os
 import shutil
+import signal
 import sys
 import time
 from collections import defaultdict
@@ -37,15 +44,24 @@ from tests.benchmarks.restart import ACCOUNTS, MARKETS, ORDERS, fill_and_save
 
 RATE: Final = 1_000
 ALONE_SECONDS: Final = 10
-ROUNDS: Final = 3
+BUSY_SECONDS: Final = 8
+AGREEING_ROUNDS: Final = 3
 RISE_MS_MAX: Final = 20
 _ALONE: Final = "no backup"
+_BUSY: Final = "a busy process"
+_COMPUTE: Final = f"""
+import os, time
+os.nice(19)
+end = time.monotonic() + {BUSY_SECONDS}
+while time.monotonic() < end: pass
+"""
 Figures = dict[str, float]
 
 
 def main(arguments: list[str]) -> int:
     """Measure and print; return the exit code."""
     orders, accounts, markets = map(int, arguments or (ORDERS, ACCOUNTS, MARKETS))
+    pause_seconds = float(os.environ.get("PAUSE_MS", "0")) / 1e3
     with TemporaryDirectory(prefix="quorumbook-bench-") as folder:
         plan = Plan(3, free_base_port(), "default")
         deployment = create_deployment(Path(folder, "cluster"), plan)
@@ -53,31 +69,47 @@ def main(arguments: list[str]) -> int:
             for member in deployment.members:
                 start_node(deployment, member.number)
             fill_and_save(deployment, orders, accounts, markets)
-            runs = uvloop.run(_measure(deployment, accounts, markets))
+            runs, rises = uvloop.run(_measure(deployment, accounts, markets, pause_seconds))
         finally:
             stop_all(deployment)
-    rise = max(run["p99_ms"] for run in runs.values()) - runs[_ALONE]["p99_ms"]
+    rise = max(map(median, rises.values()))
     print_table(
         f"{RATE:,} orders a second beside {orders:,} resting ones",
         ("during", "seconds", "p50 ms", "p99 ms", "longest ms", "slowest sync", "machine's pause"),
         [(name, *run.values()) for name, run in runs.items()],
     )
+    print_table(
+        f"Rise of the p99 in ms, compared with {_BUSY}. The median may be at most {RISE_MS_MAX}",
+        ("during", "median", "each round"),
+        [(name, round(median(some), 1), ", ".join(map(str, some))) for name, some in rises.items()],
+    )
     print(json.dumps({"orders": orders, "p99_rise_ms": round(rise, 2), "runs": runs}))
     return int(rise > RISE_MS_MAX)
 
 
-async def _measure(deployment: Deployment, accounts: int, markets: int) -> dict[str, Figures]:
+def _is_decided(rises: list[float]) -> bool:
+    above = sum(one > RISE_MS_MAX for one in rises)
+    return max(above, len(rises) - above) >= AGREEING_ROUNDS
+
+
+async def _measure(
+    deployment: Deployment, accounts: int, markets: int, pause_seconds: float
+) -> tuple[dict[str, Figures], dict[str, list[float]]]:
+    """Return the medians of each phase, and what each backup has added to the p99."""
     leader = await_leader(deployment).node
-    backups = [
-        (role, number, words)
+    leader_process = deployment.running(leader)
+    assert leader_process is not None
+    backups = {
+        f"backup {words}, {role}": (*words.split(), str(number))
         for role, number in (("leader", leader), ("follower", leader % 3 + 1))
-        for words in (("create",), ("run", "--once"))
-    ]
+        for words in ("create", "run --once")
+    }
+    rises: dict[str, list[float]] = {name: [] for name in backups}
     gc.disable()  # This process's own pauses would count as latency.
     runs: defaultdict[str, list[Figures]] = defaultdict(list)
     async with Client.local(deployment.root) as client:
 
-        async def during(name: str, work: Awaitable[None]) -> None:
+        async def during(name: str, work: Awaitable[None]) -> float:
             await asyncio.to_thread(await_quiet_disk)  # Or it pays for the phase before it.
             with watching_pauses() as pauses, watching_pauses(of_disk=True) as syncs:
                 running = asyncio.ensure_future(work)
@@ -86,30 +118,57 @@ async def _measure(deployment: Deployment, accounts: int, markets: int) -> dict[
             figures["machine_pause_ms"] = longest_ms(pauses)
             print(f"{name}: {figures}", file=sys.stderr)
             runs[name].append(figures)
+            return figures["p99_ms"]
 
         await during("warm-up", asyncio.sleep(1))
         runs.clear()
-        for turn in range(ROUNDS):
+        while undecided := [name for name in backups if not _is_decided(rises[name])]:
             await during(_ALONE, asyncio.sleep(ALONE_SECONDS))
-            for role, number, words in backups[turn:] + backups[:turn]:
-                target = deployment.root.with_name(f"{words[0]}-{role}-{turn}")
-                backup = _back_up(deployment, *words, str(number), str(target))
-                await during(f"backup {' '.join(words)}, {role}", backup)
+            before = await during(_BUSY, _run_python("-c", _COMPUTE))
+            for name in undecided:
+                target = deployment.root.with_name(f"{name} {len(rises[name])}")
+                backup = _back_up(deployment, *backups[name], str(target))
+                p99_ms = await during(name, _with_pauses(backup, leader_process, pause_seconds))
                 # Or the kernel frees its page cache during a later phase, which can stall the disk.
                 await asyncio.to_thread(shutil.rmtree, target)
-    return {
-        name: {figure: median(one[figure] for one in some) for figure in some[0]}
+                after = await during(_BUSY, _run_python("-c", _COMPUTE))
+                # The lower one counts, so that a stall beside the busy process excuses nothing.
+                rises[name].append(round(p99_ms - min(before, after), 1))
+                before = after
+    medians = {
+        name: {figure: round(median(one[figure] for one in some), 2) for figure in some[0]}
         for name, some in runs.items()
     }
+    return medians, rises
 
 
 async def _back_up(deployment: Deployment, *words: str) -> None:
+    options = ("--no-database", "--data", str(deployment.root))
+    await _run_python("-m", "quorumbook.cluster", "backup", *words, *options)
+
+
+async def _run_python(*arguments: str) -> None:
+    # In our session (autogroup), the child would take processor time from the measuring client.
     process = await asyncio.create_subprocess_exec(
-        *(sys.executable, "-m", "quorumbook.cluster", "backup", *words),
-        *("--no-database", "--data", str(deployment.root)),
-        stdout=asyncio.subprocess.DEVNULL,
+        sys.executable, *arguments, stdout=asyncio.subprocess.DEVNULL, start_new_session=True
     )
-    assert await process.wait() == 0
+    try:
+        assert await process.wait() == 0
+    finally:
+        if process.returncode is None:  # Ctrl-C does not reach another session.
+            process.kill()
+
+
+async def _with_pauses(work: Awaitable[None], process: int, seconds: float) -> None:
+    running = asyncio.ensure_future(work)
+    while seconds and not running.done():
+        os.kill(process, signal.SIGSTOP)
+        try:
+            await asyncio.sleep(seconds)
+        finally:
+            os.kill(process, signal.SIGCONT)
+        await asyncio.wait([running], timeout=1 - seconds)
+    await running
 
 
 async def _trade_during(
