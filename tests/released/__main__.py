@@ -14,11 +14,12 @@ from pathlib import Path
 from tests.released.checks import Checks
 from tests.released.installed import Installed
 from tests.released.release import Release, releases
+from tests.support.suites import is_expected_skip
 
 PARTS = ("names", "data", "web", "postgresql", "exchange", "kinds", "programs", "vault", "rolling")
 
 
-def check(release: Release, parts: list[str]) -> bool:
+def check(release: Release, parts: list[str], *, strict_skips: bool = False) -> bool:
     """Check some parts of what a release promises; return whether everything is kept."""
     began = time.monotonic()
     with tempfile.TemporaryDirectory(prefix="released-") as scratch:
@@ -27,7 +28,10 @@ def check(release: Release, parts: list[str]) -> bool:
         for part in parts:
             getattr(checks, part)()
     print(f"{release.name}: {checks.report}, in {time.monotonic() - began:.0f} s")
-    return not checks.report.broken
+    unexpected = [one for one in checks.report.skips if strict_skips and not is_expected_skip(one)]
+    for reason in unexpected:
+        print(f"FAILED {release.name} - unexpected skip: {reason}")
+    return not checks.report.broken and not unexpected
 
 
 def main() -> int:
@@ -35,6 +39,8 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.released", description=__doc__)
     parser.add_argument("parts", nargs="*", metavar="PART", help=", ".join(PARTS))
     parser.add_argument("--release", help="the name of one release; all by default")
+    text = "fail after a skip whose reason is not under `expected_skips` in tests/suites.toml"
+    parser.add_argument("--strict-skips", action="store_true", help=text)
     given = parser.parse_args()
     unknown = set(given.parts) - set(PARTS)
     if unknown:
@@ -42,7 +48,8 @@ def main() -> int:
     chosen = [one for one in releases() if given.release in {None, one.name}]
     if not chosen:
         parser.error(f"there is no release {given.release}")
-    kept = [check(release, given.parts or list(PARTS)) for release in chosen]
+    parts = given.parts or list(PARTS)
+    kept = [check(release, parts, strict_skips=given.strict_skips) for release in chosen]
     return 0 if all(kept) else 1
 
 

@@ -15,7 +15,9 @@ class Report:
     def __init__(self, corrections: Mapping[str, str]) -> None:
         """Expect these changes, each with its reason."""
         self._corrections = corrections
-        self.kept = self.corrected = self.broken = self.skipped = 0
+        self.kept = self.corrected = self.broken = 0
+        self.skips: list[str] = []
+        """The reason for each promise that was not checked."""
 
     def check(self, promise: str, find: Callable[[], Iterable[str] | None]) -> bool:
         """Print a promise with what breaks it; return whether it is kept."""
@@ -48,13 +50,13 @@ class Report:
 
     def skip(self, promise: str, reason: str) -> None:
         """Print a promise that cannot be checked here."""
-        self.skipped += 1
+        self.skips.append(reason)
         _print("skipped", f"{promise}: {reason}")
 
     def __str__(self) -> str:
         """Return the counts."""
         counts = f"{self.kept} promises kept, {self.corrected} corrected, {self.broken} broken"
-        return f"{counts}, {self.skipped} skipped"
+        return f"{counts}, {len(self.skips)} skipped"
 
 
 class StepFailedError(Exception):

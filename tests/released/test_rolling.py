@@ -16,6 +16,7 @@ from tests.released.whole_upgrade import __main__ as whole_upgrade
     ("main", "words"),
     [
         (promises.main, ["--release", "fc3a754", "rolling"]),
+        (promises.main, ["--release", "fc3a754", "--strict-skips", "rolling"]),
         (rolling.main, []),
         (whole_upgrade.main, []),
     ],
@@ -35,6 +36,21 @@ def test_upgrades_are_skipped_on_a_python_without_coincurve(
     printed = capsys.readouterr().out
     assert "skipped" in printed
     assert "needs coincurve" in printed
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize(("options", "code"), [([], 0), (["--strict-skips"], 1)])
+def test_missing_server_fails_only_a_strict_run(
+    options: list[str],
+    code: int,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    monkeypatch.setattr(sys, "argv", ["program", "--release", "14e8473a", *options, "postgresql"])
+    monkeypatch.setattr("tests.released.web.checks.find_programs", lambda: None)
+
+    assert promises.main() == code
+    assert ("unexpected skip: needs PostgreSQL" in capsys.readouterr().out) == bool(code)
 
 
 @pytest.mark.parametrize(

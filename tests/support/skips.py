@@ -1,11 +1,10 @@
 """One line for each reason to skip tests, and the pytest option `--strict-skips`."""
 
 from collections import Counter
-from fnmatch import fnmatchcase
 
 import pytest
 
-from tests.support.suites import LISTS
+from tests.support.suites import is_expected_skip
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -22,7 +21,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 class _Skips:
     def __init__(self, *, is_strict: bool) -> None:
-        self._expected = LISTS["expected_skips"] if is_strict else ["*"]
+        self._is_strict = is_strict
         self._counts: Counter[str] = Counter()
         self._unexpected: dict[str, str] = {}
         """The first test for each unexpected reason."""
@@ -31,7 +30,7 @@ class _Skips:
         if report.skipped and isinstance(report.longrepr, tuple):  # An xfail has a traceback.
             reason = report.longrepr[2].removeprefix("Skipped: ")
             self._counts[reason] += 1
-            if not any(fnmatchcase(reason, one) for one in self._expected):
+            if self._is_strict and not is_expected_skip(reason):
                 self._unexpected.setdefault(reason, report.nodeid)
 
     pytest_collectreport = pytest_runtest_logreport

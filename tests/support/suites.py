@@ -20,6 +20,11 @@ _LONG: Final = re.compile(r"mark\.(slow|soak)\b")
 _ALL_LONG: Final = re.compile(r"^pytestmark = .*mark\.(slow|soak)\b", re.MULTILINE)
 
 
+def is_expected_skip(reason: str) -> bool:
+    """Return whether `.ci/run` may skip a check for this reason."""
+    return any(fnmatchcase(reason, one) for one in LISTS["expected_skips"])
+
+
 def suite_of(file: str, name: str, markers: Collection[str]) -> str:
     """Return the suite of a test. `file` is its path below tests/."""
     if "slow" not in markers and "soak" not in markers:
