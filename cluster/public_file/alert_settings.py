@@ -20,16 +20,21 @@ _SECRET_KEYS: Final = {
     "pagerduty": "routing_key",
 }
 """By service: Alertmanager's name for the secret."""
-_SUMMARIES: Final = (
-    "{{ range .Alerts }}{{ .Status }}: {{ .Annotations.summary }} "
-    "({{ .Annotations.runbook_url }})\n{{ end }}"
+_SUMMARIES: Final = "".join(
+    f"{{{{ range $i, $_ := .Alerts.{status} }}}}{{{{ if lt $i 5 }}}}"
+    '{{ printf "%s: %.240s (%.140s)\\n" .Status .Annotations.summary .Annotations.runbook_url }}'
+    "{{ else if eq $i 5 }}and more\n{{ end }}{{ end }}"
+    for status in ("Firing", "Resolved")
 )
+"""Discord refuses a text of over 4,096 characters, and Alertmanager 0.25 does not shorten it."""
 _TEXTS: Final[Mapping[str, Mapping[str, object]]] = {
-    # `text` is left out of `mrkdwn_in`, so that Slack shows `_` and `*` as they are.
-    "slack": {"text": _SUMMARIES, "mrkdwn_in": ["pretext"]},
+    # `text` is left out of `mrkdwn_in`, so that Slack shows `_` and `*` as they are. A phone's
+    # notification has only `fallback`.
+    "slack": {"text": _SUMMARIES, "fallback": _SUMMARIES, "mrkdwn_in": ["pretext"]},
+    "discord": {"title": "{{ .Status }}: {{ .CommonLabels.alertname }}", "message": _SUMMARIES},
     "pagerduty": {"description": _SUMMARIES},  # A call or an SMS has only this field.
 }
-"""By default, these services get an alert's name without its text. The others get everything."""
+"""By default, these services get only an alert's name, or all its labels. A webhook gets JSON."""
 _RECEIVER: Final = re.compile(rf"(({'|'.join(_SECRET_KEYS)}):)?ALERT_[A-Z_]{{1,24}}")
 """The prefix keeps the file's author from sending an administrator's other variables anywhere."""
 _ADDRESS: Final = re.compile(r"https?://([\w.~%:-]+@)?([\w.-]+|\[[\w:]+\])(:\d+)?([/?][!-~]*)?")
