@@ -9,6 +9,7 @@ import click
 
 from quorumbook.cluster.commands.doctor_chain import check_chain
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.joined_server import findings_here, is_joined_server
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
 from quorumbook.cluster.deploy.starter import program_states
@@ -38,7 +39,8 @@ def command(*, data: Path, as_json: bool) -> None:
 
     Run it on each machine, before the first start and whenever something is slow; without a
     cluster in the folder, it checks the machine alone. Where a node is, it writes to the disk for
-    up to 3 seconds. Code 1 if it finds an error.
+    up to 3 seconds. Code 1 if it finds an error. On a server that has run `join`, a unit that is
+    down is an error, and so are old alert rules, database roles or server settings.
 
     Example: quorumbook doctor --data /var/lib/quorumbook
     """
@@ -58,6 +60,7 @@ def _findings(root: Path) -> Iterator[Finding]:
     yield machine_checks.check_program()
     yield machine_checks.check_clock()
     yield from check_chain(root)
+    yield from findings_here(root)
     deployment = open_deployment(root) if holds_cluster(root) else None
     if deployment is None or deployment.numbers_here():
         yield from _fitness_for_nodes(root, deployment)
@@ -80,7 +83,7 @@ def _findings(root: Path) -> Iterator[Finding]:
             advice = "start it on its machine, or let this machine reach its port for HTTP"
         yield Finding("nodes", "warning", f"no answer from node {', '.join(silent)}", advice)
     yield file_checks.check_versions(statuses, installed_version())
-    if statuses:
+    if statuses and not is_joined_server(root):
         yield from _programs(root)
     if any(one.role == "leader" and one.ready for one in statuses):
         vault = bound_vault(root)

@@ -67,7 +67,8 @@ def setup() -> Result:
 def sync_now(*, renew_certificates: bool) -> Result:
     """Take new settings, store the operators' quorum, and renew certificates that expire soon.
 
-    A timer does this every minute. On the machine with Prometheus, it also stores the ALERT_
+    It also installs this release's alert rules, database roles and settings of Debian's servers.
+    A timer does all that every minute. On the machine with Prometheus, it also stores the ALERT_
     variables that are set. With an existing database, it stores QUORUMBOOK_DATABASE_PASSWORD on
     the recorder's machine.
 

@@ -8,6 +8,7 @@ import click
 
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Seconds
+from quorumbook.cluster.commands.options.joined_server import is_joined_server
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.local.deployment import Deployment, open_deployment
@@ -25,7 +26,7 @@ _REPORT_SECONDS: Final = 5.0
 
 
 @click.command("ok-to-stop", short_help="wait until the others can do without a node")
-@click.argument("number", type=int)
+@click.argument("number", type=int, required=False)
 @click.option(
     "--timeout",
     type=Seconds(),
@@ -35,19 +36,35 @@ _REPORT_SECONDS: Final = 5.0
 )
 @data_option
 @prints_result
-def command(number: int, *, timeout: int, data: Path) -> Result:
+def command(number: int | None, *, timeout: int, data: Path) -> Result:
     """Wait until trading and settlement can do without node NUMBER and its settler.
 
     That is when all other nodes are up to date, and their settlers are ready. It stops nothing.
-    Machines take turns, so stop the node at once when the command succeeds.
+    Machines take turns, so stop the node at once when the command succeeds. On a server, NUMBER
+    must be this machine's node, and may be left out.
 
     Example: quorumbook node ok-to-stop 2
     """
     with failures_explained():
         deployment = open_deployment(data)
-        deployment.member(number)
+        number = _own_number(deployment, number)
         _await_others(deployment, number, timeout)
     return Result({"node": number, "ok_to_stop": True}, f"node {number} can be stopped now")
+
+
+def _own_number(deployment: Deployment, given: int | None) -> int:
+    """Refuse another machine's node: the answer would not count the node that is stopped here."""
+    here = [one.number for one in deployment.members_here()]
+    names = " and ".join(f"node {one}" for one in here) or "no node"
+    if given is None:
+        if len(here) != 1:
+            raise DeploymentError(f"give the node's number, because this machine has {names}")
+        return here[0]
+    host = deployment.member(given).host
+    # An operator's computer has neither, and may ask about any node.
+    if given not in here and (here or is_joined_server(deployment.root)):
+        raise DeploymentError(f"node {given} is on {host}, and this machine has {names}")
+    return given
 
 
 def _await_others(deployment: Deployment, number: int, timeout: int) -> None:

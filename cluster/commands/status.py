@@ -6,6 +6,7 @@ import click
 import msgspec
 
 from quorumbook.cluster.commands.options.data_folder import data_option
+from quorumbook.cluster.commands.options.joined_server import units_here
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import wide_option
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
@@ -40,7 +41,8 @@ def command(*, data: Path) -> Result:
     """Show the exchange's kind, each node's role, position and digests, and other programs.
 
     Exits with code 1 unless a leader accepts commands. If a node of another cluster answers at one
-    of the addresses, it is named and not counted.
+    of the addresses, it is named and not counted. On a server that has run `join`, root also sees
+    its units, with the proxy, the database and Prometheus.
 
     Example: quorumbook status --json | jq .leader
     """
@@ -49,6 +51,7 @@ def command(*, data: Path) -> Result:
         warn_unreadable(deployment)
         statuses = poll_status(deployment)
         programs, table = _programs(deployment.root)
+        units = units_here(data)
     leader = next(
         (s.node for s in statuses.values() if s is not None and s.role == "leader" and s.ready), 0
     )
@@ -65,6 +68,10 @@ def command(*, data: Path) -> Result:
         text += [traits.line(), *traits.warnings()]
     nodes = [_as_json(deployment, *one) for one in statuses.items()]
     text += [table] if table.rows else []
+    if units:
+        rows = [(one.name, one.process or "-", one.trouble or "runs") for one in units]
+        text.append(Table(("", "process", "health"), rows, "units of this server"))
+        programs["units"] = [one._asdict() for one in units]
     fields = {"leader": leader, "kind": traits and traits.as_dict(), "nodes": nodes, **programs}
     autostart = autostart_state(data)
     text += {"on": ["autostart is on"], "paused": [PAUSED]}.get(autostart, [])

@@ -81,6 +81,7 @@ def command(
 
     On machines with systemd, root gives RELEASE, a file that the operators have signed with
     `quorumbook release sign`. The machine installs it, and switches when the others are well.
+    It also gets the release's units, alert rules, database roles and server settings.
 
     Example: quorumbook upgrade --check
     """

@@ -5,6 +5,7 @@ or a new partition needs no further step. Without a superuser there is no such t
 `launch.databases.existing` applies them.
 """
 
+import hashlib
 import secrets
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Final
@@ -101,7 +102,7 @@ _SCRIPT: Final = """\
 -- It may be run again, also while the programs run.
 BEGIN;
 SET LOCAL client_min_messages = warning;
-SET LOCAL lock_timeout = '10s';
+SET LOCAL lock_timeout = '{lock_timeout}';
 SET LOCAL search_path = pg_catalog, pg_temp;
 {common}
 -- A table or function without an owner in this list keeps its own, and gets no grants.
@@ -110,7 +111,13 @@ LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE owner text := CASE split_part(name, '_', 1) {owner_cases} END; one record;
 BEGIN
   IF owner IS NULL THEN RETURN; END IF;
-  EXECUTE format('ALTER %s %s OWNER TO %I', kind, target, owner);
+  -- Even without a change, ALTER would lock the table against the running programs.
+  IF kind <> 'TABLE' OR NOT EXISTS (
+    SELECT FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relname = name
+    AND relowner = owner::regrole
+  ) THEN
+    EXECUTE format('ALTER %s %s OWNER TO %I', kind, target, owner);
+  END IF;
   FOR one IN SELECT * FROM (VALUES
     {grants}
   ) AS grants (pattern, rights, roles) WHERE kind = 'TABLE' AND name ~ pattern LOOP
@@ -163,6 +170,7 @@ BEGIN
 END $$;
 CREATE EVENT TRIGGER quorumbook_1_limit ON ddl_command_end
 EXECUTE FUNCTION quorumbook_roles.limit_recorder();
+COMMENT ON SCHEMA quorumbook_roles IS '{version}';
 COMMIT;
 """
 _WITHOUT_SUPERUSER: Final = """\
@@ -188,7 +196,28 @@ def roles_script(operator: str, passwords: Mapping[str, str]) -> str:
 
     A role with an empty password keeps the one that it has, or none.
     """
+    return _script(operator, passwords, roles_version(), "10s")
+
+
+def update_script(operator: str) -> str:
+    """Return the same for a database in use. A role whose login was disabled stays so.
+
+    It gives up on a lock before PostgreSQL would end a program's transaction as a deadlock.
+    """
+    return _script(operator, None, roles_version(), "800ms")
+
+
+def roles_version() -> str:
+    """Return what the scripts note in the database. It changes whenever they do."""
+    return hashlib.sha256(_script("", None, "", "").encode()).hexdigest()[:16]
+
+
+def _script(
+    operator: str, passwords: Mapping[str, str] | None, version: str, lock_timeout: str
+) -> str:
     return _SCRIPT.format(
+        version=version,
+        lock_timeout=lock_timeout,
         common=_common_part(operator, passwords, tuple(OWNERS.values())),
         recorder=role_name("recorder"),
         owner_cases=" ".join(f"WHEN '{a}' THEN '{role_name(b)}'" for a, b in OWNERS.items()),
@@ -206,7 +235,9 @@ def script_without_superuser(owner: str, passwords: Mapping[str, str]) -> str:
     )
 
 
-def _common_part(operator: str, passwords: Mapping[str, str], creators: tuple[str, ...]) -> str:
+def _common_part(
+    operator: str, passwords: Mapping[str, str] | None, creators: tuple[str, ...]
+) -> str:
     quoted = '"' + operator.replace('"', '""') + '"'
     policies = (
         f"DROP POLICY IF EXISTS {word} ON public.schema_versions;\n"
@@ -225,6 +256,7 @@ def _common_part(operator: str, passwords: Mapping[str, str], creators: tuple[st
             f"ALTER ROLE {role_name(one)} LOGIN"
             + (f" PASSWORD '{passwords[one]}';" if passwords.get(one) else ";")
             for one in ROLES
+            if passwords is not None
         ),
         policies="\n".join(policies),
     )

@@ -9,6 +9,12 @@ from quorumbook.cluster.deploy.programs import BACKUP_TRIAL, EXPORTER, NODE, PRO
 from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST, PORTS_PER_NODE
 from quorumbook.cluster.machines.units import OF_A_MACHINE, unit_name, unit_text
 
+ALERTMANAGER_JOB: Final = """\
+  - job_name: quorumbook-alertmanager
+    static_configs:
+      - targets: ["127.0.0.1:9093"]
+"""
+"""Its metrics show whether a receiver refuses notifications."""
 _JOBS: Final = ("config/monitoring/prometheus.yml", "scrape_configs:\n")
 _MANUAL: Final = (
     "docs/exchange/cluster.md",
@@ -44,14 +50,14 @@ def job_entry(job: str, targets: list[str]) -> str:
 
 
 def _jobs() -> str:
-    """Return the jobs for a cluster of three. All but that of the nodes are comments."""
+    """Return the jobs for a cluster of three. Those of the other programs are comments."""
     jobs = defaultdict(list)
     for kind in (*PROGRAMS, *OF_A_MACHINE):
         for number in range(1, 4 if kind.port_step == PORTS_PER_NODE else 2) if kind.job else ():
             by_hand = "" if kind.folder else kind.unit_port
             port = by_hand or kind.port_of(DEFAULT_BASE_PORT, number)
             jobs[kind.job].append(f"{LOCAL_HOST}:{port}")
-    entries = [job_entry(NODE.job, jobs.pop(NODE.job))]
+    entries = [job_entry(NODE.job, jobs.pop(NODE.job)), ALERTMANAGER_JOB]
     for job, targets in jobs.items():
         entries.append("".join(f"  #{line[1:]}\n" for line in job_entry(job, targets).splitlines()))
     return "\n".join(entries)

@@ -10,6 +10,10 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.machines.placement import DATABASE_PORT
+from quorumbook.cluster.machines.server_settings import (
+    CONNECTIONS_OF_A_WEB_PROCESS,
+    connections_for,
+)
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config.durable_files import write_whole
 
@@ -72,9 +76,9 @@ class LocalServer:
         """Let systemd read the units' files again."""
         _run(["systemctl", "daemon-reload"])
 
-    def sql(self, script: str) -> str:
+    def sql(self, script: str, database: str = "postgres") -> str:
         """Run statements as the superuser, and return their rows."""
-        place = ("-h", str(self.sockets), "-p", str(self.port), "-d", "postgres")
+        place = ("-h", str(self.sockets), "-p", str(self.port), "-d", database)
         return self.run("psql", "-qXAt", "-v", "ON_ERROR_STOP=1", *place, given=script).strip()
 
     def run(
@@ -98,11 +102,16 @@ class LocalServer:
         write_whole(file, raw, mode, owner=(owner.st_uid, owner.st_gid))
 
     def missing_tuning(self, connections: int) -> dict[Path, str]:
-        """Return the files that an older release has not tuned. Edited values stay as they are."""
+        """Return the files that are untuned, or for fewer web processes. Edited values stay."""
         own, memory = (self.settings / f"conf.d/quorumbook{one}.conf" for one in ("", "-memory"))
         missing = {}
-        if own.exists() and "max_connections" not in (text := self.read(own).decode()):
+        text = self.read(own).decode() if own.exists() else ""
+        found = re.search(r"(?m)^max_connections = (\d+)$", text)
+        fewer = range(connections_for(1), connections, CONNECTIONS_OF_A_WEB_PROCESS)
+        if text and "max_connections" not in text:
             missing[own] = f"{text.rstrip()}\nmax_connections = {connections}\n"
+        elif found and int(found[1]) in fewer:
+            missing[own] = text.replace(found[0], f"max_connections = {connections}")
         if own.exists() and not memory.exists():
             script = files("quorumbook.config") / "deployment" / "postgresql-memory.sh"
             missing[memory] = _run(["sh", str(script)])

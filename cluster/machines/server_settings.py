@@ -4,10 +4,13 @@ from collections.abc import Mapping, Sequence
 from typing import Final
 
 from quorumbook.cluster.machines.database_roles import roles_script
-from quorumbook.cluster.machines.generated import job_entry
+from quorumbook.cluster.machines.generated import ALERTMANAGER_JOB, job_entry
 from quorumbook.cluster.machines.placement import DATABASE_PORT, PORTS, Placement
 from quorumbook.config import Endpoint
 
+CERTIFICATE: Final = "/etc/caddy/certificate.pem"
+"""The proxy's key and certificates, unless it obtains its own."""
+ALERTMANAGER_PORT: Final = 9093
 CONNECTIONS_OF_A_WEB_PROCESS: Final = 16
 """Each of its threads for the history and for its own tables can have one."""
 _OTHER_CONNECTIONS: Final = 100
@@ -99,18 +102,20 @@ WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = 'quorumbook') \\gexec
 
 def caddyfile(placement: Placement) -> str:
     """Return the settings of the proxy."""
-    return _CADDYFILE.format(
-        url=placement.url,
-        upstreams=" ".join(map(str, placement.web_ends)),
-        tls="\ttls /etc/caddy/certificate.pem /etc/caddy/certificate.pem\n\n"
-        if placement.certificate
-        else "",
-    )
+    has_certificate = bool(placement.certificate)
+    return proxy_settings(placement.url, placement.web_ends, has_certificate=has_certificate)
+
+
+def proxy_settings(url: str, web: Sequence[Endpoint], *, has_certificate: bool) -> str:
+    """Return the same for a site and its web processes."""
+    tls = f"\ttls {CERTIFICATE} {CERTIFICATE}\n\n" * has_certificate
+    return _CADDYFILE.format(url=url, upstreams=" ".join(map(str, web)), tls=tls)
 
 
 def prometheus_settings(jobs: Mapping[str, Sequence[Endpoint]]) -> str:
     """Return prometheus.yml for the targets of each job."""
-    return _PROMETHEUS + "".join(job_entry(job, [*map(str, ends)]) for job, ends in jobs.items())
+    entries = (job_entry(job, [*map(str, ends)]) for job, ends in jobs.items())
+    return _PROMETHEUS + "".join(entries) + ALERTMANAGER_JOB
 
 
 def database_setup(password: str, of_programs: Mapping[str, str] | None = None) -> str:
@@ -130,7 +135,12 @@ def connections_for(web_processes: int) -> int:
 def database_settings(placement: Placement, host: str = "") -> str:
     """Return what is added to postgresql.conf. install.sh adds what depends on the machine."""
     host, connections = host or placement.database, connections_for(len(placement.web))
-    return f"listen_addresses = 'localhost,{host}'\nmax_connections = {connections}\n"
+    return f"{listening_at(host)}max_connections = {connections}\n"
+
+
+def listening_at(host: str) -> str:
+    """Return the line that lets other machines reach PostgreSQL."""
+    return f"listen_addresses = 'localhost,{host}'\n"
 
 
 def database_address(placement: Placement, password: str) -> str:

@@ -93,8 +93,8 @@ SYNC: Final = ProgramKind(
     page="on-call/machines.md",
     command="machine sync --json",
     unit=f"""{_AS_ROOT}
-ReadWritePaths=/etc/quorumbook -/etc/prometheus /var/lib/quorumbook /var/lib/quorumbook-join
-ReadWritePaths=-/etc/postgresql
+# It also installs units, and the settings of Debian's servers and of apt.
+ReadWritePaths=/etc /var/lib/quorumbook /var/lib/quorumbook-join
 TimeoutStartSec=10min
 Nice=5""",
 )

@@ -1,6 +1,7 @@
 """Packs and installs a release. It imports nothing of ours, because it also installs the first.
 
 python3 -I CHECKOUT/cluster/releases/installing.py
+python3 -I /opt/quorumbook/cluster/releases/installing.py   after the system's Python has changed
 
 /opt/quorumbook-releases/HASH/   a release; it is complete once it has release.json
 /opt/quorumbook                  the link to the one that runs
@@ -105,13 +106,23 @@ class Releases:
             self._locks = ()
             os.umask(mask)
 
+    def is_locked(self) -> bool:
+        """Return whether an installation or an upgrade runs now. It needs root."""
+        try:
+            with (self.folder / "lock").open() as lock:
+                fcntl.flock(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        except BlockingIOError:
+            return True
+        except FileNotFoundError:
+            pass
+        return False
+
     def install(self, archive: bytes) -> Path:
         """Build a release beside the others, unless that was done; return its folder."""
         release = hash_of(archive)
         folder = self.folder / release[:16]
         if receipt_in(folder)[0] == release:
-            if (folder / _REBUILDING).exists() or not _has_its_python(folder):
-                self._rebuild(folder)
+            self.repair(folder)
             return folder
         if folder == self.link.resolve() and folder.exists():
             raise InstallError(f"{folder} is in use, and has no valid {RECEIPT}")
@@ -132,8 +143,10 @@ class Releases:
         (folder / "quorumbook/commit.txt").write_text(commit_of(archive))
         self._compile(folder)
 
-    def _rebuild(self, folder: Path) -> None:
-        """Build a release again where it is, because its environment has absolute paths."""
+    def repair(self, folder: Path) -> None:
+        """Build a release again if its Python is gone. It has absolute paths, so it stays."""
+        if not (folder / _REBUILDING).exists() and _has_its_python(folder):
+            return
         print(f"the Python of {folder} has changed, so it is built again", file=sys.stderr)
         (folder / _REBUILDING).touch()
         self._run(folder, "sync", ".")
@@ -210,6 +223,10 @@ def _link(link: Path, target: Path) -> None:
 
 def install_first(checkout: Path, releases: Releases) -> str:
     """Install a checkout's release on a new machine, or repair the one in use; return its hash."""
+    if checkout == releases.link.resolve() and (release := receipt_in(checkout)[0]):
+        with releases.locked():
+            releases.repair(checkout)
+        return release
     archive = pack(checkout)
     with releases.locked():
         _refuse_another_release(releases, hash_of(archive))

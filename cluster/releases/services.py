@@ -21,6 +21,8 @@ from quorumbook.config import Endpoint
 from quorumbook.config.loading import read
 from quorumbook.config.outgoing.blocking import fetch_internal
 
+NOT_READY: Final = "is not ready"
+"""Begins the reason of a program that answers its health check."""
 _UNIT_FILES: Final = "config/deployment"
 _KINDS: Final = {unit_name(kind): kind for kind in PROGRAMS}
 
@@ -43,24 +45,39 @@ def why_unready(address: Endpoint, path: str = "/readyz") -> str:
     except OSError:
         return f"does not answer at {address}"
     output = " ".join(answer.content[:200].decode(errors="replace").split())
-    return "" if answer.status == 200 else f"is not ready ({output})"
+    return "" if answer.status == 200 else f"{NOT_READY} ({output})"
+
+
+def has_systemd(root: Path) -> bool:
+    """Return whether systemd runs the machine at `root`. A rehearsal's is only a folder."""
+    return (root / "run/systemd/system").exists()
+
+
+def systemctl(*words: str) -> str:
+    """Run systemctl, and return its output. Raises DeploymentError."""
+    command = ["systemctl", *words]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise DeploymentError(f"`{' '.join(command)}` has failed: {done.stderr.strip()}")
+    return done.stdout
 
 
 class Services:
     """Methods raise DeploymentError if systemctl fails."""
 
     def __init__(self, root: Path, deployment: Deployment) -> None:
+        self._root = root
         self._units = root / "etc/systemd/system"
         self._settings = root / "etc/quorumbook"
         self._deployment = deployment
 
     def systemctl(self, *words: str) -> str:
         """Run systemctl, and return its output."""
-        command = ["systemctl", *words]
-        done = subprocess.run(command, capture_output=True, text=True, check=False)
-        if done.returncode:
-            raise DeploymentError(f"`{' '.join(command)}` has failed: {done.stderr.strip()}")
-        return done.stdout
+        return systemctl(*words)
+
+    def has_sync(self) -> bool:
+        """Return whether this is a server on which a timer runs `machine sync`."""
+        return has_systemd(self._root) and (self._root / "var/lib/quorumbook-machine").exists()
 
     def active(self, *, with_failed: bool = False) -> dict[str, bool]:
         """Return the units that systemd keeps running, and whether each has a process now."""
@@ -80,10 +97,11 @@ class Services:
     def unready(self, units: Collection[str]) -> dict[str, str]:
         """Return those that are not ready, each with the reason."""
         active = self.active()
-        found = {one: self._health(one) if active.get(one) else "has ended" for one in units}
+        found = {one: self.health(one) if active.get(one) else "has ended" for one in units}
         return {unit: reason for unit, reason in found.items() if reason}
 
-    def _health(self, unit: str) -> str:
+    def health(self, unit: str) -> str:
+        """Return why a running unit's health check fails; "" also if it has none."""
         kind, number = program_of(unit)
         if kind is None or kind.port is None:
             return ""

@@ -11,6 +11,7 @@ from typing import Final
 from quorumbook.cluster.deploy.programs import NODE, SETTLER, WEB
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.same_state import await_same_state
+from quorumbook.cluster.machines.units import SYNC, unit_name
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.releases.installing import Releases
@@ -125,6 +126,8 @@ class Switching:
         if old != release:
             self.releases.switch(release)
         self.services.systemctl("daemon-reload")
+        if self.services.has_sync():  # The programs may wait for its new rights and tables.
+            self.services.systemctl("start", "--no-block", unit_name(SYNC))
         if units:
             self.services.systemctl("start", *units)
         if serving:

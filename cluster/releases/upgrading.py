@@ -1,7 +1,9 @@
 """`quorumbook upgrade RELEASE`: takes one machine to a release that the operators have signed."""
 
+import os
 import re
 import shutil
+import subprocess
 from collections.abc import Callable
 from pathlib import Path
 from typing import Final, Literal
@@ -56,6 +58,19 @@ def find_places(root: Path, data: Path) -> tuple[Path, Path]:
     return file, data
 
 
+def is_unfinished(releases: Releases) -> bool:
+    """Return whether one has begun to switch, and not ended. Raises DeploymentError."""
+    return (record := _saved(releases)) is not None and record.step != "done"
+
+
+def _saved(releases: Releases) -> Record | None:
+    file = releases.folder / _RECORD
+    try:
+        return msgspec.json.decode(file.read_bytes(), type=Record) if file.exists() else None
+    except msgspec.DecodeError as error:
+        raise DeploymentError(f"{file} is damaged ({error}): delete it") from None
+
+
 def _rewrite(file: Path, text: str) -> None:
     """Replace a public file, and keep its owner, who may be able to plant links beside it."""
     facts = file.lstat()
@@ -78,7 +93,7 @@ class MachineUpgrade:
     def forward(self, release: SignedRelease) -> None:
         """Verify, install and start a release. If it does not become ready, go back."""
         with self._releases.locked():
-            last = self._saved()
+            last = _saved(self._releases)
             is_open = last is not None and last.step != "done"
             if last and is_open and last.statement == release.statement:
                 record = last  # It was verified, and stopped programs must start even weeks later.
@@ -92,13 +107,12 @@ class MachineUpgrade:
                 raise DeploymentError(f"the upgrade has failed: {failure}. {self._go_back(record)}")
             self._remove_others(record)
             self._await_rest(record)
-        if not self._is_server:
-            self._tell("now run `quorumbook safe write`, not as root: a restore needs this release")
+        self._sync()
 
     def back(self, release: SignedRelease) -> None:
         """Return to what ran before that release."""
         with self._releases.locked():
-            record = self._saved()
+            record = _saved(self._releases)
             if record is None or record.statement != release.statement or record.old == record.new:
                 raise DeploymentError("the last upgrade of this machine was not to this release")
             is_open = record.step != "done"
@@ -109,6 +123,18 @@ class MachineUpgrade:
             if record.step != "done" or self._current() != record.old:
                 raise DeploymentError(outcome)
             self._await_rest(record)
+        self._sync()
+
+    def _sync(self) -> None:
+        """Let the release that runs now install its alert rules, roles and server settings."""
+        if not self._is_server or not self.steps.services.has_sync():
+            return
+        self._tell("updating the settings of this server")
+        words = [str(self._releases.link / ".venv/bin/quorumbook"), "machine", "sync"]
+        # Without the person's variables, some of which that command would store as secrets.
+        variables, nothing = {"PATH": os.environ.get("PATH", os.defpath)}, subprocess.DEVNULL
+        if subprocess.call(words, stdin=nothing, stdout=nothing, env=variables):
+            self._tell("warning: `machine sync` has failed, and a timer repeats it every minute")
 
     def _require_known_settings(self, old: Path) -> None:
         """Refuse a release that cannot read the public file: it could not even upgrade again."""
@@ -235,13 +261,6 @@ class MachineUpgrade:
 
     def _current(self) -> str:
         return str(self._releases.link.resolve())
-
-    def _saved(self) -> Record | None:
-        file = self._releases.folder / _RECORD
-        try:
-            return msgspec.json.decode(file.read_bytes(), type=Record) if file.exists() else None
-        except msgspec.DecodeError as error:
-            raise DeploymentError(f"{file} is damaged ({error}): delete it") from None
 
     def _save(self, record: Record, step: _Step) -> None:
         record.step = step

@@ -49,26 +49,21 @@ if [ -f "$files/claimer/gas.key" ]; then
   install -o quorumbook -g quorumbook -m 0600 "$files/claimer/gas.key" "$data-claimer/"
 fi
 
-# PostgreSQL starts even if its address does not exist yet, and then never listens there. A VPN's
-# address comes after network-online.target, so the unit waits for the address itself.
+# On a server that has joined, `machine sync` keeps these files current.
+drop_in() { install -D -m 0644 "$2" "/etc/systemd/system/$1.service.d/quorumbook.conf"; }
+drop_in chrony "$here/restart.conf"
+[ ! -d "$files/caddy" ] || drop_in caddy "$here/restart.conf"
+if [ -d "$files/prometheus" ]; then
+  drop_in prometheus "$here/restart.conf"
+  drop_in prometheus-alertmanager "$here/restart.conf"
+fi
 if [ -d "$files/postgresql" ]; then
   host=$(sed -n "s/^listen_addresses = 'localhost,\(.*\)'$/\1/p" "$files/postgresql/quorumbook.conf")
-  install -d /etc/systemd/system/postgresql@.service.d
-  cat >/etc/systemd/system/postgresql@.service.d/quorumbook.conf <<END
-[Unit]
-Wants=network-online.target
-After=network-online.target
-StartLimitIntervalSec=0
-
-[Service]
-ExecStartPre=timeout 120 sh -c 'until getent ahosts $host | cut -d" " -f1 | xargs -rn1 ip route get 2>/dev/null | grep -q ^local; do echo "waiting for the address $host"; sleep 2; done'
-# Debian's command fails after a stop with pg_ctlcluster, and systemd would then start it again.
-ExecStop=
-ExecStop=-/usr/bin/pg_ctlcluster --skip-systemctl-redirect -m fast %i stop
-Restart=on-failure
-RestartSec=5
-END
+  sed "s/@HOST@/$host/g" "$here/postgresql-unit.conf" >"$given/postgresql-unit.conf"
+  drop_in postgresql@ "$given/postgresql-unit.conf"
 fi
+install -D -m 0644 "$here/needrestart.conf" /etc/needrestart/conf.d/quorumbook.conf
+install -D -m 0644 "$here/unattended-upgrades.conf" /etc/apt/apt.conf.d/zz-quorumbook
 systemctl daemon-reload
 
 if [ -d "$files/postgresql" ]; then

@@ -13,6 +13,10 @@ route:
       group_wait: 0s
       # Alertmanager repeats only at a group_interval, so this must be shorter to send each minute.
       repeat_interval: 50s
+    # Either receiver may be the one that refuses, so both get this alert.
+    - matchers: ['alertname="QuorumbookNotificationsFail"']
+      receiver: chat
+      continue: true
     - matchers: ['severity="critical"']
       receiver: pager
       repeat_interval: 1h

@@ -4,6 +4,7 @@
 # A process that is down has no series. So critical alerts read ALERTS, and stay until it answers again.
 # severity: critical = act now; warning = act within the working day.
 # docs/exchange/monitoring.md says how to load the rules, and how to make the links open from a pager.
+# On a launched server, `machine sync` undoes changes to these rules, and keeps rules with other names.
 
 groups:
   - name: quorumbook-cluster
@@ -705,12 +706,37 @@ groups:
   - name: quorumbook-machines
     rules:
       - alert: Watchdog
-        # It always fires. An outside service calls you when it stops arriving.
-        expr: vector(1)
+        # An outside service calls you when it stops arriving. It also stops while notifications
+        # fail, because no other receiver may be left to say so.
+        expr: vector(1) unless on () ALERTS{alertname="QuorumbookNotificationsFail", alertstate="firing"}
         labels: { severity: none }
         annotations:
           summary: "Prometheus and Alertmanager work"
           runbook_url: docs/on-call/machines.md#the-heartbeat-has-stopped
+
+      - alert: QuorumbookNotificationsFail
+        # Alertmanager tries again every minute, so a single failure has lost nothing.
+        expr: sum by (integration) (increase(alertmanager_notifications_failed_total[10m])) > 1.5
+        labels: { severity: critical }
+        annotations:
+          summary: "Alerts do not reach a receiver of the kind {{ $labels.integration }}. Check which ones fire"
+          runbook_url: docs/on-call/servers.md#a-receiver-refuses-notifications
+
+      - alert: QuorumbookServerDown
+        expr: quorumbook_machine_server_up == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.server }} does not answer on the machine of {{ $labels.instance }}"
+          runbook_url: docs/on-call/servers.md#a-server-is-down
+
+      - alert: QuorumbookSiteCertificateEnds
+        expr: quorumbook_machine_site_certificate_seconds / 86400 < 10
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The site's certificate expires within ten days, and nobody can open the site after that"
+          runbook_url: docs/on-call/servers.md#the-sites-certificate-ends
 
       - alert: QuorumbookProgramStuck
         expr: quorumbook_program_stuck == 1

@@ -18,6 +18,10 @@ scrape_configs:
     static_configs:
       - targets: ["127.0.0.1:7412", "127.0.0.1:7422", "127.0.0.1:7432"]
 
+  - job_name: quorumbook-alertmanager
+    static_configs:
+      - targets: ["127.0.0.1:9093"]
+
   # - job_name: quorumbook-settler
   #   static_configs:
   #     - targets: ["127.0.0.1:7413", "127.0.0.1:7423", "127.0.0.1:7433"]

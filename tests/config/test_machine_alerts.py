@@ -50,6 +50,9 @@ def test_machines_alerts_fire_and_clear(tmp_path: Path, monkeypatch: pytest.Monk
         note_database(tmp_path, checked_at=0, answers=False, lag_seconds=600)
         alerts.await_firing({"QuorumbookDatabaseWithoutPrimary", "QuorumbookStandbyBehind"})
         alerts.await_firing({"QuorumbookDatabaseUnwatched"})
+        faulty = Status(synced_at=time.time(), servers={"caddy": False}, site_certificate_end=1)
+        (tmp_path / STATUS).write_bytes(msgspec.json.encode(faulty))
+        alerts.await_firing({"QuorumbookServerDown", "QuorumbookSiteCertificateEnds"})
 
         note_database(tmp_path, checked_at=time.time() + 3_600, answers=True, lag_seconds=0)
         monkeypatch.setattr(shutil, "disk_usage", lambda _: disk._replace(free=disk.total))
@@ -59,3 +62,21 @@ def test_machines_alerts_fire_and_clear(tmp_path: Path, monkeypatch: pytest.Monk
         heartbeat = Notice("heartbeat", "Watchdog", "firing")
         wait_until(lambda: heartbeat in stack.notices, 120)
         assert {one for one in stack.notices if one.alert == "Watchdog"} == {heartbeat}
+
+
+@pytest.mark.parametrize(("broken", "other"), [("pager", "chat"), ("heartbeat", "pager")])
+def test_refusing_receiver_is_reported_to_another_and_stops_the_heartbeat(
+    tmp_path: Path, broken: str, other: str
+) -> None:
+    # No node runs, so there is a critical alert to send.
+    deployment = create_deployment(tmp_path / "cluster", Plan(3, free_base_port(), "dev"))
+    with alert_stack(tmp_path, deployment) as stack:
+        stack.refusing.add(broken)
+        wait_until(
+            lambda: Notice(other, "QuorumbookNotificationsFail", "firing") in stack.notices, 180
+        )
+        wait_until(lambda: "Watchdog" not in stack.firing(), 180, every=0.1)
+
+        stack.refusing.clear()
+        wait_until(lambda: Notice("pager", "QuorumbookNoLeader", "firing") in stack.notices, 180)
+        wait_until(lambda: "Watchdog" in stack.firing(), 180, every=0.1)

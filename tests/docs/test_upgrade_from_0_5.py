@@ -10,7 +10,6 @@ import pytest
 from tests.support.monitoring.alert_stack import Notice
 from tests.support.namespaces.guide import WAIT_SECONDS
 from tests.support.namespaces.hosts import (
-    OPERATORS,
     SERVER,
 )
 from tests.support.namespaces.launching import (
@@ -19,7 +18,6 @@ from tests.support.namespaces.launching import (
     FILE,
     PROPOSE,
     SIGN,
-    UPGRADE,
     World,
     admit_traders,
     block_a_country,
@@ -28,19 +26,19 @@ from tests.support.namespaces.launching import (
     make_api_keys,
     renew_certificates,
     running_world,
-    sign_next_release,
     standing,
     trade,
-    upgrade_operator,
     withdraw,
 )
-from tests.support.paths import ROOT
+from tests.support.namespaces.upgrading import upgrade_all
 from tests.support.releases import commit_released
 from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
 
-_NEW_SETTINGS: Final = r"(?m)^(late_limit|keep_unfilled|\[alerts|pager|chat|heartbeat).*\n"
+_NEW_SETTINGS: Final = (
+    r"(?m)^(named_outcomes|late_limit|keep_unfilled|\[alerts|pager|chat|heartbeat).*\n"
+)
 _SHARED: Final = 13
 """This node's machine also has a web process, which 0.5.0 allowed."""
 _WITH_BUCKET: Final = """python - <<END
@@ -68,24 +66,9 @@ def launch_with_old_code(world: World) -> None:
     world.file = whole
 
 
-def upgrade_all(world: World) -> None:
-    """Let the old code install and start the new release on every machine."""
-    sign_next_release(world.team)
-    for number in world.servers:
-        world.team.begin(number, UPGRADE)
-    world.team.finish()
-    for number in OPERATORS:
-        upgrade_operator(world.team, number)
-
-
 def take_steps_after_upgrade(world: World) -> None:
     """Follow steps 1 to 5 of "After an upgrade from 0.5.0"."""
     team = world.team
-    page = (ROOT / "docs/exchange/upgrades.md").read_text().partition("from 0.5.0\n")[2]
-    rights = re.findall(r"(?s)```sh\n(.*?)```", page)[0]
-    # These machines have no PAM, which runuser needs.
-    team.type(SERVER, rights.replace("runuser -u postgres", "setpriv --reuid postgres"))
-    team.type(SERVER, "cp /opt/quorumbook/config/monitoring/alerts.yml /etc/prometheus")
     for number in world.servers:
         team.type(number, "quorumbook machine setup")
     for number in (11, 12, 13):

@@ -22,6 +22,7 @@ from quorumbook.config.durable_files import sync_folder, write_whole
 ANSWER_SECONDS: Final = 3
 ROLE: Final = role_name(STANDBY)
 """Also the name of the slot, which makes the primary keep the log that its standby lacks."""
+SETTINGS: Final = "conf.d/quorumbook-standby.conf"
 _DUMP_KEY: Final = "quorumbook-dump.key"
 """In the data folder, so that the standby gets it with its copy. Both can load either's dumps."""
 _ROLE_SCRIPT: Final = """\
@@ -109,7 +110,7 @@ def prepare(pair: Pair) -> None:
     """Write the settings that both servers need, because they may swap their roles."""
     server = pair.server
     kept_mib = shutil.disk_usage(server.data.parent).total // 10 >> 20
-    server.write(server.settings / "conf.d/quorumbook-standby.conf", _SETTINGS.format(kept_mib))
+    server.write(server.settings / SETTINGS, _SETTINGS.format(kept_mib))
     # Only these two machines: the first operator knows the password, and must get no copy.
     rules = server.settings / "pg_hba.conf"
     lines = [one for one in server.read(rules).decode().splitlines() if f" {ROLE} " not in one]

@@ -17,6 +17,7 @@ from quorumbook.cluster.deploy.settings_text import toml_document
 from quorumbook.cluster.launch.kept_secrets import read_kept, write_kept
 from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
 from quorumbook.cluster.launch.signed_settings import SignedSettings, parse_signed
+from quorumbook.cluster.launch.system import settings
 from quorumbook.cluster.launch.upkeep.dumps import PERIOD_SECONDS, load_folder
 from quorumbook.cluster.launch.upkeep.isolation import hide_nodes
 from quorumbook.cluster.launch.upkeep.reporter import DUMPED, SETTINGS, STATUS
@@ -36,8 +37,6 @@ from quorumbook.config.loading import read
 
 ALERTMANAGER_FILE: Final = "etc/prometheus/alertmanager.yml"
 REPORTER_FILE: Final = f"{REPORTER.name}.env"
-_ALONE: Final = b'ARGS="--cluster.listen-address= --web.listen-address=127.0.0.1:9093"'
-"""By default, Alertmanager needs a private address to start, and lets anybody silence alerts."""
 _FILES: Final = "files"
 _WEB_HEAD: Final = "# Change [access], [site], [rates] and links with `quorumbook apply`.\n"
 
@@ -70,8 +69,9 @@ def set_up(machine: Machine, file: ExchangeFile) -> None:
             text = text.replace("scrape_configs:\n", f"scrape_configs:\n{job}", 1)
             write_whole(jobs, text.encode(), 0o644)
         machine.restart(["prometheus"])
-        if (options := machine.root / "etc/default" / ALERTMANAGER).exists():
-            write_whole(options, options.read_bytes().replace(b'ARGS=""', _ALONE), 0o644)
+        for options in settings.alertmanager_options(machine):
+            options.write()
+    settings.keep_copies(machine)
 
 
 def make_dump_due(machine: Machine) -> None:

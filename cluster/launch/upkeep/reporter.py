@@ -42,6 +42,10 @@ class Status(msgspec.Struct, frozen=True):
     """What the database was last given."""
     timelines: dict[str, int] = {}
     """On a node's machine: the database's newest timeline, by PostgreSQL's system identifier."""
+    servers: dict[str, bool] = {}
+    """Whether each of Debian's servers on this machine works."""
+    site_certificate_end: float | None = None
+    """On the proxy's machine: when the certificate that visitors get expires."""
 
 
 class DatabaseStatus(msgspec.Struct, frozen=True):
@@ -100,6 +104,9 @@ class Reporter:
         is_primary = database and database.role == "primary"
         with suppress(FileNotFoundError):
             age = time.time() - (self._folder / DUMPED).stat().st_mtime
+        status = read_status(self._folder)
+        is_recent = time.time() - status.synced_at <= _SILENT_SECONDS_MAX
+        end = status.site_certificate_end
         yield from gauges(
             _PREFIX,
             ("disk_free_bytes", "Free disk space", "path", free),
@@ -108,7 +115,18 @@ class Reporter:
             (
                 "settings_timestamp_seconds",
                 "When the settings in use were proposed; 0 for those of the launch",
-                read_status(self._folder).version // 10**9,
+                status.version // 10**9,
+            ),
+            (
+                "server_up",
+                "1 if Caddy, PostgreSQL, Prometheus or Alertmanager answered at the last sync",
+                "server",
+                status.servers if is_recent else {},
+            ),
+            (
+                "site_certificate_seconds",
+                "Time until the certificate that the proxy serves expires",
+                end - time.time() if end else None,
             ),
             (
                 "dump_age_seconds",

@@ -3,6 +3,7 @@
 import time
 from collections.abc import Callable
 from contextlib import closing
+from functools import partial
 from typing import Final
 
 import msgspec
@@ -10,11 +11,14 @@ import msgspec
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.cluster.deploy.programs import NODE, WEB
 from quorumbook.cluster.launch import kept_secrets, messages
-from quorumbook.cluster.launch.databases import existing
+from quorumbook.cluster.launch.databases import existing, replication
 from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE
 from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings, version_of
+from quorumbook.cluster.launch.system import proxy, roles
+from quorumbook.cluster.launch.system import settings as system
+from quorumbook.cluster.launch.system.units import POSTGRESQL, server_states
 from quorumbook.cluster.launch.upkeep import configuring, delivery
 from quorumbook.cluster.launch.upkeep.loading_mark import read_loading
 from quorumbook.cluster.launch.upkeep.reporter import STATUS, Status, read_status
@@ -35,7 +39,7 @@ from quorumbook.cluster.public_file.exchange_file import (
 from quorumbook.cluster.public_file.named_files import mistakes_in_files
 from quorumbook.cluster.releases import quorum
 from quorumbook.cluster.releases.installing import Releases
-from quorumbook.cluster.releases.services import numbers_of
+from quorumbook.cluster.releases.services import has_systemd, numbers_of
 from quorumbook.cluster.releases.turns import Turns
 from quorumbook.config import ConfigError
 from quorumbook.config.durable_files import write_whole
@@ -78,11 +82,17 @@ class _Sync:
             "parlays": lambda: configuring.write_house_settings(self._machine, self._file),
             "alerts": self._route_alerts,
             "timelines": self._note_timelines,
-            "tuning": self._tune_postgresql,
+            "roles": self._update_roles,
             "tables": self._migrate_existing_database,
             "history": self._expire_orders,
             "reporter": self._upgrade_reporter,
         }
+        # A restart of a server could make an upgrade fail, and that may still go back.
+        if not Releases(self._machine.root).is_locked():
+            steps |= {name: partial(self._install, part) for name, part in system.PARTS.items()}
+            steps |= {"restarts": self._restart_servers, "tuning": self._tune_postgresql}
+        if has_systemd(self._machine.root):
+            steps |= {"site": self._load_site_certificate, "servers": self._note_servers}
         failed = []
         for name, step in steps.items():
             try:
@@ -201,13 +211,40 @@ class _Sync:
                 known = with_primary(known, one)
         self._note(timelines=known)
 
+    def _install(self, part: system.Part) -> None:
+        for path in system.install(self._machine, self._file, part):
+            self._person.tell(f"{path} was written.")
+
+    def _restart_servers(self) -> None:
+        system.restart_readers(self._machine)
+        system.keep_copies(self._machine)
+
+    def _update_roles(self) -> None:
+        if (server := roles.primary_here(self._machine, self._file)) and roles.update(server):
+            self._person.tell("The database's roles have this release's rights.")
+
+    def _load_site_certificate(self) -> None:
+        if proxy.load_new_certificate(self._machine, self._file):
+            self._person.tell("The proxy serves its new certificate.")
+
+    def _note_servers(self) -> None:
+        machine, file = self._machine, self._file
+        states = server_states(machine, file)
+        servers = {one.name.partition("@")[0]: not one.is_down for one in states}
+        if file.hosts.standby:  # One of two may be stopped on purpose, and they have other alerts.
+            servers.pop(POSTGRESQL, None)
+        served = proxy.served_certificate(machine, file) if system.CADDY in servers else None
+        self._note(servers=servers, site_certificate_end=served and proxy.end_of(machine, served))
+
     def _tune_postgresql(self) -> None:
         """Give a server of an older release the settings that install.sh writes today."""
         machine, hosts = self._machine, self._file.hosts
-        is_here = machine.host in hosts.databases and not hosts.database_url
-        if not is_here or not (server := machine.postgresql()):
+        if not system.has_postgresql(machine, self._file) or not (server := machine.postgresql()):
             return
         unfinished = machine.progress / "tuning-unfinished"
+        if hosts.standby and not (server.settings / replication.SETTINGS).exists():
+            unfinished.touch()  # pg_upgradecluster has left it out.
+            replication.prepare(replication.pair_of(machine, hosts))
         for file, text in server.missing_tuning(connections_for(len(hosts.web))).items():
             unfinished.touch()
             server.write(file, text)

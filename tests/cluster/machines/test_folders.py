@@ -187,6 +187,7 @@ def test_every_unit_exists_and_prometheus_scrapes_every_program(tmp_path: Path) 
 
     assert {one for one in units if not {one.split("@")[0], f"{one}.service"} & shipped} == set()
     assert jobs == {
+        "quorumbook-alertmanager": ["127.0.0.1:9093"],
         "quorumbook": ["10.0.0.1:7412", "10.0.0.2:7422", "10.0.0.3:7432"],
         "quorumbook-settler": ["10.0.0.1:7413", "10.0.0.2:7423", "10.0.0.3:7433"],
         "quorumbook-web": ["10.0.0.4:7500", "10.0.0.5:7501"],

@@ -128,3 +128,14 @@ def test_check_knows_all_migrations() -> None:
     )
     known = {f"{at}.{name}.py" for at, names in WITH_MIGRATIONS.items() for name in names.split()}
     assert set(found.replace("/", ".").split()) == known
+
+
+def test_installed_release_repairs_itself_without_a_checkout(tmp_path: Path) -> None:
+    release, releases = commit_release(tmp_path / "source", "1"), Releases(tmp_path)
+    install_first(tmp_path / "source", releases)
+    (tmp_path / "var/lib/quorumbook/node-1").mkdir(parents=True)
+    (releases.link / ".venv/bin/python").unlink()
+
+    script = [sys.executable, "-IS", str(releases.link / "cluster/releases/installing.py")]
+    assert release in subprocess.check_output([*script, "--root", tmp_path], text=True)
+    subprocess.run([tmp_path / "usr/local/bin/quorumbook", "--version"], check=True)

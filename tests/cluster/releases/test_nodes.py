@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.local.processes import start_node, stop_nodes
 from quorumbook.cluster.output.failure import DeploymentError
@@ -19,7 +20,7 @@ from quorumbook.cluster.releases.turns import OPEN_SECONDS, TURN_SECONDS, Turns
 from quorumbook.config import Member
 from tests.cluster.machines.example_file import EXAMPLE, PUBLIC
 from tests.cluster.releases.server import Server
-from tests.support.terminal import running_cluster
+from tests.support.terminal import Terminal, running_cluster
 
 NODE = "quorumbook-node@1"
 
@@ -95,3 +96,21 @@ def test_turns_of_machines_are_far_apart(tmp_path: Path) -> None:
     assert {one for _, one in opened} == set(machines)
     for (early, first), (late, second) in pairwise(opened):
         assert first is second or late - early > TURN_SECONDS - OPEN_SECONDS
+
+
+def test_ok_to_stop_refuses_another_machines_node(tmp_path: Path) -> None:
+    terminal = Terminal(tmp_path / "exchange")
+    hosts = (f"--host=127.0.0.{number}" for number in (11, 12, 13))
+    places = ("--web=127.0.0.4", "--url=https://trade.example", f"--base-port={free_base_port()}")
+    terminal("create", *hosts, *places)
+
+    def refusal(data: Path, *number: str) -> str:
+        result = terminal.invoke(["node", "ok-to-stop", *number, "--timeout=1", f"--data={data}"])
+        assert result.exit_code == 1
+        return " ".join(result.output.split())
+
+    second = terminal.data / "machines/127.0.0.12/data"
+    assert "node 1 is on 127.0.0.11, and this machine has node 2" in refusal(second, "1")
+    assert "do not stop node 2: no node leads" in refusal(second)
+    assert "do not stop node 1: no node leads" in refusal(terminal.data, "1")
+    assert "this machine has no node" in refusal(terminal.data)

@@ -22,7 +22,7 @@ class TwoProcesses:
         self.kill_at = ""
         server.running |= dict.fromkeys(WEB, "1")
         server.on_call = self._check
-        monkeypatch.setattr(server, "_health", self._health)
+        monkeypatch.setattr(server, "health", self._health)
         monkeypatch.setattr("quorumbook.cluster.releases.turns.why_unready", lambda _: "")
 
     def _health(self, unit: str) -> str:

@@ -257,6 +257,15 @@ CASES: Final[dict[str, Case]] = {
         f"quorumbook_backup_untried_seconds{{{_BACKUP}}}": gauge(_DAY, 3 * _DAY)
     },
     "Watchdog": {},
+    "QuorumbookNotificationsFail": {
+        'alertmanager_notifications_failed_total{integration="slack"}': counter(0, 1)
+    },
+    "QuorumbookServerDown": {
+        f'quorumbook_machine_server_up{{server="caddy",{_MACHINE}}}': gauge(1, 0)
+    },
+    "QuorumbookSiteCertificateEnds": {
+        f"quorumbook_machine_site_certificate_seconds{{{_MACHINE}}}": gauge(11 * _DAY, 9 * _DAY)
+    },
     "QuorumbookMachineDown": {f"up{{{_MACHINE}}}": gauge(1, 0)},
     "QuorumbookMachineOutOfDate": {
         f"quorumbook_machine_settings_timestamp_seconds{{{_MACHINE}}}": gauge(2, 1),

@@ -7,7 +7,7 @@ import json
 import re
 import shutil
 import subprocess
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from http.client import HTTPConnection, HTTPException
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -42,6 +42,8 @@ class AlertStack(NamedTuple):
     notices: list[Notice]
     port: int
     """The port of Prometheus."""
+    refusing: set[str]
+    """The receivers that answer with an error."""
 
     def value(self, expression: str) -> float | None:
         """Return the value of a PromQL expression with one series; None if it has none yet."""
@@ -77,9 +79,10 @@ def alert_stack(
     if missing:
         pytest.skip(f"alerts need Debian's packages of the same names: {', '.join(missing)}")
     notices: list[Notice] = []
+    refusing: set[str] = set()
     prometheus, alertmanager = free_ports(2)
     with ExitStack() as ending:
-        receiver = ending.enter_context(receiving_alerts(notices))
+        receiver = ending.enter_context(receiving_alerts(notices, refusing=refusing))
         nodes = [str(member.http) for member in deployment.members]
         _copy_configuration(folder, {_NODES: nodes, **(others or {})}, alertmanager, receiver)
         for name, port, options in (
@@ -94,7 +97,7 @@ def alert_stack(
                 *options,
             ]
             ending.enter_context(_running(command, folder / f"{name}.log"))
-        yield AlertStack(notices, prometheus)
+        yield AlertStack(notices, prometheus, refusing)
 
 
 def _copy_configuration(
@@ -132,12 +135,17 @@ def _running(command: list[str], log: Path) -> Iterator[None]:
 
 
 @contextmanager
-def receiving_alerts(notices: list[Notice], host: str = "127.0.0.1") -> Iterator[int]:
+def receiving_alerts(
+    notices: list[Notice], host: str = "127.0.0.1", refusing: Container[str] = ()
+) -> Iterator[int]:
     """Answer Alertmanager's webhooks, and return the port."""
 
     class Webhook(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
             body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+            if self.path[1:] in refusing:  # As for a webhook that somebody has deleted.
+                self.send_error(404)
+                return
             notices.extend(
                 Notice(self.path[1:], one["labels"]["alertname"], one["status"])
                 for one in body["alerts"]

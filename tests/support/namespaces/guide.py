@@ -53,16 +53,23 @@ def await_targets(machine: Machine, expected: dict[str, int]) -> None:
     def ask(path: str) -> Any:
         return json.loads(machine.run(f"curl -fsS http://127.0.0.1:9090/api/v1/{path}"))["data"]
 
+    def scraped() -> list[Any]:
+        """Return the targets. Alertmanager runs only in an exchange with [alerts]."""
+        unused = {"quorumbook-alertmanager"} - expected.keys()
+        return [
+            one for one in ask("targets")["activeTargets"] if one["labels"]["job"] not in unused
+        ]
+
     def are_up() -> bool:
         time.sleep(1)
         with suppress(AssertionError):  # It is starting.
-            targets = ask("targets")["activeTargets"]
+            targets = scraped()
             return bool(targets) and all(target["health"] == "up" for target in targets)
         return False
 
     with suppress(AssertionError):  # The comparison below says which target is down.
         wait_until(are_up, WAIT_SECONDS)
-    found = [(one["labels"]["job"], one["lastError"]) for one in ask("targets")["activeTargets"]]
+    found = [(one["labels"]["job"], one["lastError"]) for one in scraped()]
     assert sorted(found) == sorted((job, "") for job, n in expected.items() for _ in range(n)), (
         found
     )

@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+import sys
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
@@ -75,6 +76,8 @@ class World:
     notices: list[Notice]
     file: str = FILE
     vault: str = ""
+    lot: int = 0
+    """The shares that one order buys, as `shares_of` counts them. The first `trade` sets it."""
 
     def ask(self, command: str) -> Any:
         """Return the result of one of Ben's commands."""
@@ -189,6 +192,7 @@ def trade(world: World) -> None:
     world.team.type(BEN, f"{start}until curl -fs {URL}/readyz; do sleep 1; done")
     for order in ORDERS.values():
         assert json.loads(world.team.type(BEN, start + order))["status"] == "accepted"
+    world.lot = world.lot or shares_of(world)[0]
 
 
 def shares_of(world: World) -> list[int]:
@@ -214,26 +218,34 @@ def upgrade_operator(team: Team, number: int) -> None:
     team.machines[number].run(f"cd ~operator; . ./.profile; {UPGRADE.strip()} {data}")
 
 
-def upgrade(world: World) -> None:
-    """Upgrade all machines at once, while the traders go on."""
-    team = world.team
-    sign_next_release(team)
-    before = shares_of(world)
+@contextmanager
+def trading(world: World) -> Iterator[None]:
+    """Let both traders order every three seconds during the block. Nine in ten must be accepted."""
+    team, before = world.team, shares_of(world)
     loop = "".join(f"{order}echo\n" for order in ORDERS.values())
     team.type(
         CLEO,
         "set +e; cd /media; export CURL_CA_BUNDLE=authority.pem\n"
         f"(until [ -e ~/enough ]; do\n{loop}echo pair; sleep 3; done; rm ~/enough) &>~/orders &",
     )
-    for number in SERVERS:
-        team.begin(number, UPGRADE)
-    team.finish()
+    yield
     orders = team.type(CLEO, "touch enough; while [ -e enough ]; do sleep 1; done; cat orders")
     pairs = orders.splitlines().count("pair")
     unanswered = 2 * pairs - orders.count('"accepted"')  # curl repeats no order.
+    sys.stdout.write(f"{unanswered} of {2 * pairs} orders were not accepted\n")
     assert unanswered < pairs / 5, orders
     for shares, of_one in zip(shares_of(world), before, strict=True):
-        assert pairs - unanswered <= shares // of_one - 1 <= pairs
+        assert pairs - unanswered <= (shares - of_one) // world.lot <= pairs
+
+
+def upgrade(world: World) -> None:
+    """Upgrade all machines at once, while the traders go on."""
+    team = world.team
+    sign_next_release(team)
+    with trading(world):
+        for number in SERVERS:
+            team.begin(number, UPGRADE)
+        team.finish()
     for number in SERVERS:
         assert team.type(number, "cat /opt/quorumbook/VERSION") == "2"
     upgrade_operator(team, BEN)

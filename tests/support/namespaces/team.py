@@ -53,15 +53,17 @@ class Team:
             shutil.copy(self.outside / "trade.pem", self.home(number))
         return machine
 
-    def boot(self, number: int) -> None:
-        """Switch a machine on again, with its enabled units."""
+    def boot(self, number: int, *, address_after: int = 0) -> None:
+        """Switch a machine on again, with its enabled units. Its address may be seconds late."""
         machine = self.machines[number]
         self._network.boot(machine)
         machine.run(
             "mount -t tmpfs -o mode=755 none /usr/local/bin\n"
             "ln -s /opt/quorumbook/.venv/bin/quorumbook /usr/local/bin\n"
-            "install -d -o postgres /run/postgresql\n"
-            "systemctl start --no-block multi-user.target timers.target"
+            "[ ! -d /etc/postgresql ] || install -d -o postgres /run/postgresql\n"
+            "ip -4 address flush dev eth0\n"
+            "systemctl start --no-block multi-user.target timers.target\n"
+            f"sleep {address_after}; ip address add 10.0.0.{number}/24 dev eth0"
         )
 
     def home(self, number: int) -> Path:

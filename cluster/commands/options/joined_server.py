@@ -1,0 +1,55 @@
+"""Whether a command runs on a server that has joined an exchange, and what runs there."""
+
+import os
+from collections.abc import Iterator
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from quorumbook.cluster.local.deployment import holds_cluster
+from quorumbook.cluster.monitoring.finding import Finding
+
+if TYPE_CHECKING:
+    from quorumbook.cluster.launch.machine import Machine
+    from quorumbook.cluster.launch.system.units import UnitState
+    from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+
+_HOST: Final = Path("/etc/quorumbook/host")
+_DATA: Final = Path("/var/lib/quorumbook")
+"""Both are as in `launch.machine`, which is slow to import."""
+
+
+def is_joined_server(data: Path) -> bool:
+    """Return whether this is one, and `data` is not the folder of some other cluster."""
+    # Unlike Path.exists, this is false in a folder that the user may not open.
+    return os.path.exists(_HOST) and (data.resolve() == _DATA.resolve() or not holds_cluster(data))  # noqa: PTH110
+
+
+def units_here(data: Path) -> "list[UnitState]":
+    """Return all units of a joined server; none elsewhere, or for another user than root."""
+    if os.geteuid() or not is_joined_server(data):
+        return []
+    from quorumbook.cluster.launch.system.units import unit_states
+
+    return unit_states(*_this_server())
+
+
+def findings_here(data: Path) -> Iterator[Finding]:
+    """Yield what `doctor` finds on a joined server; nothing elsewhere."""
+    if not is_joined_server(data):
+        return
+    if os.geteuid():
+        yield Finding("units", "warning", "only root can check them", "run this as root")
+        return
+    from quorumbook.cluster.launch.system.findings import server_findings
+
+    yield from server_findings(*_this_server())
+
+
+def _this_server() -> "tuple[Machine, ExchangeFile, list[str]]":
+    from quorumbook.cluster.launch.machine import Machine
+    from quorumbook.cluster.launch.upkeep.configuring import upkeep_units
+    from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
+
+    machine = Machine()
+    file = read_exchange(machine.settings / FILE)
+    return machine, file, upkeep_units(machine, file)

@@ -1,0 +1,258 @@
+"""The files outside the data folder that this release needs on a server, and their installation."""
+
+import re
+from collections.abc import Callable, Iterator
+from importlib.resources import files
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from quorumbook.cluster.deploy.programs import WEB
+from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
+from quorumbook.cluster.launch.system.alert_rules import updated_rules
+from quorumbook.cluster.machines import server_settings
+from quorumbook.cluster.machines.generated import ALERTMANAGER_JOB
+from quorumbook.cluster.markets.resolvers.user_agent import SITE_VARIABLE
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.releases.services import has_systemd, program_of, systemctl
+from quorumbook.config import Endpoint
+from quorumbook.config.durable_files import write_whole
+
+CADDY: Final = "caddy"
+PROMETHEUS: Final = "prometheus"
+CADDYFILE: Final = "etc/caddy/Caddyfile"
+GENERATED_CADDYFILE: Final = f"{CADDYFILE}.quorumbook"
+"""The release's version. If the Caddyfile differs from it, somebody has edited that."""
+_JOBS: Final = "etc/prometheus/prometheus.yml"
+_RULES: Final = "etc/prometheus/alerts.yml"
+_UNITS: Final = "etc/systemd/system"
+_SYSTEMD: Final = "systemd"
+_POSTGRESQL: Final = "postgresql"
+_AS_PACKAGED: Final = {
+    CADDYFILE: re.compile(r"(?ms)(?!.*^\s*(reverse_proxy|import)\b).*root \* /usr/share/caddy"),
+    _JOBS: re.compile(r"(?s)(?!.*(quorumbook|alerts\.yml))"),
+}
+"""Debian's packages own these files, and may put their own versions back. These match them."""
+_FIRST_JOB: Final = re.compile(r"(?m)^scrape_configs:\n(?=( *(#.*)?\n)*  - )")
+_ALONE: Final = 'ARGS="--cluster.listen-address= --web.listen-address=127.0.0.1:9093"'
+"""By default, Alertmanager needs a private address to start, and lets anybody silence alerts."""
+_PROGRAMS_RULE: Final = "hostssl quorumbook quorumbook,+quorumbook_programs all scram-sha-256\n"
+_OWNERS_RULE: Final = "local all quorumbook peer map=quorumbook\n"
+_OWNERS_NAME: Final = "quorumbook root quorumbook\n"
+"""All three are as in install.sh."""
+
+
+class Setting(NamedTuple):
+    """What a file must contain."""
+
+    path: Path
+    text: str
+    reader: str = ""
+    """The unit that must read it again after a change."""
+    mode: int = 0o644
+    owner: tuple[int, int] | None = None
+
+    @property
+    def is_old(self) -> bool:
+        """Whether the file is missing or different."""
+        return _text(self.path) != self.text
+
+    def write(self) -> None:
+        """Replace the file. Raises OSError."""
+        for folder in (one for one in reversed(self.path.parents) if not one.exists()):
+            folder.mkdir()
+            folder.chmod(0o755)
+        write_whole(self.path, self.text.encode(), self.mode, owner=self.owner)
+
+
+Part = Callable[[Machine, ExchangeFile], Iterator[Setting]]
+"""It raises DeploymentError or OSError, and changes nothing."""
+
+
+def has_postgresql(machine: Machine, file: ExchangeFile) -> bool:
+    """Return whether the exchange uses this machine's own PostgreSQL."""
+    return machine.host in file.hosts.databases and not file.hosts.database_url
+
+
+def _of_the_system(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
+    units, hosts = machine.root / _UNITS, file.hosts
+    if not has_systemd(machine.root):
+        return
+    for name, text in shipped_units().items():
+        if not (units / name).exists():  # `upgrade` replaces the others, unless they were edited.
+            yield Setting(units / name, text, _SYSTEMD)
+    servers = ["chrony", *[CADDY] * (machine.host == hosts.proxy)]
+    servers += [PROMETHEUS, ALERTMANAGER] * (machine.host == hosts.prometheus)
+    for name in servers:
+        yield Setting(units / f"{name}.service.d/quorumbook.conf", _shipped("restart"), _SYSTEMD)
+    if has_postgresql(machine, file):
+        text = _shipped("postgresql-unit").replace("@HOST@", machine.host)
+        yield Setting(units / "postgresql@.service.d/quorumbook.conf", text, _SYSTEMD)
+    yield Setting(machine.root / "etc/needrestart/conf.d/quorumbook.conf", _shipped("needrestart"))
+    # apt reads its files in the order of their names, and the last value counts.
+    last = machine.root / "etc/apt/apt.conf.d/zz-quorumbook"
+    yield Setting(last, _shipped("unattended-upgrades"))
+
+
+def shipped_units() -> dict[str, str]:
+    """Return this release's unit files by name."""
+    found = (files("quorumbook.config") / "deployment").iterdir()
+    return {one.name: one.read_text() for one in found if one.name.startswith("quorumbook-")}
+
+
+def _shipped(name: str) -> str:
+    return (files("quorumbook.config") / "deployment" / f"{name}.conf").read_text()
+
+
+def _of_programs(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
+    """Give the programs that read sources the contact that 0.7.0 did not set."""
+    for unit in machine.units:
+        kind, path = program_of(unit)[0], machine.settings / _variables_of(unit)
+        reads_sources = kind is not None and "{markets}" in kind.command
+        if reads_sources and (text := _text(path)) and SITE_VARIABLE not in text:
+            yield Setting(path, f"{text.rstrip()}\n{SITE_VARIABLE}={file.url}\n", unit, 0o600)
+
+
+def _variables_of(unit: str) -> str:
+    return f"{unit.removeprefix('quorumbook-').replace('@', '-')}.env"
+
+
+def _of_the_proxy(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
+    path, last = machine.root / CADDYFILE, machine.root / GENERATED_CADDYFILE
+    if machine.host != file.hosts.proxy or not path.parent.exists():
+        return
+    own, certificate = _surviving(machine, CADDYFILE), server_settings.CERTIFICATE
+    has_certificate = certificate in own if own else (machine.root / certificate[1:]).exists()
+    numbered = enumerate(file.hosts.web, 1)
+    ends = [Endpoint(host, WEB.port_of(file.base_port, number)) for number, host in numbered]
+    generated = server_settings.proxy_settings(file.url, ends, has_certificate=has_certificate)
+    is_edited = own not in {"", _text(last)}
+    yield Setting(path, own if is_edited else generated, CADDY, *readable_by(machine, CADDY))
+    yield Setting(last, generated)
+
+
+def readable_by(machine: Machine, name: str) -> tuple[int, tuple[int, int] | None]:
+    """Return the mode and owner of a server's file, which may contain a secret."""
+    groups = _text(machine.root / "etc/group")
+    found = re.search(rf"(?m)^{name}:[^:]*:(\d+):", groups)
+    return (0o640, (0, int(found[1]))) if found else (0o644, None)
+
+
+def _of_prometheus(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
+    path = machine.root / _JOBS
+    if machine.host != file.hosts.prometheus or not path.parent.exists():
+        return
+    yield from alertmanager_options(machine)
+    if not (text := _surviving(machine, _JOBS)):
+        raise DeploymentError(
+            f"{path} is not the exchange's. If a package has replaced it, copy {path}.dpkg-old back"
+        )
+    if "quorumbook-alertmanager" not in text:
+        text, count = _FIRST_JOB.subn(lambda found: found[0] + ALERTMANAGER_JOB, text)
+        if not count:
+            raise DeploymentError(
+                f"{path} was edited: add the job quorumbook-alertmanager with 127.0.0.1:9093"
+            )
+    yield Setting(path, text, PROMETHEUS, *readable_by(machine, PROMETHEUS))
+
+
+def alertmanager_options(machine: Machine) -> Iterator[Setting]:
+    """Yield Alertmanager's options, if it is installed. An administrator's own ones stay."""
+    path = machine.root / "etc/default" / ALERTMANAGER
+    if text := _text(path):
+        yield Setting(path, re.sub(r'(?m)^ARGS=""$', _ALONE, text), ALERTMANAGER)
+
+
+def _of_the_rules(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
+    path = machine.root / _RULES
+    if machine.host == file.hosts.prometheus and path.parent.exists():
+        text = updated_rules(installed := _text(path))
+        if installed and text != installed:
+            yield Setting(path.with_name(f"{path.name}.before"), installed)
+        yield Setting(path, text, PROMETHEUS)
+
+
+def _of_postgresql(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
+    """Yield what lets the programs in. pg_upgradecluster does not copy conf.d."""
+    if not has_postgresql(machine, file) or not (server := machine.postgresql()):
+        return
+    facts, own = server.settings.stat(), server.settings / "conf.d/quorumbook.conf"
+    owner = facts.st_uid, facts.st_gid
+    if not own.exists():  # The tuning completes it, and restarts the server.
+        yield Setting(own, server_settings.listening_at(machine.host), owner=owner)
+    rules, names = (server.settings / f"pg_{name}.conf" for name in ("hba", "ident"))
+    text = server.read(rules).decode()
+    if "quorumbook" not in text:  # Otherwise an administrator may have narrowed the rules.
+        yield Setting(rules, _OWNERS_RULE + text + _PROGRAMS_RULE, _POSTGRESQL, 0o640, owner)
+    if "quorumbook" not in (text := server.read(names).decode()):
+        yield Setting(names, text + _OWNERS_NAME, _POSTGRESQL, 0o640, owner)
+
+
+PARTS: Final[dict[str, Part]] = {
+    "system": _of_the_system,
+    "variables": _of_programs,
+    "proxy": _of_the_proxy,
+    "prometheus": _of_prometheus,
+    "rules": _of_the_rules,
+    "postgresql": _of_postgresql,
+}
+"""By the names of the steps of `machine sync`."""
+
+
+def install(machine: Machine, file: ExchangeFile, part: Part) -> list[Path]:
+    """Write the old files of a part, and return them. `restart_readers` must follow."""
+    written = []
+    for setting in (one for one in part(machine, file) if one.is_old):
+        if setting.reader:  # First, so that an interrupted run is finished by the next.
+            write_whole(machine.progress / f"{setting.reader}.unread", b"")
+        setting.write()
+        written.append(setting.path)
+    return written
+
+
+def unread(machine: Machine) -> list[str]:
+    """Return the units that have not read their new files yet, systemd first."""
+    names = (one.stem for one in machine.progress.glob("*.unread"))
+    return sorted(names, key=lambda name: (name != _SYSTEMD, name))
+
+
+def restart_readers(machine: Machine) -> None:
+    """Let each of those read its files, unless somebody has stopped it. Raises DeploymentError."""
+    failures = []
+    for name in unread(machine):
+        try:
+            if name not in {_SYSTEMD, CADDY, _POSTGRESQL}:
+                machine.restart([name], if_running=True)
+            elif name == _SYSTEMD:
+                systemctl("daemon-reload")
+            elif has_systemd(machine.root):
+                systemctl("try-reload-or-restart", name)
+        except DeploymentError as error:
+            failures.append(str(error))
+        else:
+            (machine.progress / f"{name}.unread").unlink()
+    if failures:
+        raise DeploymentError("; ".join(failures))
+
+
+def keep_copies(machine: Machine) -> None:
+    """Copy the files that a package may replace, with all that was edited in them."""
+    for name in _AS_PACKAGED:
+        copy = Setting(_copy_of(machine, name), _surviving(machine, name), mode=0o600)
+        if copy.is_old:
+            copy.write()
+
+
+def _surviving(machine: Machine, name: str) -> str:
+    """Return such a file, or its copy if it was replaced; "" if there is neither."""
+    text = _text(machine.root / name)
+    is_replaced = not text or _AS_PACKAGED[name].match(text)
+    return _text(_copy_of(machine, name)) if is_replaced else text
+
+
+def _copy_of(machine: Machine, name: str) -> Path:
+    return machine.progress / f"{Path(name).name}.last"
+
+
+def _text(path: Path) -> str:
+    return path.read_text(encoding="utf-8") if path.exists() else ""

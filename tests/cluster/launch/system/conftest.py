@@ -1,0 +1,101 @@
+"""A server in a folder, as 0.7.0 has left it, with a script in the place of systemctl."""
+
+import os
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.system import settings
+from quorumbook.cluster.launch.system.findings import server_findings
+from quorumbook.cluster.launch.upkeep.syncing import sync
+from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.local.deployment import Plan, create_deployment
+from quorumbook.cluster.machines.generated import ALERTMANAGER_JOB
+from quorumbook.cluster.machines.server_settings import prometheus_settings, proxy_settings
+from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.public_file.exchange_file import ExchangeFile, read_exchange
+from quorumbook.config import Endpoint
+from tests.cluster.launch.founders import FolderMachine
+from tests.cluster.machines.example_file import EXAMPLE
+from tests.support.free_ports import free_ports
+
+HOST = "127.0.0.4"
+OLD_RULES = """\
+groups:
+  - name: quorumbook-cluster
+    rules:
+      - alert: QuorumbookOld
+        expr: up == 0
+        annotations:
+          runbook_url: docs/on-call/runbook.md
+"""
+_SYSTEMCTL = """#!/bin/sh
+cd "$(dirname "$0")"
+if [ "$1" = show ]; then
+  printf 'ActiveState=active\\nUnitFileState=enabled\\nResult=success\\n'
+  cat "$3" 2>/dev/null || :
+else
+  [ ! -e broken ] && echo "$*" >>calls
+fi
+"""
+"""A file with a unit's name beside it overrides that unit's properties."""
+
+
+class Server(FolderMachine):
+    """It has the proxy, Prometheus and the maker. Its PostgreSQL is left to other tests."""
+
+    def __init__(self, root: Path) -> None:
+        super().__init__(root)
+        self.output: list[str] = []
+        self.base_port, (self.site_port,) = free_base_port(), free_ports(1)
+        self.url = f"https://trade.example:{self.site_port}"
+        text = EXAMPLE.replace("192.0.2.", "127.0.0.").replace("https://trade.example", self.url)
+        web = Endpoint(HOST, self.base_port + 100)
+        jobs = prometheus_settings({"quorumbook-web": [web]}).replace(ALERTMANAGER_JOB, "")
+        for name, content in {
+            "etc/quorumbook/exchange.toml": f"base_port = {self.base_port}\n{text}",
+            "etc/quorumbook/host": HOST,
+            "etc/quorumbook/units": "quorumbook-signer\nquorumbook-resolver@2\n",
+            "etc/quorumbook/resolver-2.env": f"METRICS={HOST}:{self.base_port + 24}\n",
+            "etc/caddy/Caddyfile": proxy_settings(self.url, [web], has_certificate=False),
+            "etc/prometheus/prometheus.yml": jobs,
+            "etc/prometheus/alerts.yml": OLD_RULES,
+            "etc/default/prometheus-alertmanager": 'ARGS=""\n',
+            "bin/systemctl": _SYSTEMCTL,
+        }.items():
+            settings.Setting(root / name, content, mode=0o755).write()
+        for folder in (self.reported, self.progress, root / "run/systemd/system"):
+            folder.mkdir(parents=True)
+        create_deployment(self.data, Plan(3, self.base_port, "dev", peer_tls=False))
+
+    @property
+    def file(self) -> ExchangeFile:
+        return read_exchange(self.settings / "exchange.toml")
+
+    def sync(self) -> set[str]:
+        """Return the failed steps, without those that need other machines or the database."""
+        person = Person({}, self.output.append, str, self.root)
+        return set(sync(self, person).failed) - {"settings", "history"}
+
+    def take_calls(self) -> list[str]:
+        """Return what was reloaded or restarted since the last call."""
+        file = self.root / "bin/calls"
+        calls = (file.read_text().splitlines() if file.exists() else []) + self.restarted
+        file.unlink(missing_ok=True)
+        self.restarted = []
+        return calls
+
+    def findings(self) -> dict[str, Finding]:
+        """Return what `doctor` finds, by the check's name."""
+        return {
+            one.check: one for one in server_findings(self, self.file, ["quorumbook-sync.timer"])
+        }
+
+
+@pytest.fixture
+def server(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Server:
+    monkeypatch.setenv("PATH", f"{tmp_path}/bin:{os.environ['PATH']}")
+    # Another Prometheus may run on this computer.
+    monkeypatch.setattr("quorumbook.cluster.launch.system.units.PROMETHEUS_PORT", free_ports(1)[0])
+    return Server(tmp_path)

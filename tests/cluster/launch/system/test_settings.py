@@ -1,0 +1,141 @@
+"""`machine sync` installs a release's settings, and `doctor` notices old ones and stopped units."""
+
+import shutil
+
+import pytest
+
+from quorumbook.cluster.launch.upkeep.reporter import read_status
+from quorumbook.cluster.releases.installing import Releases
+from tests.cluster.launch.system.conftest import OLD_RULES, Server
+from tests.support.monitoring.rule_file import RULES
+
+pytestmark = pytest.mark.integration
+
+PACKAGED = {
+    "etc/caddy/Caddyfile": ":80 {\n\troot * /usr/share/caddy\n\t# reverse_proxy localhost\n}\n",
+    "etc/prometheus/prometheus.yml": "scrape_configs:\n  - job_name: node\n",
+    "etc/default/prometheus-alertmanager": 'ARGS=""\n',
+}
+
+
+def test_old_server_gets_the_releases_settings_once(server: Server) -> None:
+    before = server.findings()["server settings"]
+    assert before.status == "error"
+    assert "alerts.yml" in before.found
+
+    assert server.sync() == set()
+
+    etc = server.root / "etc"
+    assert (etc / "prometheus/alerts.yml").read_text() == RULES.read_text()
+    assert (etc / "prometheus/alerts.yml.before").read_text() == OLD_RULES
+    assert "127.0.0.1:9093" in (etc / "prometheus/prometheus.yml").read_text().split("scrape_c")[1]
+    assert f"\nQUORUMBOOK_URL={server.url}\n" in (etc / "quorumbook/resolver-2.env").read_text()
+    for name in ("caddy", "prometheus", "prometheus-alertmanager", "postgresql@"):
+        assert (
+            "\nRestart=" in (etc / f"systemd/system/{name}.service.d/quorumbook.conf").read_text()
+        )
+    assert "^quorumbook-" in (etc / "needrestart/conf.d/quorumbook.conf").read_text()
+    restarted = ["prometheus", "prometheus-alertmanager", "quorumbook-resolver@2"]
+    assert server.take_calls() == ["daemon-reload", *restarted]
+    assert server.findings()["server settings"].status == "ok"
+    server.output.clear()
+    assert (server.sync(), server.take_calls()) == (set(), [])
+    assert not any("was written" in line for line in server.output)
+
+
+def test_nothing_is_restarted_while_an_upgrade_runs(server: Server) -> None:
+    with Releases(server.root).locked():
+        assert (server.sync(), server.take_calls()) == (set(), [])
+    server.sync()
+    assert "prometheus" in server.take_calls()
+
+
+def test_failed_reload_is_reported_and_repeated(server: Server) -> None:
+    (broken := server.root / "bin/broken").touch()
+    assert server.sync() == {"restarts"}
+    assert server.findings()["server settings"].found == "not yet read by systemd"
+    server.take_calls()
+    broken.unlink()
+    assert (server.sync(), server.take_calls()) == (set(), ["daemon-reload"])
+
+
+def test_files_that_a_package_has_replaced_come_back_with_their_edits(server: Server) -> None:
+    server.sync()
+    for name in PACKAGED:
+        (server.root / name).write_text((server.root / name).read_text() + "# Mine.\n")
+    server.sync()
+    edited = {name: (server.root / name).read_text() for name in PACKAGED}
+    assert server.findings()["proxy"].status == "warning"
+    server.take_calls()
+
+    for name, text in PACKAGED.items():
+        (server.root / name).write_text(text)
+    assert server.findings()["server settings"].status == "error"
+    assert server.sync() == set()
+
+    options = "etc/default/prometheus-alertmanager"
+    edited[options] = edited[options].removesuffix("# Mine.\n")
+    assert {name: (server.root / name).read_text() for name in PACKAGED} == edited
+    restarted = ["try-reload-or-restart caddy", "prometheus", "prometheus-alertmanager"]
+    assert server.take_calls() == restarted
+
+
+def test_proxy_follows_the_public_file_unless_it_was_edited(server: Server) -> None:
+    server.sync()
+    public, caddyfile = server.settings / "exchange.toml", server.root / "etc/caddy/Caddyfile"
+    public.write_text(public.read_text().replace('"127.0.0.4"', '"127.0.0.4", "127.0.0.5"'))
+    server.sync()
+    assert f" 127.0.0.5:{server.base_port + 101}\n" in caddyfile.read_text()
+
+    caddyfile.write_text(closed := f'{server.url} {{\n\trespond "Back soon" 503\n}}\n')
+    server.sync()
+    assert caddyfile.read_text() == closed
+
+
+def test_own_alert_rules_and_the_prefix_of_links_stay(server: Server) -> None:
+    rule = "      - alert: {}\n        expr: up == 0\n"
+    own = f"{rule.format('Stray')}  - name: quorumbook-mine\n    rules:\n{rule.format('Mine')}"
+    file, prefix = server.root / "etc/prometheus/alerts.yml", "runbook_url: https://git.example/"
+    file.write_text(OLD_RULES.replace("runbook_url: ", prefix) + own)
+    for _ in range(2):
+        assert server.sync() == set()
+        assert file.read_text() == RULES.read_text().replace("runbook_url: ", prefix) + own
+
+
+@pytest.mark.skipif(
+    not shutil.which("promtool"),
+    reason="alert rules need promtool, from Debian's package prometheus",
+)
+def test_files_that_cannot_be_updated_stay_and_are_named(server: Server) -> None:
+    texts = {
+        server.root / "etc/prometheus/alerts.yml": OLD_RULES + "      - alert: Mine\n",
+        server.root / "etc/prometheus/prometheus.yml": "scrape_configs:\n- job_name: quorumbook\n",
+    }
+    for file, text in texts.items():
+        file.write_text(text)
+    assert server.sync() == {"rules", "prometheus"}
+    assert {file: file.read_text() for file in texts} == texts
+    findings = server.findings()
+    assert "do not load" in findings["rules"].found
+    assert "add the job quorumbook-alertmanager" in findings["prometheus"].found
+
+
+def test_doctor_tells_stopped_silent_and_disabled_units_apart(server: Server) -> None:
+    def signer(properties: str) -> tuple[str, str]:
+        (server.root / "bin/quorumbook-signer").write_text(properties)
+        return server.findings()["quorumbook-signer"][1:3]
+
+    assert signer("") == ("ok", "runs")
+    assert signer("ActiveState=inactive") == ("error", "is stopped")
+    assert signer("ActiveState=activating\nSubState=auto-restart")[0] == "error"
+    assert signer("UnitFileState=disabled") == (
+        "warning",
+        "runs, but would not start after a reboot",
+    )
+    (server.root / "bin/quorumbook-sync").write_text("Result=exit-code")
+    findings = server.findings()
+    assert findings["quorumbook-sync.timer"].status == "warning"
+    silent = ("quorumbook-resolver@2", "caddy", "prometheus", "postgresql")
+    assert {findings[name].status for name in silent} == {"error"}
+    server.sync()
+    assert read_status(server.reported).servers == dict.fromkeys(silent[1:], False)
