@@ -56,13 +56,14 @@ def _own_number(deployment: Deployment, given: int | None) -> int:
     """Refuse another machine's node: the answer would not count the node that is stopped here."""
     here = [one.number for one in deployment.members_here()]
     names = " and ".join(f"node {one}" for one in here) or "no node"
+    if not here and is_joined_server(deployment.root):
+        raise DeploymentError("this machine has no node, so it need not wait for the nodes")
     if given is None:
         if len(here) != 1:
             raise DeploymentError(f"give the node's number, because this machine has {names}")
         return here[0]
     host = deployment.member(given).host
-    # An operator's computer has neither, and may ask about any node.
-    if given not in here and (here or is_joined_server(deployment.root)):
+    if here and given not in here:  # An operator's computer may ask about any node.
         raise DeploymentError(f"node {given} is on {host}, and this machine has {names}")
     return given
 

@@ -6,8 +6,8 @@ import shutil
 import socket
 import subprocess
 import tarfile
-from collections.abc import Iterator, Sequence
-from contextlib import closing, contextmanager
+from collections.abc import Sequence
+from contextlib import AbstractContextManager, closing
 from importlib.resources import files
 from pathlib import Path
 from tempfile import TemporaryFile
@@ -18,6 +18,7 @@ from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.machines.database_roles import OWNER, set_web_password, with_password
 from quorumbook.cluster.machines.local_server import LocalServer, find_server
 from quorumbook.cluster.machines.server_settings import translation_unit
+from quorumbook.cluster.machines.users import acting_as
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.public_file.exchange_file import FILE, Hosts, read_exchange
 from quorumbook.config.durable_files import write_whole
@@ -67,23 +68,9 @@ class Machine:
         pairs = (line.split("=", 1) for line in lines if "=" in line and line[0] not in "#;")
         return {key.strip(): value.strip().strip("\"'") for key, value in pairs}
 
-    @contextmanager
-    def as_programs_user(self) -> Iterator[None]:
+    def as_programs_user(self) -> AbstractContextManager[None]:
         """Give up root's rights for a block. Programs can plant links in the data folder."""
-        owner, user, group = self.data.stat(), os.geteuid(), os.getegid()
-        if owner.st_uid == user:
-            yield
-            return
-        groups = os.getgroups()
-        try:
-            os.setgroups([])
-            os.setegid(owner.st_gid)
-            os.seteuid(owner.st_uid)
-            yield
-        finally:
-            os.seteuid(user)
-            os.setegid(group)
-            os.setgroups(groups)
+        return acting_as(self.data.stat())
 
     def take_public_address(self, address: str, base_port: int) -> None:
         """Let programs listen on an address that the cloud translates to this machine's."""

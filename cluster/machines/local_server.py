@@ -14,6 +14,7 @@ from quorumbook.cluster.machines.server_settings import (
     CONNECTIONS_OF_A_WEB_PROCESS,
     connections_for,
 )
+from quorumbook.cluster.machines.users import acting_as
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config.durable_files import write_whole
 
@@ -85,7 +86,7 @@ class LocalServer:
         self, program: str, *words: str, given: str = "", variables: Mapping[str, str] | None = None
     ) -> str:
         """Run one of PostgreSQL's programs as its user. Its messages go to our standard error."""
-        owner = self.settings.stat()
+        owner = self._owner()
         user = [f"--reuid={owner.st_uid}", f"--regid={owner.st_gid}", "--clear-groups"]
         path = f"/usr/lib/postgresql/{self.version}/bin/{program}"
         start = ["setpriv", *user] if owner.st_uid != os.geteuid() else []
@@ -93,13 +94,18 @@ class LocalServer:
 
     def read(self, file: Path) -> bytes:
         """Read one of the server's files. Its user could plant a link to root's secrets."""
-        with os.fdopen(os.open(file, os.O_RDONLY | os.O_NOFOLLOW), "rb") as opened:
-            return opened.read()
+        with acting_as(self._owner()):
+            return file.read_bytes()
 
     def write(self, file: Path, content: str | bytes, mode: int = 0o644) -> None:
-        """Write a file that belongs to the server's user."""
-        owner, raw = self.settings.stat(), content.encode() if isinstance(content, str) else content
-        write_whole(file, raw, mode, owner=(owner.st_uid, owner.st_gid))
+        """Write a file as the server's user, who could also replace a folder with a link."""
+        with acting_as(self._owner()):
+            write_whole(file, content.encode() if isinstance(content, str) else content, mode)
+
+    def _owner(self) -> os.stat_result:
+        """Return the highest folder of the server's user, which that user cannot replace."""
+        found = [one.lstat() for one in (*reversed(self.settings.parents[:2]), self.settings)]
+        return next((one for one in found if one.st_uid), found[-1])
 
     def missing_tuning(self, connections: int) -> dict[Path, str]:
         """Return the files that are untuned, or for fewer web processes. Edited values stay."""

@@ -44,6 +44,9 @@ def check_commands(world: World) -> None:
     team.type(SERVER, "systemctl stop quorumbook-recorder")
     assert doctors_errors(world, SERVER) == {"quorumbook-recorder": "is stopped"}
     team.type(SERVER, "systemctl start quorumbook-recorder")
+    team.type(11, "echo mistake >>/etc/quorumbook/exchange.toml; quorumbook status")
+    assert "units" in doctors_errors(world, 11)
+    team.type(11, "sed -i /^mistake/d /etc/quorumbook/exchange.toml")
     for number, has in ((12, "node 2"), (SERVER, "no node")):
         with pytest.raises(AssertionError, match=f"this machine has {has}"):
             team.type(number, "quorumbook node ok-to-stop 1")

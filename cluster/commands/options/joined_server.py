@@ -7,6 +7,9 @@ from typing import TYPE_CHECKING, Final
 
 from quorumbook.cluster.local.deployment import holds_cluster
 from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.config import ConfigError
 
 if TYPE_CHECKING:
     from quorumbook.cluster.launch.machine import Machine
@@ -16,6 +19,7 @@ if TYPE_CHECKING:
 _HOST: Final = Path("/etc/quorumbook/host")
 _DATA: Final = Path("/var/lib/quorumbook")
 """Both are as in `launch.machine`, which is slow to import."""
+_MISTAKES: Final = (DeploymentError, ConfigError, OSError, ValueError)
 
 
 def is_joined_server(data: Path) -> bool:
@@ -30,7 +34,11 @@ def units_here(data: Path) -> "list[UnitState]":
         return []
     from quorumbook.cluster.launch.system.units import unit_states
 
-    return unit_states(*_this_server())
+    try:
+        return unit_states(*_this_server())
+    except _MISTAKES as error:  # In an outage, the nodes' states matter more.
+        print_lines(f"warning: the units cannot be listed: {reason_of(error)}", err=True)
+        return []
 
 
 def findings_here(data: Path) -> Iterator[Finding]:
@@ -41,8 +49,14 @@ def findings_here(data: Path) -> Iterator[Finding]:
         yield Finding("units", "warning", "only root can check them", "run this as root")
         return
     from quorumbook.cluster.launch.system.findings import server_findings
+    from quorumbook.cluster.launch.upkeep.reporter import read_status
 
-    yield from server_findings(*_this_server())
+    try:
+        machine, file, upkeep = _this_server()
+    except _MISTAKES as error:
+        yield Finding("units", "error", f"cannot be checked: {reason_of(error)}", "repair that")
+    else:
+        yield from server_findings(machine, file, upkeep, read_status(machine.reported).failed)
 
 
 def _this_server() -> "tuple[Machine, ExchangeFile, list[str]]":

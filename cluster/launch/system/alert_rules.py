@@ -3,6 +3,7 @@
 import re
 import shutil
 import subprocess
+from collections.abc import Iterable
 from importlib.resources import files
 from typing import Final
 
@@ -10,25 +11,38 @@ from quorumbook.cluster.output.failure import DeploymentError
 
 _GROUP: Final = re.compile(r"(?m)^(?=  - name: )")
 _RULE: Final = re.compile(r"(?m)^(?=      - (?:alert|record): )")
-_OF_A_RELEASE: Final = re.compile(r"      - alert: (Quorumbook|Watchdog$)", re.MULTILINE)
+_NAME: Final = re.compile(r"""(?m)(?:^[ -]*|[{,] *)["']?(?:alert|record)["']?: *["']?([\w:]+)""")
 
 
-def updated_rules(installed: str) -> str:
-    """Return alerts.yml. Other rules and the links' prefix stay. Raises DeploymentError."""
+def updated_rules(installed: str, released: Iterable[str]) -> str:
+    """Return alerts.yml. The links' prefix stays, and so does each rule that no release has.
+
+    `released` has the files of other releases. Raises DeploymentError.
+    """
     shipped = text = (files("quorumbook.config") / "monitoring/alerts.yml").read_text()
     if link := re.search(r"(?m)^ +runbook_url: ([\w.:/~%-]+/)docs/on-call/", installed):
         text = text.replace("runbook_url: docs/", f"runbook_url: {link[1]}docs/")
-    rules, groups = "", ""
+    known = "\n".join([shipped, *released])
+    ours, rules, groups = _names(known), "", ""
     for group in _GROUP.split(f"{installed.rstrip()}\n")[1:]:
         head, *found = _RULE.split(group)
-        if head.startswith("  - name: quorumbook-") and any(map(_OF_A_RELEASE.match, found)):
-            rules += "".join(one for one in found if not _OF_A_RELEASE.match(one))
+        if head.splitlines()[0] in known.splitlines():
+            rules += "".join(one for one in found if _names(one) - ours)
         else:
             groups += group
     text += rules + groups
+    if lost := sorted(_names(installed) - ours - _names(text)):
+        raise DeploymentError(
+            f"alerts.yml was reformatted, and an update would lose {', '.join(lost)}. Move them to "
+            "another file, and add that to `rule_files` in prometheus.yml"
+        )
     if text not in {installed, shipped}:
         _require_valid(text)
     return text
+
+
+def _names(text: str) -> frozenset[str]:
+    return frozenset(_NAME.findall(text))
 
 
 def _require_valid(text: str) -> None:

@@ -17,6 +17,7 @@ from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.releases.installing import Releases
 from quorumbook.cluster.releases.upgrading import is_unfinished
+from quorumbook.config import ConfigError
 
 _SYNC: Final = "run `quorumbook machine sync`"
 _REPLACED_LIBRARY: Final = re.compile(r"(?m) r-xp .* /usr/\S+ \(deleted\)$")
@@ -26,9 +27,15 @@ _CERTIFICATE_DAYS: Final = 10
 
 
 def server_findings(
-    machine: Machine, file: ExchangeFile, upkeep: Sequence[str]
+    machine: Machine, file: ExchangeFile, upkeep: Sequence[str], failed: Sequence[str]
 ) -> Iterator[Finding]:
-    """Yield the result of each check. One that cannot be made is an error."""
+    """Yield the result of each check. One that cannot be made is an error.
+
+    `failed` has the steps that the last sync could not take.
+    """
+    if failed:
+        advice = f"{_SYNC}, which names the cause"
+        yield Finding("sync", "error", f"these steps have failed: {', '.join(failed)}", advice)
     checks: dict[str, Callable[[], Iterator[Finding]]] = {
         "units": lambda: map(_of_unit, units.unit_states(machine, file, upkeep)),
         "server settings": partial(_of_settings, machine, file),
@@ -39,7 +46,7 @@ def server_findings(
     for name, check in checks.items():
         try:
             yield from check()
-        except (DeploymentError, OSError, ValueError) as error:
+        except (DeploymentError, ConfigError, OSError, ValueError) as error:
             yield Finding(name, "error", f"cannot be checked: {reason_of(error)}", "repair that")
 
 

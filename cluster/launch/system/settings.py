@@ -11,9 +11,11 @@ from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
 from quorumbook.cluster.launch.system.alert_rules import updated_rules
 from quorumbook.cluster.machines import server_settings
 from quorumbook.cluster.machines.generated import ALERTMANAGER_JOB
+from quorumbook.cluster.machines.local_server import LocalServer
 from quorumbook.cluster.markets.resolvers.user_agent import SITE_VARIABLE
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.releases.installing import Releases
 from quorumbook.cluster.releases.services import has_systemd, program_of, systemctl
 from quorumbook.config import Endpoint
 from quorumbook.config.durable_files import write_whole
@@ -29,10 +31,10 @@ _UNITS: Final = "etc/systemd/system"
 _SYSTEMD: Final = "systemd"
 _POSTGRESQL: Final = "postgresql"
 _AS_PACKAGED: Final = {
-    CADDYFILE: re.compile(r"(?ms)(?!.*^\s*(reverse_proxy|import)\b).*root \* /usr/share/caddy"),
-    _JOBS: re.compile(r"(?s)(?!.*(quorumbook|alerts\.yml))"),
+    CADDYFILE: re.compile(r":80 \{ root \* /usr/share/caddy file_server \}"),
+    _JOBS: re.compile(r"(?!.*(quorumbook|alerts\.yml)).*"),
 }
-"""Debian's packages own these files, and may put their own versions back. These match them."""
+"""Debian's packages may put their own versions back. These match them, without comments."""
 _FIRST_JOB: Final = re.compile(r"(?m)^scrape_configs:\n(?=( *(#.*)?\n)*  - )")
 _ALONE: Final = 'ARGS="--cluster.listen-address= --web.listen-address=127.0.0.1:9093"'
 """By default, Alertmanager needs a private address to start, and lets anybody silence alerts."""
@@ -51,6 +53,8 @@ class Setting(NamedTuple):
     """The unit that must read it again after a change."""
     mode: int = 0o644
     owner: tuple[int, int] | None = None
+    server: LocalServer | None = None
+    """For a file in PostgreSQL's folder, which is written with its user's rights."""
 
     @property
     def is_old(self) -> bool:
@@ -59,6 +63,9 @@ class Setting(NamedTuple):
 
     def write(self) -> None:
         """Replace the file. Raises OSError."""
+        if self.server:
+            self.server.write(self.path, self.text, self.mode)
+            return
         for folder in (one for one in reversed(self.path.parents) if not one.exists()):
             folder.mkdir()
             folder.chmod(0o755)
@@ -166,7 +173,8 @@ def alertmanager_options(machine: Machine) -> Iterator[Setting]:
 def _of_the_rules(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
     path = machine.root / _RULES
     if machine.host == file.hosts.prometheus and path.parent.exists():
-        text = updated_rules(installed := _text(path))
+        released = Releases(machine.root).folder.glob("*/config/monitoring/alerts.yml")
+        text = updated_rules(installed := _text(path), map(_text, released))
         if installed and text != installed:
             yield Setting(path.with_name(f"{path.name}.before"), installed)
         yield Setting(path, text, PROMETHEUS)
@@ -176,16 +184,13 @@ def _of_postgresql(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
     """Yield what lets the programs in. pg_upgradecluster does not copy conf.d."""
     if not has_postgresql(machine, file) or not (server := machine.postgresql()):
         return
-    facts, own = server.settings.stat(), server.settings / "conf.d/quorumbook.conf"
-    owner = facts.st_uid, facts.st_gid
+    own = server.settings / "conf.d/quorumbook.conf"
     if not own.exists():  # The tuning completes it, and restarts the server.
-        yield Setting(own, server_settings.listening_at(machine.host), owner=owner)
-    rules, names = (server.settings / f"pg_{name}.conf" for name in ("hba", "ident"))
-    text = server.read(rules).decode()
-    if "quorumbook" not in text:  # Otherwise an administrator may have narrowed the rules.
-        yield Setting(rules, _OWNERS_RULE + text + _PROGRAMS_RULE, _POSTGRESQL, 0o640, owner)
-    if "quorumbook" not in (text := server.read(names).decode()):
-        yield Setting(names, text + _OWNERS_NAME, _POSTGRESQL, 0o640, owner)
+        yield Setting(own, server_settings.listening_at(machine.host), server=server)
+    for name, first, last in (("hba", _OWNERS_RULE, _PROGRAMS_RULE), ("ident", "", _OWNERS_NAME)):
+        text = server.read(path := server.settings / f"pg_{name}.conf").decode()
+        if "quorumbook" not in text:  # Otherwise an administrator may have narrowed the rules.
+            yield Setting(path, first + text + last, _POSTGRESQL, 0o640, server=server)
 
 
 PARTS: Final[dict[str, Part]] = {
@@ -246,7 +251,9 @@ def keep_copies(machine: Machine) -> None:
 def _surviving(machine: Machine, name: str) -> str:
     """Return such a file, or its copy if it was replaced; "" if there is neither."""
     text = _text(machine.root / name)
-    is_replaced = not text or _AS_PACKAGED[name].match(text)
+    is_replaced = not text or _AS_PACKAGED[name].fullmatch(
+        " ".join(re.sub("#.*", "", text).split())
+    )
     return _text(_copy_of(machine, name)) if is_replaced else text
 
 

@@ -22,8 +22,10 @@ from quorumbook.cluster.releases.services import NOT_READY, Services, systemctl,
 from quorumbook.config import Endpoint
 
 POSTGRESQL: Final = "postgresql"
-ADDRESS: Final = "quorumbook-address"
-"""The unit of `join --public-address`."""
+HAS_SERVED: Final = "site-has-answered"
+"""A file that says that the proxy has once made a TLS connection at this machine's address."""
+_OPTIONAL: Final = ("quorumbook-address", "chrony")
+"""The first is that of `join --public-address`. The nodes' alerts watch the clocks."""
 _PROPERTIES: Final = "ActiveState,SubState,UnitFileState,MainPID,Result"
 _ANSWER_SECONDS: Final = 10
 _Check = Callable[[], str]
@@ -48,7 +50,8 @@ def server_states(machine: Machine, file: ExchangeFile) -> list[UnitState]:
         checks[CADDY] = partial(_why_no_site, machine, file)
     if machine.host == hosts.prometheus:
         ends = {PROMETHEUS: Endpoint(machine.host, PROMETHEUS_PORT)}
-        ends |= {ALERTMANAGER: Endpoint(LOCAL_HOST, ALERTMANAGER_PORT)} if file.alerts else {}
+        if file.alerts or _is_enabled(ALERTMANAGER):
+            ends[ALERTMANAGER] = Endpoint(LOCAL_HOST, ALERTMANAGER_PORT)
         checks |= {name: partial(why_unready, end, "/-/ready") for name, end in ends.items()}
     states = [_state(name, check) for name, check in checks.items()]
     if has_postgresql(machine, file):
@@ -65,8 +68,7 @@ def unit_states(machine: Machine, file: ExchangeFile, upkeep: Sequence[str]) -> 
     }
     reporter = Endpoint(machine.host, REPORTER.port_of(file.base_port))
     checks[unit_name(REPORTER)] = partial(why_unready, reporter)
-    if (machine.root / f"etc/systemd/system/{ADDRESS}.service").exists():
-        checks[ADDRESS] = str
+    checks |= {name: str for name in _OPTIONAL if _is_enabled(name)}
     return [*(_state(name, check) for name, check in checks.items()), *server_states(machine, file)]
 
 
@@ -90,6 +92,10 @@ def _facts(unit: str) -> dict[str, str]:
     return known | {name: value for name, _, value in (one.partition("=") for one in lines)}
 
 
+def _is_enabled(unit: str) -> bool:
+    return _facts(unit)["UnitFileState"] == "enabled"
+
+
 def _why_last_run_failed(timer: str) -> str:
     result = _facts(timer.removesuffix(".timer"))["Result"]
     return "" if result == "success" else f"{NOT_READY} (its last run has failed)"
@@ -103,7 +109,8 @@ def has_edited_proxy(machine: Machine) -> bool:
 
 def _why_no_site(machine: Machine, file: ExchangeFile) -> str:
     # An edited proxy may listen anywhere, such as behind a tunnel.
-    if has_edited_proxy(machine) or proxy.served_certificate(machine, file):
+    is_elsewhere = has_edited_proxy(machine) and not (machine.progress / HAS_SERVED).exists()
+    if is_elsewhere or proxy.served_certificate(machine, file):
         return ""
     return f"makes no TLS connection for {file.url}"
 
@@ -115,7 +122,7 @@ def _postgresql(machine: Machine) -> UnitState:
     end = Endpoint(machine.host, server.port)
     state = _state(f"{POSTGRESQL}@{server.version}-main", partial(_why_no_database, end))
     # Debian starts each cluster through the unit `postgresql`.
-    return state._replace(is_enabled=_facts(POSTGRESQL)["UnitFileState"] == "enabled")
+    return state._replace(is_enabled=_is_enabled(POSTGRESQL))
 
 
 def _why_no_database(end: Endpoint) -> str:

@@ -18,7 +18,7 @@ from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE
 from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings, version_of
 from quorumbook.cluster.launch.system import proxy, roles
 from quorumbook.cluster.launch.system import settings as system
-from quorumbook.cluster.launch.system.units import POSTGRESQL, server_states
+from quorumbook.cluster.launch.system.units import HAS_SERVED, POSTGRESQL, server_states
 from quorumbook.cluster.launch.upkeep import configuring, delivery
 from quorumbook.cluster.launch.upkeep.loading_mark import read_loading
 from quorumbook.cluster.launch.upkeep.reporter import STATUS, Status, read_status
@@ -234,6 +234,8 @@ class _Sync:
         if file.hosts.standby:  # One of two may be stopped on purpose, and they have other alerts.
             servers.pop(POSTGRESQL, None)
         served = proxy.served_certificate(machine, file) if system.CADDY in servers else None
+        if served:
+            (machine.progress / HAS_SERVED).touch()
         self._note(servers=servers, site_certificate_end=served and proxy.end_of(machine, served))
 
     def _tune_postgresql(self) -> None:

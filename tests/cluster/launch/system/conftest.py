@@ -6,8 +6,9 @@ from pathlib import Path
 import pytest
 
 from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.system import settings
+from quorumbook.cluster.launch.system import settings, units
 from quorumbook.cluster.launch.system.findings import server_findings
+from quorumbook.cluster.launch.upkeep.reporter import read_status
 from quorumbook.cluster.launch.upkeep.syncing import sync
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Plan, create_deployment
@@ -61,6 +62,7 @@ class Server(FolderMachine):
             "etc/caddy/Caddyfile": proxy_settings(self.url, [web], has_certificate=False),
             "etc/prometheus/prometheus.yml": jobs,
             "etc/prometheus/alerts.yml": OLD_RULES,
+            "opt/quorumbook-releases/old/config/monitoring/alerts.yml": OLD_RULES,
             "etc/default/prometheus-alertmanager": 'ARGS=""\n',
             "bin/systemctl": _SYSTEMCTL,
         }.items():
@@ -88,14 +90,14 @@ class Server(FolderMachine):
 
     def findings(self) -> dict[str, Finding]:
         """Return what `doctor` finds, by the check's name."""
-        return {
-            one.check: one for one in server_findings(self, self.file, ["quorumbook-sync.timer"])
-        }
+        upkeep, failed = ["quorumbook-sync.timer"], read_status(self.reported).failed
+        return {one.check: one for one in server_findings(self, self.file, upkeep, failed)}
 
 
 @pytest.fixture
 def server(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Server:
     monkeypatch.setenv("PATH", f"{tmp_path}/bin:{os.environ['PATH']}")
     # Another Prometheus may run on this computer.
-    monkeypatch.setattr("quorumbook.cluster.launch.system.units.PROMETHEUS_PORT", free_ports(1)[0])
+    for name, port in zip(("PROMETHEUS_PORT", "ALERTMANAGER_PORT"), free_ports(2), strict=True):
+        monkeypatch.setattr(units, name, port)
     return Server(tmp_path)

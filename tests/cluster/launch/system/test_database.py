@@ -1,5 +1,6 @@
 """`machine sync` updates the roles and settings of a real PostgreSQL while programs use it."""
 
+import os
 from collections.abc import Iterator
 
 import psycopg
@@ -68,6 +69,16 @@ def test_new_cluster_gets_the_settings_that_it_lacks(
     assert "quorumbook.conf" in server.findings()["server settings"].found
     assert server.sync() == set()
     assert database.sql("SHOW max_connections") == "132"
+
+
+def test_link_in_the_servers_folder_leads_to_no_file_in_roots(
+    server: Server, database: LoopbackServer
+) -> None:
+    (database.root / "of-root").mkdir(0o755 if os.geteuid() == 0 else 0o555)
+    (database.settings / "conf.d").rmdir()
+    (database.settings / "conf.d").symlink_to(database.root / "of-root")
+    assert server.sync() == {"postgresql"}
+    assert not any((database.root / "of-root").iterdir())
 
 
 def test_doctor_notices_indexes_of_another_c_library(

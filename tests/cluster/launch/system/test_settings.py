@@ -4,6 +4,8 @@ import shutil
 
 import pytest
 
+from quorumbook.cluster.launch.machine import ALERTMANAGER
+from quorumbook.cluster.launch.system.units import HAS_SERVED
 from quorumbook.cluster.launch.upkeep.reporter import read_status
 from quorumbook.cluster.releases.installing import Releases
 from tests.cluster.launch.system.conftest import OLD_RULES, Server
@@ -12,7 +14,7 @@ from tests.support.monitoring.rule_file import RULES
 pytestmark = pytest.mark.integration
 
 PACKAGED = {
-    "etc/caddy/Caddyfile": ":80 {\n\troot * /usr/share/caddy\n\t# reverse_proxy localhost\n}\n",
+    "etc/caddy/Caddyfile": ":80 {\n\troot * /usr/share/caddy\n\tfile_server # Or a proxy.\n}\n",
     "etc/prometheus/prometheus.yml": "scrape_configs:\n  - job_name: node\n",
     "etc/default/prometheus-alertmanager": 'ARGS=""\n',
 }
@@ -54,6 +56,7 @@ def test_failed_reload_is_reported_and_repeated(server: Server) -> None:
     (broken := server.root / "bin/broken").touch()
     assert server.sync() == {"restarts"}
     assert server.findings()["server settings"].found == "not yet read by systemd"
+    assert "restarts" in server.findings()["sync"].found
     server.take_calls()
     broken.unlink()
     assert (server.sync(), server.take_calls()) == (set(), ["daemon-reload"])
@@ -87,14 +90,28 @@ def test_proxy_follows_the_public_file_unless_it_was_edited(server: Server) -> N
     server.sync()
     assert f" 127.0.0.5:{server.base_port + 101}\n" in caddyfile.read_text()
 
-    caddyfile.write_text(closed := f'{server.url} {{\n\trespond "Back soon" 503\n}}\n')
+    caddyfile.write_text(closed := PACKAGED["etc/caddy/Caddyfile"].replace(":80", server.url))
     server.sync()
     assert caddyfile.read_text() == closed
+    assert server.findings()["caddy"].status == "ok"  # It may be behind a tunnel.
+    (server.progress / HAS_SERVED).touch()
+    assert "no TLS connection" in server.findings()["caddy"].found
+
+
+def test_reformatted_rules_are_replaced_only_if_none_is_lost(server: Server) -> None:
+    file = server.root / "etc/prometheus/alerts.yml"
+    flat = OLD_RULES.replace("\n  ", "\n")
+    file.write_text(own := f"{flat}    - expr: up == 0\n      alert: Mine\n")
+    assert (server.sync(), file.read_text()) == ({"rules"}, own)
+    assert "would lose Mine" in server.findings()["rules"].found
+    file.write_text(flat)
+    assert (server.sync(), file.read_text()) == (set(), RULES.read_text())
 
 
 def test_own_alert_rules_and_the_prefix_of_links_stay(server: Server) -> None:
     rule = "      - alert: {}\n        expr: up == 0\n"
-    own = f"{rule.format('Stray')}  - name: quorumbook-mine\n    rules:\n{rule.format('Mine')}"
+    own = rule.format("QuorumbookLowGas")
+    own += f"  - name: quorumbook-mine\n    rules:\n{rule.format('Mine')}"
     file, prefix = server.root / "etc/prometheus/alerts.yml", "runbook_url: https://git.example/"
     file.write_text(OLD_RULES.replace("runbook_url: ", prefix) + own)
     for _ in range(2):
@@ -135,7 +152,7 @@ def test_doctor_tells_stopped_silent_and_disabled_units_apart(server: Server) ->
     (server.root / "bin/quorumbook-sync").write_text("Result=exit-code")
     findings = server.findings()
     assert findings["quorumbook-sync.timer"].status == "warning"
-    silent = ("quorumbook-resolver@2", "caddy", "prometheus", "postgresql")
+    silent = ("quorumbook-resolver@2", "caddy", "prometheus", ALERTMANAGER, "postgresql")
     assert {findings[name].status for name in silent} == {"error"}
     server.sync()
     assert read_status(server.reported).servers == dict.fromkeys(silent[1:], False)
