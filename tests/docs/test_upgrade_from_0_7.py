@@ -76,7 +76,7 @@ def test_one_command_on_each_machine_upgrades_everything_and_all_servers_come_ba
         admit_traders(world)
         make_api_keys(world)
         trade(world)
-        with trading(world):
+        with trading(world, refused_most=0.5):  # Its only web process must restart.
             upgrade_all(world)
             await_well(world)
             await_new_rules(world)

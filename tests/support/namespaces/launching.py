@@ -219,8 +219,8 @@ def upgrade_operator(team: Team, number: int) -> None:
 
 
 @contextmanager
-def trading(world: World) -> Iterator[None]:
-    """Let both traders order every three seconds during the block. Nine in ten must be accepted."""
+def trading(world: World, refused_most: float = 0.1) -> Iterator[None]:
+    """Let both traders order every three seconds during the block. A share may be refused."""
     team, before = world.team, shares_of(world)
     loop = "".join(f"{order}echo\n" for order in ORDERS.values())
     team.type(
@@ -233,7 +233,7 @@ def trading(world: World) -> Iterator[None]:
     pairs = orders.splitlines().count("pair")
     unanswered = 2 * pairs - orders.count('"accepted"')  # curl repeats no order.
     sys.stdout.write(f"{unanswered} of {2 * pairs} orders were not accepted\n")
-    assert unanswered < pairs / 5, orders
+    assert unanswered < 2 * pairs * refused_most, orders
     for shares, of_one in zip(shares_of(world), before, strict=True):
         assert pairs - unanswered <= (shares - of_one) // world.lot <= pairs
 
