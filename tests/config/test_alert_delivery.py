@@ -61,7 +61,9 @@ def test_lost_majority_notifies_pager_and_chat_and_resolves_after_the_repair(
     cluster: Terminal, tmp_path: Path
 ) -> None:
     with alert_stack(tmp_path, cluster.deployment) as stack:
-        wait_until(lambda: stack.value("sum(up) + sum(quorumbook_is_leader)") == 4, 120)
+        wait_until(
+            lambda: stack.value('sum(up{job="quorumbook"}) + sum(quorumbook_is_leader)') == 4, 120
+        )
         for number in (1, 2):
             cluster("node", "kill", str(number))
         wait_until(lambda: _have(stack.notices, "firing"), 120)

@@ -75,7 +75,9 @@ def own_disk(ending: ExitStack, folder: Path) -> Volume | None:
 def alerts(watched: Watched, tmp_path_factory: pytest.TempPathFactory) -> Iterator[CausedAlerts]:
     """Return the alerts of the cluster."""
     with alert_stack(tmp_path_factory.mktemp("stack"), watched.cluster.deployment) as stack:
-        wait_until(lambda: stack.value("sum(up) + sum(quorumbook_is_leader)") == 4, 120)
+        wait_until(
+            lambda: stack.value('sum(up{job="quorumbook"}) + sum(quorumbook_is_leader)') == 4, 120
+        )
         yield CausedAlerts(stack)
 
 
