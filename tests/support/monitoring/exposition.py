@@ -1,9 +1,11 @@
 """The series that nodes and settlers expose, and the selectors of PromQL that must find some."""
 
 import re
+import time
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
+import msgspec
 from prometheus_client import generate_latest
 from prometheus_client.parser import text_string_to_metric_families
 
@@ -17,7 +19,14 @@ from quorumbook.cluster.granter import GranterStatus
 from quorumbook.cluster.history.exporter import Exporter
 from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.history.progress import Progress, PublisherProgress
-from quorumbook.cluster.launch.upkeep.reporter import DUMPED, Reporter
+from quorumbook.cluster.launch.upkeep.reporter import (
+    DATABASE,
+    DUMPED,
+    STATUS,
+    DatabaseStatus,
+    Reporter,
+    Status,
+)
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.maker.maker import MakerStatus
 from quorumbook.cluster.markets.maker.metrics import MakerMetrics
@@ -96,6 +105,13 @@ def collectors(folder: Path) -> dict[str, list[Any]]:
 def program_series(folder: Path) -> list[Series]:
     """Return what the `collectors` expose."""
     found = [one for program in collectors(folder).values() for one in program]
+    # Some series exist only while there is something to report.
+    found.append(MakerMetrics(MakerStatus(unquoted_leagues=["league"])))
+    for name, status in {
+        STATUS: Status(synced_at=time.time(), servers={"caddy": True}, site_certificate_end=1),
+        DATABASE: DatabaseStatus(0, "primary", answers=True, system="1", timeline=1, lag_seconds=0),
+    }.items():
+        (folder / name).write_bytes(msgspec.json.encode(status))
     return [series for one in found for series in parse(generate_latest(one).decode())]
 
 
