@@ -70,18 +70,24 @@ class Partitions:
 
 
 def _add_partition(transaction: Transaction, table: str, key: Sequence[str], month: Month) -> None:
-    """Create a partition. CREATE TABLE ... PARTITION OF would wait for readers such as dumps."""
     if is_migrated_by_owner(transaction):
         transaction.rows("SELECT quorumbook_roles.add_partition(?, ?)", (table, month.begins_ns))
         return
-    name = f"{table}_{month.name}"
     # With several connections to a worker, Citus may deadlock with itself here. Without Citus,
     # PostgreSQL ignores this setting.
     transaction.execute("SET LOCAL citus.multi_shard_modify_mode = 'sequential'")
-    transaction.execute(f"CREATE TABLE {name} (LIKE {table} INCLUDING DEFAULTS INCLUDING STORAGE)")
-    # Logical replication needs a primary key: without one, PostgreSQL refuses updates.
-    transaction.execute(f"ALTER TABLE {name} ADD PRIMARY KEY ({', '.join(key)})")
-    transaction.execute(f"ALTER TABLE {table} ATTACH PARTITION {name} {month.bounds}")
+    for statement in adding(f"{table}_{month.name}", table, ", ".join(key), month.bounds):
+        transaction.execute(statement)
+
+
+def adding(name: str, table: str, key: str, bounds: str) -> list[str]:
+    """Return the statements that add a partition. PARTITION OF would wait for dumps."""
+    return [
+        f"CREATE TABLE {name} (LIKE {table} INCLUDING DEFAULTS INCLUDING STORAGE)",
+        # Logical replication needs a primary key: without one, PostgreSQL refuses updates.
+        f"ALTER TABLE {name} ADD PRIMARY KEY ({key})",
+        f"ALTER TABLE {table} ATTACH PARTITION {name} {bounds}",
+    ]
 
 
 def partition_of(transaction: Transaction, table: str, stamp_ns: int) -> str:

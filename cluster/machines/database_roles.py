@@ -75,14 +75,13 @@ DO $$ DECLARE name text; BEGIN
   END LOOP;
   EXECUTE format('REVOKE TEMPORARY ON DATABASE %I FROM PUBLIC', current_database());
   EXECUTE format('GRANT CONNECT ON DATABASE %I TO {group}', current_database());
-  EXECUTE format('GRANT TEMPORARY ON DATABASE %I TO {creators}', current_database());
 END $$;
 {passwords}
 GRANT {group} TO {roles};
-GRANT {creators} TO {operator};
+GRANT {owners} TO {operator};
 REVOKE CREATE ON SCHEMA public FROM PUBLIC;
 GRANT USAGE ON SCHEMA public TO {group};
-GRANT CREATE ON SCHEMA public TO {creators}, {operator};
+GRANT CREATE ON SCHEMA public TO {operator};
 
 DROP SCHEMA IF EXISTS quorumbook_roles CASCADE;
 CREATE SCHEMA quorumbook_roles;
@@ -105,6 +104,11 @@ SET LOCAL client_min_messages = warning;
 SET LOCAL lock_timeout = '{lock_timeout}';
 SET LOCAL search_path = pg_catalog, pg_temp;
 {common}
+GRANT CREATE ON SCHEMA public TO {owners};
+DO $$ BEGIN
+  EXECUTE format('GRANT TEMPORARY ON DATABASE %I TO {owners}', current_database());
+END $$;
+
 -- A table or function without an owner in this list keeps its own, and gets no grants.
 CREATE FUNCTION quorumbook_roles.assign(kind text, target text, name text) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
@@ -176,8 +180,6 @@ COMMIT;
 _WITHOUT_SUPERUSER: Final = """\
 {common}
 GRANT USAGE ON SCHEMA quorumbook_roles TO {recorder};
--- Backups must not fail on a new table before the owner has set its grants.
-ALTER DEFAULT PRIVILEGES FOR ROLE {web} IN SCHEMA public GRANT SELECT ON TABLES TO {readers};
 """
 
 
@@ -218,7 +220,8 @@ def _script(
     return _SCRIPT.format(
         version=version,
         lock_timeout=lock_timeout,
-        common=_common_part(operator, passwords, tuple(OWNERS.values())),
+        common=_common_part(operator, passwords),
+        owners=_names(tuple(OWNERS.values())),
         recorder=role_name("recorder"),
         owner_cases=" ".join(f"WHEN '{a}' THEN '{role_name(b)}'" for a, b in OWNERS.items()),
         grants=",\n    ".join(f"('{a}', '{b}', '{_names(c)}')" for a, b, c in GRANTS),
@@ -228,16 +231,11 @@ def _script(
 def script_without_superuser(owner: str, passwords: Mapping[str, str]) -> str:
     """Return the SQL that a database's owner runs in a transaction. It needs CREATEROLE."""
     return _WITHOUT_SUPERUSER.format(
-        common=_common_part(owner, passwords, ("web",)),
-        recorder=role_name("recorder"),
-        web=role_name("web"),
-        readers=_names(("backup", OPERATOR)),
+        common=_common_part(owner, passwords), recorder=role_name("recorder")
     )
 
 
-def _common_part(
-    operator: str, passwords: Mapping[str, str] | None, creators: tuple[str, ...]
-) -> str:
+def _common_part(operator: str, passwords: Mapping[str, str] | None) -> str:
     quoted = '"' + operator.replace('"', '""') + '"'
     policies = (
         f"DROP POLICY IF EXISTS {word} ON public.schema_versions;\n"
@@ -251,7 +249,6 @@ def _common_part(
         group=GROUP,
         roles=_names(ROLES),
         owners=_names(tuple(OWNERS.values())),
-        creators=_names(creators),
         passwords="\n".join(
             f"ALTER ROLE {role_name(one)} LOGIN"
             + (f" PASSWORD '{passwords[one]}';" if passwords.get(one) else ";")

@@ -8,7 +8,7 @@ import unicodedata
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue import name_skeletons
+from quorumbook.cluster.catalogue import name_changes, name_skeletons
 from quorumbook.cluster.catalogue.member_tables import state_of
 from quorumbook.cluster.parsing.joiners import without_joiners
 from quorumbook.cluster.parsing.look_alikes import skeleton
@@ -16,7 +16,6 @@ from quorumbook.cluster.web.http.problems import Problem, invalid
 
 NAME_CHARACTERS_MAX: Final = 24
 CHANGES_KEPT: Final = 1_000
-_CHANGES: Final = "web_leaderboard_changes"
 _INVISIBLE: Final = frozenset("\u034f\u115f\u1160\u2800\u3164\uffa0")
 """Unicode counts these as printable."""
 _RESERVED: Final = re.compile(r"^thefounder$|(^|\()account[\dlO]+(\)|$)", re.IGNORECASE)
@@ -86,12 +85,7 @@ def remove_name(transaction: Transaction, address: bytes, name: str) -> None:
 def note_change(transaction: Transaction, address: bytes) -> None:
     """Make the other web processes read a wallet's name again."""
     transaction.lock("web_leaderboard")  # So changes are committed in the order of numbers.
-    if not transaction.has_table(_CHANGES):
-        # Not in a migration: after one, a web process could not go back to an older version.
-        transaction.execute(
-            "CREATE TABLE web_leaderboard_changes "
-            "(number BIGINT PRIMARY KEY, address BYTEA NOT NULL)"
-        )
+    name_changes.create_table(transaction)
     number = _last_change(transaction)[0] + 1
     transaction.execute("INSERT INTO web_leaderboard_changes VALUES (?, ?)", (number, address))
     query = "DELETE FROM web_leaderboard_changes WHERE number <= ?"
@@ -100,7 +94,7 @@ def note_change(transaction: Transaction, address: bytes) -> None:
 
 def _last_change(transaction: Transaction) -> Change:
     query = "SELECT number, address FROM web_leaderboard_changes ORDER BY number DESC LIMIT 1"
-    row = transaction.row(query) if transaction.has_table(_CHANGES) else None
+    row = transaction.row(query) if transaction.has_table(name_changes.TABLE) else None
     return (row[0], row[1]) if row else NO_CHANGE
 
 
@@ -116,7 +110,7 @@ def changed_names(transaction: Transaction, seen: Change) -> Names | None:
         "SELECT number, address, (SELECT name FROM web_leaderboard l WHERE l.address = c.address) "
         "FROM web_leaderboard_changes c WHERE number >= ? ORDER BY number"
     )
-    rows = transaction.rows(query, (seen[0],)) if transaction.has_table(_CHANGES) else []
+    rows = transaction.rows(query, (seen[0],)) if transaction.has_table(name_changes.TABLE) else []
     if seen == NO_CHANGE and (not rows or rows[0][0] == 1):
         rows.insert(0, (*NO_CHANGE, None))
     if not rows or rows[0][:2] != seen:

@@ -1,12 +1,12 @@
 """Sets up a database that somebody else runs, as its owner and without a superuser.
 
-Event triggers need a superuser. Here the recorder is confined by owning nothing instead, so the
-owner runs the history's migrations, and gives each table its grants.
+Event triggers need a superuser. Here no program's role may own or create anything instead, so none
+can leave code for the owner to run. The owner migrates all tables, and gives each its grants.
 """
 
 import re
-from collections.abc import Mapping
-from contextlib import closing, suppress
+from collections.abc import Iterator, Mapping
+from contextlib import closing, contextmanager, suppress
 from typing import Final
 
 from quorumbook.client.history.database import (
@@ -18,58 +18,67 @@ from quorumbook.client.history.database import (
 )
 from quorumbook.client.history.schema import PARTITIONED
 from quorumbook.client.history.source import LOADING, HistoryLoadingError
+from quorumbook.cluster.catalogue import name_changes
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.history.binding import create_tables
+from quorumbook.cluster.history.partitions import adding
 from quorumbook.cluster.launch.kept_secrets import OWNER_VARIABLE
 from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.machines.database_roles import (
     GRANTS,
     GROUP,
+    OWNERS,
     role_name,
     script_without_superuser,
 )
 from quorumbook.cluster.machines.own_keys import verifier_of
 
 _LEAST_VERSION: Final = 150_000
+_WRITING: Final = "SELECT, INSERT, UPDATE, DELETE, TRUNCATE"
 _GRANTS: Final = (
     *((pattern, rights, tuple(map(role_name, roles))) for pattern, rights, roles in GRANTS),
-    ("^history_", "SELECT, INSERT, UPDATE, DELETE, TRUNCATE", (role_name("recorder"),)),
+    *((f"^{word}_", _WRITING, (role_name(role),)) for word, role in OWNERS.items()),
     ("^history_(source|removed_feeds)$", "SELECT", (GROUP,)),  # A dump lacks the migration's.
+)
+_NEW_PARTITION: Final = (
+    *adding("public.%1$I", "public.%2$I", "%3$s", "FOR VALUES FROM (%4$s) TO (%5$s)"),
+    *(
+        f"GRANT {rights} ON public.%1$I TO {', '.join(roles)}"
+        for pattern, rights, roles in _GRANTS
+        if pattern == "^history_"
+    ),
 )
 _ADD_PARTITION: Final = """
 DECLARE
   keys text := CASE parent {keys} END;
   begins timestamp := date_trunc('month', to_timestamp(begins_ns / 1000000000) AT TIME ZONE 'UTC');
-  name text := parent || to_char(begins, '_YYYY_MM');
+  today timestamp := date_trunc('month', now() AT TIME ZONE 'UTC');
 BEGIN
   IF keys IS NULL THEN RAISE insufficient_privilege; END IF;
-  EXECUTE format('CREATE TABLE public.%I (LIKE public.%I INCLUDING DEFAULTS INCLUDING STORAGE)',
-    name, parent);
-  EXECUTE format('ALTER TABLE public.%I ADD PRIMARY KEY (%s)', name, keys);
-  EXECUTE format('ALTER TABLE public.%I ATTACH PARTITION public.%I FOR VALUES FROM (%s) TO (%s)',
-    parent, name, extract(epoch FROM begins)::bigint * 1000000000,
+  -- Without this lock, many sessions could count at once. ATTACH PARTITION takes it anyway.
+  EXECUTE format('LOCK TABLE ONLY public.%I IN SHARE UPDATE EXCLUSIVE MODE', parent);
+  IF begins <> today AND (
+    current_setting('transaction_isolation') <> 'read committed'
+    OR (SELECT count(*) FROM pg_inherits WHERE inhparent = format('public.%I', parent)::regclass)
+      >= 12 * (extract(year FROM today) - 2023)
+  ) THEN
+    RAISE insufficient_privilege USING MESSAGE = parent || ' has more months than an exchange '
+      'can have. Check the clocks, and as the owner, drop the partitions that are empty';
+  END IF;
+  EXECUTE format('{statements}',
+    parent || to_char(begins, '_YYYY_MM'), parent, keys,
+    extract(epoch FROM begins)::bigint * 1000000000,
     extract(epoch FROM begins + interval '1 month')::bigint * 1000000000);
-  {grants}
-END""".format(
+END""".format(  # noqa: S608 - names from the program
     keys=" ".join(f"WHEN '{name}' THEN '{', '.join(key)}'" for name, key in PARTITIONED.items()),
-    grants="\n  ".join(
-        f"EXECUTE format('GRANT {rights} ON public.%I TO {', '.join(roles)}', name);"
-        for pattern, rights, roles in _GRANTS
-        if pattern == "^history_"
-    ),
+    statements="; ".join(_NEW_PARTITION),
 )
-"""The only table that the recorder can create: the partition of a month."""
+"""The only table that the recorder can create: the partition of a month.
+
+Thousands would slow every query, so it gets twelve for each year since 2023, when no exchange
+existed. It always gets the current month, so that a thief who used them up stops no recording.
+"""
 _FUNCTION: Final = "quorumbook_roles.add_partition(parent text, begins_ns bigint)"
-_ONLY_THE_CATALOG: Final = "SET LOCAL search_path = pg_catalog, pg_temp"
-"""Otherwise a function in the schema public could pass for one of PostgreSQL's own."""
-_PLANTED: Final = f"""
-SELECT 1 FROM pg_roles web WHERE rolname = '{role_name("web")}' AND (
-  EXISTS (SELECT FROM pg_proc WHERE proowner = web.oid AND proname !~ '^web_'
-    AND pronamespace = 'public'::regnamespace)
-  OR EXISTS (SELECT FROM pg_operator WHERE oprowner = web.oid
-    AND oprnamespace = 'public'::regnamespace)
-  OR EXISTS (SELECT FROM pg_class WHERE relowner = web.oid AND relname !~ '^web_'
-    AND relkind NOT IN ('i', 'I') AND relnamespace = 'public'::regnamespace))"""  # noqa: S608
 _OBSTACLES: Final = {
     f"current_setting('server_version_num')::int < {_LEAST_VERSION}": (
         "the database must be PostgreSQL 15 or newer"
@@ -99,8 +108,6 @@ def set_up(address: str, passwords: Mapping[str, str], *, is_new: bool) -> None:
     """Create the programs' roles, or change nothing. Raises FixedTextError, DatabaseError."""
     try:
         with closing(open_database(address)) as database, database.transaction() as transaction:
-            _require_no_planted_code(transaction)
-            transaction.execute("SET LOCAL search_path TO DEFAULT")
             for condition, reason in _OBSTACLES.items():
                 if transaction.row(f"SELECT {condition}") == (True,):
                     raise FixedTextError(reason)
@@ -109,7 +116,6 @@ def set_up(address: str, passwords: Mapping[str, str], *, is_new: bool) -> None:
             ((owner,),) = transaction.rows("SELECT current_user::text")
             # The server may log the statement, so it gets only the passwords' hashes.
             hashes = {role: verifier_of(one) for role, one in passwords.items() if one}
-            transaction.execute(_ONLY_THE_CATALOG)
             transaction.execute(script_without_superuser(owner, hashes))
     except LoginError as error:
         raise FixedTextError(
@@ -137,44 +143,30 @@ def _has_rows(transaction: Transaction, table: str) -> bool:
     return transaction.has_table(table) and bool(transaction.row(f"SELECT 1 FROM {table} LIMIT 1"))  # noqa: S608
 
 
-def create_all_tables(address: str) -> None:
-    """Do the same as `bring_up_to_date`, before any web process has created its tables."""
-    with closing(Store(open_database(address))) as store:
-        store.migrate()
-    bring_up_to_date(address)
-
-
 def bring_up_to_date(address: str) -> None:
-    """Migrate the history, and set missing owners and grants. Raises DatabaseError.
+    """Create or migrate all tables, and set missing grants. Raises DatabaseError.
 
     If nothing is missing, it writes nothing and locks no table.
     """
-    with closing(open_database(address)) as database:
-        with database.transaction(read_only=True) as transaction:
-            _require_no_planted_code(transaction)
-        try:
-            with suppress(HistoryLoadingError):  # The load calls this again before it ends.
-                create_tables(database)
-        finally:  # The web tables need their grants, whatever keeps the history from migrating.
-            _assign(database)
+    with closing(open_database(address)) as database, closing(Store(database)) as store:
+        with _granting(database):  # First, because the history's migration may take long.
+            store.migrate()
+            with database.transaction() as transaction:
+                name_changes.create_table(transaction)
+        with _granting(database), suppress(HistoryLoadingError):  # The load repeats this.
+            create_tables(database)
 
 
-def _require_no_planted_code(transaction: Transaction) -> None:
-    """Refuse what the web's role could create for the owner's statements to run unawares."""
-    transaction.execute(_ONLY_THE_CATALOG)
-    if transaction.row(_PLANTED):
-        raise FixedTextError(
-            f"{role_name('web')} owns a function, operator or table that no release creates, so a "
-            "thief may have its login. Drop that object, and see docs/on-call/stolen-keys.md"
-        )
-
-
-def _assign(database: Database) -> None:
-    with database.transaction() as transaction:
-        transaction.execute(_ONLY_THE_CATALOG)
-        _write_function(transaction)
-        for statement in [*_missing_owners(transaction), *_missing_grants(transaction)]:
-            transaction.execute(statement)
+@contextmanager
+def _granting(database: Database) -> Iterator[None]:
+    """Give the new tables their grants, also if a later migration fails."""
+    try:
+        yield
+    finally:
+        with database.transaction() as transaction:
+            _write_function(transaction)
+            for statement in _missing_grants(transaction):
+                transaction.execute(statement)
 
 
 def _write_function(transaction: Transaction) -> None:
@@ -189,19 +181,6 @@ def _write_function(transaction: Transaction) -> None:
     )
     transaction.execute(f"REVOKE ALL ON FUNCTION {_FUNCTION} FROM PUBLIC")
     transaction.execute(f"GRANT EXECUTE ON FUNCTION {_FUNCTION} TO {role_name('recorder')}")
-
-
-def _missing_owners(transaction: Transaction) -> list[str]:
-    """Hand over what a restore has created, because the web processes migrate their own tables."""
-    rows = transaction.rows(
-        "SELECT 'TABLE ' || oid::regclass FROM pg_class WHERE relkind = 'r' "
-        "AND relnamespace = 'public'::regnamespace AND starts_with(relname, 'web_') "
-        "AND pg_get_userbyid(relowner) = current_user "
-        "UNION ALL SELECT 'FUNCTION ' || oid::regprocedure FROM pg_proc "
-        "WHERE pronamespace = 'public'::regnamespace AND starts_with(proname, 'web_') "
-        "AND pg_get_userbyid(proowner) = current_user"
-    )
-    return [f"ALTER {target} OWNER TO {role_name('web')}" for (target,) in rows]
 
 
 def _missing_grants(transaction: Transaction) -> list[str]:

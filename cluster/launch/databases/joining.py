@@ -52,7 +52,7 @@ class DatabaseJoining:
             write_whole(unfinished, b"")  # Or half a restore would pass for a surviving database.
             restore()
             unfinished.unlink()
-        existing.create_all_tables(address)
+        existing.bring_up_to_date(address)
 
     def require_lost(self) -> None:
         """Refuse a new database while the other server still has the old one."""

@@ -356,7 +356,7 @@ def test_programs_have_their_rights_after_a_load_into_an_existing_database(tmp_p
         with closing(open_database(loss.old)) as old:
             set_expiry(old, 36_500 * DAY_NS)
         loss.dump_and_plan()
-        existing.create_all_tables(loss.new)
+        existing.bring_up_to_date(loss.new)
         assert_nobody_uses(server.address(loss.name, "quorumbook_recorder"))
 
         assert loss.load()

@@ -105,7 +105,7 @@ class Site:
         if not self.has_superuser:
             server.sql("postgres", "ALTER ROLE quorumbook CREATEROLE")
             existing.set_up(self.operator, new_passwords(), is_new=True)
-            existing.create_all_tables(self.operator)
+            existing.bring_up_to_date(self.operator)
         elif origin != "new":  # In a restored exchange, the operator's command creates the tables.
             migrate_web(self.operator)
             record(self.exchange, self.operator)
@@ -119,9 +119,10 @@ class Site:
             }
             for _ in range(2):
                 server.script("quorumbook", folder / "roles" / "roles.sql")
-        migrate_web(self.of["web"])
-        if not self.has_superuser:  # As `machine sync` does, for the tables of play money.
+        if not self.has_superuser:  # Only the owner can add the tables of play money.
+            migrate_web(self.operator)
             existing.bring_up_to_date(self.operator)
+        migrate_web(self.of["web"])
         record(self.exchange, self.of["recorder"])
         with closing(open_database(self.of["web"])) as web, web.transaction() as transaction:
             note_change(transaction, b"a table that no migration creates")
@@ -235,8 +236,8 @@ def test_no_role_can_do_more_than_its_work(site: Site) -> None:
             "WHERE relnamespace = 'public'::regnamespace AND relkind IN ('r', 'p')",
         )
         assert len(rows) > 30
-        # Without a superuser, the recorder owns no table, and so has one right less.
-        withheld = {"TRIGGER"} if role == "recorder" and not site.has_superuser else set()
+        # Without a superuser, no program owns a table, and so none may add a trigger.
+        withheld = set() if site.has_superuser else {"TRIGGER"}
         assert {table: set(rights) for table, rights in rows} == {
             table: expected_rights(role, table) - withheld for table, _ in rows
         }

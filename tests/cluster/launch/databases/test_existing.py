@@ -9,16 +9,20 @@ import pytest
 
 from quorumbook.client.history.database import UnsuitableDatabaseError, open_database
 from quorumbook.client.history.postgresql import COPIED_LEAST
+from quorumbook.cluster.catalogue import key_uses
+from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.history import expiry
 from quorumbook.cluster.history.binding import prepare
 from quorumbook.cluster.history.partitions import Month, Partitions
 from quorumbook.cluster.launch.databases import existing
 from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.machines.database_roles import new_passwords
+from quorumbook.cluster.web.leader_names import write_name
 from tests.cluster.history.test_roles import query
 from tests.support.history.postgresql_server import PostgresqlServer
 
 pytestmark = pytest.mark.slow
+_NOW: Final = "SELECT extract(epoch FROM now())::bigint"
 _CREATE: Final = ("CREATE ROLE owner LOGIN CREATEROLE", "CREATE DATABASE exchange OWNER owner")
 
 
@@ -36,7 +40,7 @@ def server() -> Iterator[PostgresqlServer]:
 def set_up(server: PostgresqlServer, name: str = "exchange") -> str:
     address = server.address(name, "owner")
     existing.set_up(address, new_passwords(), is_new=True)
-    existing.create_all_tables(address)
+    existing.bring_up_to_date(address)
     return address
 
 
@@ -67,12 +71,12 @@ def test_second_launch_never_changes_the_passwords_of_the_first(server: Postgres
     address = set_up(server)  # As after an interrupted `join`.
     query(address, "INSERT INTO web_keys VALUES ('id', 1, '', 1, '', 0, 0, 0)")
     passwords = "SELECT rolpassword FROM pg_authid ORDER BY oid"
-    before = query(server.address(), passwords)
+    before = query(server.address(user=server.superuser), passwords)
     server.sql("postgres", "CREATE DATABASE staging OWNER owner")
     for name, message in (("exchange", "another exchange's data"), ("staging", "of its own")):
         with pytest.raises(FixedTextError, match=message):
             set_up(server, name)
-    assert query(server.address(), passwords) == before
+    assert query(server.address(user=server.superuser), passwords) == before
 
 
 def test_recorder_waits_for_the_owners_migration_and_then_nothing_is_written(
@@ -119,19 +123,64 @@ def test_recorder_adds_each_months_partitions_and_no_other_table(server: Postgre
             )
 
 
-def test_owner_runs_no_function_of_the_webs_role_and_sends_no_password(
+def test_stolen_recorder_login_adds_few_months_and_never_blocks_the_current_one(
     server: PostgresqlServer,
 ) -> None:
+    owner, address = set_up(server), server.address("exchange", "quorumbook_recorder")
+    month = Month(0)
+    with psycopg.connect(address, autocommit=True) as thief:
+        add = "SELECT quorumbook_roles.add_partition('history_trades', %s)"
+        with pytest.raises(psycopg.errors.InsufficientPrivilege, match="more months"):  # noqa: PT012
+            for _ in range(500):
+                thief.execute(add, (month.begins_ns,))
+                month = Month(month.ends_ns)
+    months = "SELECT count(*) FROM pg_inherits WHERE inhparent = 'history_trades'::regclass"
+    ((before,),) = query(owner, months)
+    assert before >= 12
+
+    with closing(open_database(address)) as recorder, recorder.transaction() as transaction:
+        Partitions().ensure(transaction, int(query(owner, _NOW)[0][0]) * 10**9)
+    assert query(owner, months) == [(before + 1,)]
+
+
+def test_webs_role_can_leave_no_code_for_the_owner_to_run(server: PostgresqlServer) -> None:
+    owner, web = set_up(server), server.address("exchange", "quorumbook_web")
+    body = "LANGUAGE sql AS 'SELECT true'"
+    for statement in (
+        f"CREATE FUNCTION starts_with(name, text) RETURNS bool {body}",
+        f"CREATE FUNCTION quorumbook_roles.f() RETURNS bool {body}",
+        "CREATE VIEW history_loading AS SELECT 1",
+        "CREATE DOMAIN to_regclass AS text",
+        "CREATE SCHEMA owner",
+        "ALTER TABLE web_keys ADD CHECK (true)",
+        "ALTER FUNCTION web_keys_changed RENAME TO other",
+        "CREATE RULE own AS ON INSERT TO web_keys DO NOTHING",
+        "CREATE TRIGGER own BEFORE INSERT ON web_keys EXECUTE FUNCTION web_keys_changed()",
+    ):
+        with pytest.raises(psycopg.errors.InsufficientPrivilege):
+            query(web, statement)
+    owned = "SELECT 1 FROM pg_shdepend WHERE deptype = 'o' AND refobjid <> 'owner'::regrole"
+    assert query(owner, f"{owned} AND dbid <> 0") == []
+
+
+def test_web_process_waits_for_the_owners_migration(server: PostgresqlServer) -> None:
+    owner = set_up(server)
+    query(owner, "DROP TABLE web_key_uses")
+    query(owner, f"DELETE FROM schema_versions WHERE name = '{key_uses.SCHEMA}'")  # noqa: S608
+    with closing(Store(open_database(server.address("exchange", "quorumbook_web")))) as store:
+        with pytest.raises(UnsuitableDatabaseError, match="machine sync"):
+            store.migrate()
+        existing.bring_up_to_date(owner)
+        store.migrate()
+        with store.database.transaction() as transaction:
+            transaction.execute("DELETE FROM web_key_uses")
+            assert write_name(transaction, bytes(20), "Alice") == "Alice"
+
+
+def test_server_gets_no_password_to_log(server: PostgresqlServer) -> None:
     server.sql("postgres", "ALTER ROLE owner SET log_statement = 'all'")
-    owner, passwords = server.address("exchange", "owner"), new_passwords()
-    existing.set_up(owner, passwords, is_new=True)
-    existing.create_all_tables(owner)
+    passwords = new_passwords()
+    existing.set_up(server.address("exchange", "owner"), passwords, is_new=True)
     log = (server.folder / "log").read_text()
     assert "ALTER ROLE quorumbook_recorder" in log
     assert not any(one in log for one in passwords.values())
-    query(
-        server.address("exchange", "quorumbook_web"),
-        "CREATE FUNCTION starts_with(name, text) RETURNS bool LANGUAGE sql AS 'SELECT 1 / 0 = 1'",
-    )
-    with pytest.raises(FixedTextError, match="no release creates"):
-        existing.bring_up_to_date(owner)
