@@ -49,6 +49,14 @@ def majority_of(file: ExchangeFile) -> int:
     return len(file.hosts.nodes) // 2 + 1
 
 
+def _last_lag(reported: Path) -> float:
+    """Return the lag before a restart, which must not end the alert about a dead standby."""
+    with suppress(OSError, msgspec.DecodeError):
+        last = msgspec.json.decode((reported / DATABASE).read_bytes(), type=DatabaseStatus)
+        return last.lag_seconds or 0.0
+    return 0.0
+
+
 class Watch:
     """Decides for one server. `step` raises DeploymentError or OSError."""
 
@@ -65,6 +73,7 @@ class Watch:
         self._role = ""
         self._unreplayed: deque[tuple[float, int]] = deque()
         """Times, each with the primary's position then, which the standby has not reached."""
+        self._earlier_lag = _last_lag(reported)
 
     async def run(self) -> None:
         """Take a step every second. It blocks the event loop, so systemd notices if one hangs."""
@@ -139,7 +148,8 @@ class Watch:
         """Return the age of the oldest write that the standby is not known to have."""
         samples = self._unreplayed
         if len(samples) < _SAMPLES_MAX:
-            samples.append((self._now(), own.position))
+            samples.append((self._now() - self._earlier_lag, own.position))
+            self._earlier_lag = 0.0
         if other and other.is_standby and other.timeline.system == own.timeline.system:
             while samples and samples[0][1] <= other.position:
                 samples.popleft()

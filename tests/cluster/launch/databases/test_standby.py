@@ -12,7 +12,7 @@ from quorumbook.client.history.database import DatabaseUnavailableError, WaitLim
 from quorumbook.cluster.launch.databases import replication
 from quorumbook.cluster.launch.upkeep.promoting import SILENT_SECONDS, promote
 from quorumbook.cluster.launch.upkeep.reporter import DUMPED, DatabaseStatus, Reporter
-from quorumbook.cluster.launch.upkeep.watching import UNCONFIRMED_SECONDS_MAX, with_primary
+from quorumbook.cluster.launch.upkeep.watching import UNCONFIRMED_SECONDS_MAX, Watch, with_primary
 from quorumbook.cluster.machines.units import REPORTER
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.service.health import serve
@@ -173,6 +173,8 @@ def test_dead_standby_shows_as_lag_and_keeps_no_more_log_than_allowed(site: Site
     assert int(primary.sql("SELECT sum(size) FROM pg_ls_waldir()")) < 16 << 20
     standby.start()
     assert watch.step().lag_seconds == metric(site, HOSTS[0], "standby_lag_seconds") == 100
+    watch = Watch(site.pairs[0], site.file, site.folder / HOSTS[0], lambda: site.now)
+    assert watch.step().lag_seconds == 100  # After a restart.
 
     replication.follow(site.pairs[1])
     wait_until(lambda: watch.step().lag_seconds == 0)
