@@ -1,14 +1,14 @@
-"""Candles of any width, made of trades or of stored candles of a minute or an hour."""
+"""Candles of any width, made of trades or of stored candles of a minute, an hour or a day."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import groupby
-from typing import Final
+from typing import Final, NamedTuple
 
 from quorumbook.client.errors import ArgumentError
-from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.history.markets import trading_periods
 from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.moved_months import (
@@ -18,13 +18,38 @@ from quorumbook.client.history.moved_months import (
 )
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import Candle
+from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.source import read_source
 from quorumbook.node.domain.terms import FIRST_PARLAY
 
 MINUTE_NS: Final = 60 * 10**9
 HOUR_NS: Final = 60 * MINUTE_NS
 CANDLES_MOST: Final = 1_000_000
+STORED_READ_MOST: Final = 6_000
+LOOK_UPS_MOST: Final = 2_020
+"""Enough for a week in steps of five minutes."""
+_BUFFERS_A_LOOK_UP: Final = 4
 _MINUTES: Final = f"FROM history_candles WHERE market = ? AND width_ns = {MINUTE_NS}"
+
+
+class Closes(NamedTuple):
+    """The line of a chart."""
+
+    width_ns: int
+    open: int
+    """Of the first interval; 0 if there is none."""
+    by_start: dict[int, int]
+    """The last price of each interval, the oldest first."""
+
+
+class _Source(NamedTuple):
+    """The SQL for the widest stored rows that an interval consists of."""
+
+    rows: str
+    time: str
+    order: str
+    open: str
+    close: str
 
 
 def last_price(
@@ -76,18 +101,6 @@ def read_first_trade_ns(transaction: Transaction, market: int) -> int | None:
     return int((trade or minute)[0])
 
 
-def count_traded_minutes(
-    transaction: Transaction, market: int, since_ns: int, until_ns: int, most: int
-) -> int:
-    """Return the answer of `History.traded_minutes`."""
-    transaction.use_indexes()
-    ((count,),) = transaction.rows(
-        f"SELECT COUNT(*) FROM (SELECT 1 {_MINUTES} AND start_ns >= ? AND start_ns < ? LIMIT ?) m",  # noqa: S608
-        (market, since_ns, until_ns, most),
-    )
-    return int(count)
-
-
 def _removed_ns(transaction: Transaction) -> int:
     return int((transaction.row("SELECT before_ns FROM history_removed") or (0,))[0])
 
@@ -110,6 +123,49 @@ def read_candles(
         # An interval is known when it has begun.
         _fill_gap(candles, start, min(until_ns, _known_until(transaction) + 1), width_ns, price)
     return candles
+
+
+def read_closes(
+    transaction: Transaction, market: int, width_ns: int, since_ns: int, until_ns: int
+) -> Closes:
+    """Return the answer of `History.closes`. Of a busy market, it reads one row for each."""
+    transaction.use_indexes()
+    source = _source_of(width_ns)
+    most = min(STORED_READ_MOST, _BUFFERS_A_LOOK_UP * (1 + (until_ns - since_ns) // width_ns))
+    within = f"{source.rows} AND {source.time} >= ? AND {source.time} <"
+    earliest = f"SELECT {source.open} {within} ? ORDER BY {source.order} LIMIT 1 OFFSET ?"
+    first_ns = since_ns - since_ns % width_ns
+    is_moved = bool(width_ns % MINUTE_NS) and first_ns < local_since_ns(transaction)
+    if is_moved or not transaction.row(earliest, (market, since_ns, until_ns, max(most, 0))):
+        candles = read_candles(transaction, market, width_ns, since_ns, until_ns)
+        closes = {one.start_ns: one.close for one in candles}
+        return Closes(width_ns, candles[0].open if candles else 0, closes)
+    until_ns = min(until_ns, _known_until(transaction) + 1)
+    width_ns *= max(1, -(-(until_ns - since_ns) // (width_ns * LOOK_UPS_MOST)))  # Rounds up.
+    starts = range(since_ns - since_ns % width_ns, until_ns, width_ns)
+    last = f"ORDER BY {source.order.replace(',', ' DESC,')} DESC LIMIT 1"
+    traded = {
+        start_ns: close
+        for places, some in in_lists(starts, "(CAST(? AS BIGINT))")
+        for start_ns, close in transaction.rows(
+            f"SELECT v.column1, (SELECT {source.close} {within} v.column1 + ? {last}) "  # noqa: S608 - names of this program
+            f"FROM (VALUES {places}) AS v",
+            (market, first_ns, width_ns, *some),
+        )
+    }
+    before = last_price(transaction, market, first_ns - 1)
+    ((opening,),) = transaction.rows(earliest, (market, first_ns, FOREVER_NS, 0))
+    closes = {one: price for one in starts if (price := traded[one] or before)}
+    return Closes(width_ns, opening if traded[starts[0]] else before or opening, closes)
+
+
+def _source_of(width_ns: int) -> _Source:
+    if width_ns % MINUTE_NS:
+        trades = "FROM history_trades WHERE market = ?"
+        return _Source(trades, "stamp_ns", "stamp_ns, log_index, ordinal", "price", "price")
+    hours = f"FROM history_candles WHERE market = ? AND width_ns = {HOUR_NS}"
+    rows = _MINUTES if width_ns % HOUR_NS else hours
+    return _Source(rows, "start_ns", "start_ns", "open", "close")
 
 
 def read_price_changes(
@@ -177,26 +233,44 @@ def _traded(
 ) -> list[Candle]:
     """Return the intervals with trades."""
     last_ns = until_ns - 1 - (until_ns - 1) % width_ns + width_ns
-    for source in (HOUR_NS, MINUTE_NS):
-        if width_ns % source == 0:
-            rows = transaction.rows(
-                "SELECT start_ns, open, high, low, close, lots, value, trades FROM history_candles "
-                "WHERE market = ? AND width_ns = ? AND start_ns >= ? AND start_ns < ? "
-                "ORDER BY start_ns",
-                (market, source, since_ns, last_ns),
-            )
-            break
-    else:
-        if since_ns < (local_ns := local_since_ns(transaction)):
-            since_ns = max(since_ns, trading_periods(transaction, [market])[market][0])
-        if since_ns < local_ns:
-            enter_moved_months(transaction)
-        rows = transaction.rows(
-            "SELECT stamp_ns, price, price, price, price, lots, price * lots, 1 "
-            "FROM history_trades WHERE market = ? AND stamp_ns >= ? AND stamp_ns < ? "
-            "ORDER BY stamp_ns, log_index, ordinal",
-            (market, since_ns, last_ns),
-        )
+    if width_ns % MINUTE_NS:
+        return joined(_trades(transaction, market, since_ns, last_ns), width_ns)
+    rows: list[Row] = []
+    if width_ns % DAY_NS == 0:
+        # The recorder stores a market's days up to some day. Later ones have only their hours.
+        rows = stored(transaction, market, DAY_NS, since_ns, last_ns)
+        since_ns = rows[-1][0] + DAY_NS if rows else since_ns
+    source = MINUTE_NS if width_ns % HOUR_NS else HOUR_NS
+    return joined([*rows, *stored(transaction, market, source, since_ns, last_ns)], width_ns)
+
+
+def stored(
+    transaction: Transaction, market: int, width_ns: int, since_ns: int, until_ns: int
+) -> list[Row]:
+    """Return the stored candles of a width that begin in a period, the oldest first."""
+    return transaction.rows(
+        "SELECT start_ns, open, high, low, close, lots, value, trades FROM history_candles "
+        "WHERE market = ? AND width_ns = ? AND start_ns >= ? AND start_ns < ? ORDER BY start_ns",
+        (market, width_ns, since_ns, until_ns),
+    )
+
+
+def _trades(transaction: Transaction, market: int, since_ns: int, until_ns: int) -> list[Row]:
+    """Return each trade of a period as a candle."""
+    if since_ns < (local_ns := local_since_ns(transaction)):
+        since_ns = max(since_ns, trading_periods(transaction, [market])[market][0])
+    if since_ns < local_ns:
+        enter_moved_months(transaction)
+    return transaction.rows(
+        "SELECT stamp_ns, price, price, price, price, lots, price * lots, 1 "
+        "FROM history_trades WHERE market = ? AND stamp_ns >= ? AND stamp_ns < ? "
+        "ORDER BY stamp_ns, log_index, ordinal",
+        (market, since_ns, until_ns),
+    )
+
+
+def joined(rows: Iterable[Row], width_ns: int) -> list[Candle]:
+    """Return wider candles from narrow ones, which are sorted by time."""
     candles: list[Candle] = []
     for interval, group in groupby(rows, lambda row: row[0] // width_ns):
         _, opens, highs, lows, closes, *sums = zip(*group, strict=True)

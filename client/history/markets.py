@@ -18,30 +18,32 @@ _MARKETS: Final = """
     COALESCE(c.lots, 0), COALESCE(c.value, 0), COALESCE(c.trades, 0), COALESCE(p.yes, 0)
     FROM history_markets m
     LEFT JOIN (SELECT market, SUM(lots) AS lots, SUM(value) AS value, SUM(trades) AS trades
-               FROM history_candles WHERE market {chosen} AND width_ns = 3600000000000
+               FROM history_candles WHERE {summed} AND width_ns = 3600000000000
                AND start_ns >= ? AND start_ns < ? GROUP BY market) c ON c.market = m.market
     LEFT JOIN (SELECT market, SUM(yes) AS yes FROM history_positions
-               WHERE market {chosen} GROUP BY market) p ON p.market = m.market
+               WHERE {summed} GROUP BY market) p ON p.market = m.market
     WHERE m.market {chosen} ORDER BY m.market"""
 
 
 def read_markets(
-    transaction: Transaction, event: int, since_ns: int, until_ns: int
+    transaction: Transaction, event: int, since_ns: int, until_ns: int, *, totals: bool = True
 ) -> list[MarketSummary]:
     """Return the answer of `History.markets`."""
     chosen = f"< {FIRST_PARLAY}"
     if event:
         own = transaction.rows("SELECT market FROM history_markets WHERE event = ?", (event,))
         chosen = f"IN ({', '.join(str(int(market)) for (market,) in own) or 0})"
-    rows = transaction.rows(_MARKETS.format(chosen=chosen), (since_ns, until_ns))
+    summed = f"market {chosen}" if totals else "1 = 0"
+    rows = transaction.rows(_MARKETS.format(chosen=chosen, summed=summed), (since_ns, until_ns))
     return [MarketSummary(*row) for row in rows]
 
 
-def read_closing_times(transaction: Transaction) -> dict[int, int]:
+def read_closing_times(transaction: Transaction, market: int = 0) -> dict[int, int]:
     """Return the answer of `History.closing_times`."""
     rows = transaction.rows(
-        "SELECT market, stamp_ns FROM history_market_states WHERE state = ? AND market < ?",
-        (CLOSED, FIRST_PARLAY),
+        "SELECT market, stamp_ns FROM history_market_states "  # noqa: S608 - a sign
+        f"WHERE state = ? AND market {'=' if market else '<'} ?",
+        (CLOSED, market or FIRST_PARLAY),
     )
     return {row[0]: row[1] for row in rows}
 

@@ -23,6 +23,10 @@ from quorumbook.client.history.records import OrderState, PastOrder
 _TABLE: Final = "history_orders"
 _FEW: Final = 500
 """So many orders of an account are read sooner than the open orders of all accounts."""
+_OF_ANY_ACCOUNT: Final = f"""
+    SELECT o.* FROM history_accounts a, LATERAL (SELECT {", ".join(PastOrder._fields)}
+    FROM ONLY history_orders WHERE account = a.account AND order_id = ? LIMIT 1) o LIMIT 1"""  # noqa: S608
+"""With IN, PostgreSQL 18 skips through the whole index, and reads more of a longer one."""
 
 
 def order_parts(
@@ -81,7 +85,10 @@ def read_order(transaction: Transaction, account: int | None, order_id: int) -> 
     if account is None:
         whose, values = "account IN (SELECT account FROM history_accounts)", [order_id]
     query = f"SELECT {', '.join(PastOrder._fields)} FROM {{}} WHERE {whose} AND order_id = ?"  # noqa: S608
-    row = transaction.row(query.format(local_orders(transaction)), values)
+    local = query.format(local_orders(transaction))
+    if account is None and transaction.kind == "postgresql":
+        local = _OF_ANY_ACCOUNT
+    row = transaction.row(local, values)
     if row is None and _may_be_moved(transaction, account, order_id):
         enter_moved_months(transaction)
         row = transaction.row(query.format(_TABLE), values)

@@ -41,16 +41,24 @@ _WITH_ENTRY: Final = {
 
 
 def read_positions(
-    transaction: Transaction, account: int, market: int, moment: tuple[int, int]
+    transaction: Transaction,
+    account: int,
+    market: int,
+    moment: tuple[int, int],
+    *,
+    with_closed: bool = True,
 ) -> list[PastPosition]:
     """Return the answer of `History.positions` at a time and a log index."""
     transaction.use_indexes()
     chosen = f"p.account = {account:d}" + (f" AND p.market = {market:d}" if market else "")
     query = f"SELECT {_COLUMNS} FROM history_positions p WHERE {chosen}"  # noqa: S608 - numbers
+    if moment == NOW and not with_closed:
+        query += " AND yes + no > 0"
     found = {row[0]: PositionCost(*row) for row in transaction.rows(query)}
     if moment != NOW:
         found = _at_moment(transaction, account, chosen, found, moment)
-    return with_prices(transaction, account, sorted(found.values()), moment)
+    wanted = sorted(one for one in found.values() if with_closed or one.yes + one.no)
+    return with_prices(transaction, account, wanted, moment)
 
 
 def _at_moment(

@@ -180,43 +180,6 @@ class Events(NamedTuple):
         return max(created_ns, opened_ns(transaction, self.account or 0))
 
 
-def search_trades(transaction: Transaction, fill_id: int, market: int) -> TradeRecord | None:
-    """Return the trade with a fill ID in one market, or (0) in any, on this server first."""
-    local_ns = local_since_ns(transaction)
-    found = _search_since(transaction, fill_id, market, local_ns)
-    if found is None and local_ns:
-        enter_moved_months(transaction)
-        return _search_since(transaction, fill_id, market, 0)
-    return found
-
-
-def _search_since(
-    transaction: Transaction, fill_id: int, market: int, since_ns: int
-) -> TradeRecord | None:
-    trades = f"SELECT {', '.join(TradeRecord._fields)} FROM history_trades WHERE stamp_ns >= ?"  # noqa: S608
-    if not market:
-        row = transaction.row(f"{trades} AND fill_id = ? LIMIT 1", (since_ns, fill_id))
-        return TradeRecord(*row) if row else None
-    transaction.use_indexes()
-    trades += " AND stamp_ns <= ? AND market = ?"
-    ((until_ns,),) = transaction.rows("SELECT COALESCE(MAX(stamp_ns), 0) FROM history_streams")
-    while since_ns <= until_ns:  # A binary search: fill IDs rise with time.
-        middle = (since_ns + until_ns + 1) // 2
-        row = transaction.row(f"{trades} ORDER BY stamp_ns LIMIT 1", (middle, until_ns, market))
-        if row is None:
-            until_ns = middle - 1
-            continue
-        met = TradeRecord(*row)
-        at_once = (met.stamp_ns, met.stamp_ns, market, fill_id)
-        if row := transaction.row(f"{trades} AND fill_id = ?", at_once):
-            return TradeRecord(*row)
-        if met.fill_id < fill_id:
-            since_ns = met.stamp_ns + 1
-        else:
-            until_ns = middle - 1
-    return None
-
-
 def no_parlays(*, with_parlays: bool) -> Iterator[tuple[str, list[int]]]:
     """Yield the condition that leaves parlays out, unless they are wanted."""
     if not with_parlays:

@@ -96,10 +96,7 @@ def read_revenue(
     transaction: Transaction, since_ns: int, until_ns: int, maker: bytes, limit: int
 ) -> Revenue:
     """Return the answer of `History.revenue`."""
-    if not is_summed(transaction):
-        raise DatabaseError(
-            "the history has no sums of its revenue yet: start a recorder of this version"
-        )
+    _require_sums(transaction)
     period = since_ns - since_ns % DAY_NS, until_ns
     row = transaction.row(
         "SELECT MIN(account) FROM history_accounts WHERE address = ? AND owner = 0", (maker,)
@@ -113,6 +110,19 @@ def read_revenue(
     total = _figures(*totals[:4], *users.in_period(ALL))
     markets = _markets(transaction, users, period, limit)
     return Revenue(total, days[::-1], markets, totals[4], account)
+
+
+def read_net_fees(transaction: Transaction) -> int:
+    """Return what the exchange has kept of all fees. It reads one row for each day."""
+    _require_sums(transaction)
+    return sum(fees - rebates for _, fees, rebates, *_ in _days(transaction))
+
+
+def _require_sums(transaction: Transaction) -> None:
+    if not is_summed(transaction):
+        raise DatabaseError(
+            "the history has no sums of its revenue yet: start a recorder of this version"
+        )
 
 
 def _days(transaction: Transaction) -> list[list[int]]:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterator
+
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.moments import Moment, opened_ns
 from quorumbook.client.history.moved_months import enter_if_moved, newest_row
@@ -24,7 +26,11 @@ def read_balance(transaction: Transaction, account: int, moment: Moment) -> Past
 
 
 def read_disposals(
-    transaction: Transaction, account: int, since_ns: int, until_ns: int
+    transaction: Transaction,
+    account: int,
+    since_ns: int,
+    until_ns: int,
+    on_page: Callable[[int], object] | None = None,
 ) -> list[Disposal]:
     """Return the answer of `History.disposals`."""
     names = ", ".join(StatementEntry._fields)
@@ -35,5 +41,11 @@ def read_disposals(
         "AND stamp_ns < ? ORDER BY stamp_ns, log_index, ordinal, part",
         (account, first_ns, until_ns),
     )
-    entries = (StatementEntry(*row) for part in rows for row in part)
-    return [one for one in disposals_of(entries) if one.disposed_ns >= since_ns]
+
+    def entries() -> Iterator[StatementEntry]:
+        for page in rows:
+            yield from map(StatementEntry._make, page)
+            if on_page is not None:
+                on_page(StatementEntry._make(page[-1]).stamp_ns)
+
+    return [one for one in disposals_of(entries()) if one.disposed_ns >= since_ns]

@@ -10,11 +10,13 @@ from typing import Any, Final, NamedTuple
 from quorumbook.client.history.books import ALL_MARKETS
 from quorumbook.client.history.database import Database, Transaction
 from quorumbook.client.history.event_log import pack_frames
+from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.schema import ENTRY_COLUMNS, TRADE_COLUMNS
 from quorumbook.client.history.source import update_source
 from quorumbook.cluster.history.accounting import Accounting, Balance, Position
 from quorumbook.cluster.history.binding import create_tables
 from quorumbook.cluster.history.daily_sums import add_entries, catch_up, mark_summed
+from quorumbook.cluster.history.day_candles import CANDLE_COLUMNS, DayCandles
 from quorumbook.cluster.history.event_rows import ORDER_COLUMNS, EventRows, Market
 from quorumbook.cluster.history.expiry import expire_orders
 from quorumbook.cluster.history.partitions import Month, Partitions, partition_of
@@ -79,6 +81,7 @@ class HistoryWriter:
         self._accounting = Accounting(self._load_balance, self._load_position)
         self._rows = EventRows(self._accounting)
         self._partitions = Partitions()
+        self._day_candles = DayCandles()
         self._log_rows: dict[int, _LogRow] = {}
         self._counted: Counted = set()
         self._loading: Transaction | None = None
@@ -247,10 +250,17 @@ class HistoryWriter:
             (*key, one.open, one.high, one.low, one.close, one.lots, one.value, one.trades)
             for key, one in self._rows.candles.items()
         ]
-        key = _CANDLE_COLUMNS[:3]
+        key = CANDLE_COLUMNS[:3]
         transaction.upsert(
-            "history_candles", _CANDLE_COLUMNS, candles, key=key, changes=_CANDLE_CHANGES
+            "history_candles", CANDLE_COLUMNS, candles, key=key, changes=_CANDLE_CHANGES
         )
+        markets = self._rows.markets
+        older = (  # Most markets of a busy exchange last for less than a day.
+            (market, at)
+            for market, _, at in self._rows.candles
+            if market not in markets or markets[market].stamp_ns < at - at % DAY_NS
+        )
+        self._day_candles.complete(transaction, older)
         self._rows.candles.clear()
 
     def _write_orders(self, transaction: Transaction) -> None:
@@ -372,9 +382,6 @@ _POSITION_COLUMNS: Final = (
 )
 _BALANCES: Final = f"SELECT {', '.join(_BALANCE_COLUMNS)} FROM history_balances"  # noqa: S608
 _POSITIONS: Final = f"SELECT {', '.join(_POSITION_COLUMNS)} FROM history_positions"  # noqa: S608
-_CANDLE_COLUMNS: Final = (
-    *("market", "width_ns", "start_ns", "open", "high", "low", "close", "lots", "value", "trades"),
-)
 _CANDLE_CHANGES: Final = {
     "open": "history_candles.open",
     "high": "CASE WHEN excluded.high > history_candles.high THEN excluded.high "

@@ -133,7 +133,8 @@ def _directive(member: Callable[..., object]) -> str:
 
 
 def _source_file(member: Callable[..., object]) -> str:
-    return member.__module__.removeprefix("quorumbook.").replace(".", "/") + ".py"
+    path = member.__module__.removeprefix("quorumbook.").replace(".", "/")
+    return f"{path}/__init__.py" if (_ROOT / path).is_dir() else f"{path}.py"
 
 
 def _source_link(member: Callable[..., object]) -> str:

@@ -10,7 +10,7 @@ import click
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.paging import full_page
-from quorumbook.client.history.records import EntryType
+from quorumbook.client.history.records import Disposal, EntryType
 from quorumbook.cluster.commands.history.recorded_markets import MARKET, MARKET_OR_ALL
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Duration
@@ -24,6 +24,8 @@ from quorumbook.cluster.commands.reporting.output_options import json_option, wi
 from quorumbook.cluster.history import views
 from quorumbook.cluster.output.console import price as price_text
 from quorumbook.cluster.output.console import print_json, print_lines, print_table, shares
+from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.output.times import at_text
 
 if TYPE_CHECKING:
     from quorumbook.client.history.paging import Page
@@ -257,7 +259,7 @@ def positions(account: str, *, market: int, data: Path, as_json: bool, **when: i
     found, balance = _ask(
         data,
         lambda history: (
-            [one for one in history.positions(number, market=market, **when) if one.yes + one.no],
+            history.positions(number, market=market, with_closed=False, **when),
             history.balance(number, **when),
         ),
     )
@@ -299,7 +301,8 @@ def profit(
 ) -> None:
     """Show what ACCOUNT has made in each market, fees included, by average cost.
 
-    With --fifo, --since and --until choose the period of the disposals.
+    With --fifo, --since and --until choose the period of the disposals. It reads the account's
+    whole statement, because any purchase may count.
 
     Example: quorumbook history profit alice --fifo --since 2026-01-01T00:00:00Z
     """
@@ -309,10 +312,7 @@ def profit(
         raise click.UsageError("--since and --until go with --fifo; without it use --at")
     number = account_number(data, account)
     if fifo:
-        sold = _ask(
-            data,
-            lambda history: history.disposals(number, since_ns=since_ns, until_ns=until_ns),
-        )
+        sold = _ask(data, partial(_disposals, number, since_ns, until_ns))
         sold = [one for one in sold if market in {0, one.market}]
         if as_json:
             print_json([{**views.as_json(one), "gain": one.gain} for one in sold])
@@ -329,6 +329,16 @@ def profit(
         return
     views.print_records(found, views.PROFIT)
     print_lines(f"realized in all: {money(sum(one.profit for one in found))}")
+
+
+def _disposals(account: int, since_ns: int, until_ns: int, history: "History") -> list[Disposal]:
+    with Progress() as progress:
+        return history.disposals(
+            account,
+            since_ns=since_ns,
+            until_ns=until_ns,
+            on_page=lambda at_ns: progress(f"the statement is read up to {at_text(at_ns)}"),
+        )
 
 
 @click.command("book")

@@ -20,7 +20,7 @@ class RecordedMarketType(MarketType):
 
         del ctx, archived
         with failures_explained(ClientError), open_history(data) as history:
-            found = history.markets(until_ns=0)  # Without what was traded, which takes longer.
+            found = history.markets(totals=False)
         return [NamedMarket(one.market, one.name, one.event, one.state) for one in found]
 
     def titled(

@@ -1,15 +1,18 @@
 """The maker's profit and loss, from the history."""
 
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from quorumbook.client.history import History
 from quorumbook.client.history.database import Database, Transaction
 from quorumbook.client.history.markets import trading_periods
 from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.paging import in_lists
-from quorumbook.client.history.positions import read_costs, with_prices
+from quorumbook.client.history.positions import NOW, read_costs, read_positions
 from quorumbook.client.history.profits import read_standings
-from quorumbook.client.history.records import PositionCost
+from quorumbook.client.history.revenue import read_net_fees
+from quorumbook.node.domain.terms import FIRST_PARLAY
+
+_MARKETS_AT_ONCE: Final = 200
 
 
 class EventResult(NamedTuple):
@@ -41,18 +44,13 @@ def read_report(database: Database, address: bytes, limit: int = FOREVER_NS) -> 
     history = History(database)
     with database.transaction(read_only=True) as transaction:
         row = transaction.row("SELECT account FROM history_accounts WHERE address = ?", (address,))
-    fees = history.revenue(limit=1).total.net
+        fees = read_net_fees(transaction)
     if row is None:
         return Report(0, 0, [], fees)
     account, cash = row[0], history.balance(row[0]).cash
     with database.transaction(read_only=True) as transaction:
         realized = sum(one.profit for one in read_standings(transaction, [account]))
-        rows = transaction.rows(
-            f"SELECT {', '.join(PositionCost._fields)} FROM history_positions "  # noqa: S608
-            "WHERE account = ? AND yes + no > 0",
-            (account,),
-        )
-        held = with_prices(transaction, account, [PositionCost(*one) for one in rows])
+        held = read_positions(transaction, account, 0, NOW, with_closed=False)
         unrealized = {one.market: one.unrealized or 0 for one in held}
         events = _newest_events(transaction, account, unrealized, limit)
     return Report(account, cash, events, fees, realized, sum(unrealized.values()))
@@ -62,14 +60,9 @@ def _newest_events(
     transaction: Transaction, account: int, unrealized: dict[int, int], limit: int
 ) -> list[EventResult]:
     """Return the results of the newest events in which an account has traded."""
-    newest = transaction.rows(
-        "SELECT DISTINCT m.event FROM history_positions p JOIN history_markets m USING (market) "
-        "WHERE p.account = ? ORDER BY m.event DESC LIMIT ?",
-        (account, limit),
-    )
     of_market = {
         market: (event, name)
-        for places, some in in_lists([event for (event,) in newest])
+        for places, some in in_lists(_last_traded(transaction, account, limit))
         for market, event, name in transaction.rows(
             "SELECT market, event, e.name FROM history_markets JOIN history_events e "  # noqa: S608 - only placeholders
             f"USING (event) WHERE event IN ({places})",
@@ -87,3 +80,21 @@ def _newest_events(
             unrealized=before.unrealized + unrealized.get(position.market, 0),
         )
     return sorted(events.values(), reverse=True)
+
+
+def _last_traded(transaction: Transaction, account: int, limit: int) -> list[int]:
+    """Return the events of the newest markets in which an account has traded."""
+    events: dict[int, None] = {}
+    below = FIRST_PARLAY
+    while len(events) < limit:
+        rows = transaction.rows(
+            "SELECT market, (SELECT event FROM history_markets m WHERE m.market = p.market) FROM "
+            "(SELECT market FROM history_positions WHERE account = ? AND market > 0 AND market < ? "
+            "ORDER BY market DESC LIMIT ?) AS p ORDER BY market DESC",
+            (account, below, _MARKETS_AT_ONCE),
+        )
+        if not rows:
+            break
+        events |= dict.fromkeys(event for _, event in rows if event is not None)
+        below = rows[-1][0]
+    return [*events][:limit]

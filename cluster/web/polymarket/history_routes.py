@@ -18,11 +18,9 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 operations: Final = Operations("Polymarket: history")
 POINTS_MAX: Final = 5_000
-MINUTES_READ_MAX: Final = 6_000
-"""If a market has traded in more minutes of a period, its prices are whole hours apart."""
+_FIDELITY: Final = b"quorumbook-fidelity"
 _NS: Final = NANOSECONDS_PER_SECOND
 _MINUTE: Final = 60
-_HOUR: Final = 3_600
 _DAY: Final = 86_400
 _PERIODS: Final = {"1h": 3_600, "6h": 21_600, "1d": _DAY, "1w": 7 * _DAY, "1m": 30 * _DAY}
 Interval = Literal["1h", "6h", "1d", "1w", "1m", "max", "all"]
@@ -84,18 +82,25 @@ class _Prices(NamedTuple):
 
 @operations.get("/polymarket/prices-history")
 async def get_history(call: Call, query: HistoryQuery) -> PriceHistory:
-    """Get past prices of a token: the last one of each interval, from the first trade on."""
+    """Get past prices of a token: the last one of each interval, from the first trade on.
+
+    The header `Quorumbook-Fidelity` has the minutes between two prices. They are more than
+    `fidelity` if there would be over 5,000 prices, or over 2,000 of a busy market.
+    """
     period = (query.interval, query.start_ts, query.end_ts)
     found = await _prices(call.services, query.market, period, query.fidelity * _MINUTE)
+    call.response_headers.append((_FIDELITY, b"%d" % (found.step // _MINUTE)))
     return PriceHistory(found.points)
 
 
 @operations.post("/polymarket/batch-prices-history", Access.PUBLIC, Weight.READ)
 async def get_histories(call: Call, body: BatchBody) -> dict[str, dict[str, list[Point]]]:
-    """Get the same for several tokens."""
+    """Get the same for several tokens. `Quorumbook-Fidelity` has the highest of them."""
     call.use(Quota.READS, len(body.markets))
     period, step = (body.interval, body.start_ts, body.end_ts), body.fidelity * _MINUTE
     found = {one: await _prices(call.services, one, period, step) for one in body.markets}
+    step = max((one.step for one in found.values()), default=step)
+    call.response_headers.append((_FIDELITY, b"%d" % (step // _MINUTE)))
     return {"history": {one: prices.points for one, prices in found.items()}}
 
 
@@ -151,12 +156,11 @@ def _read(
         end = last[0] // _NS
     # Longer than was asked for if the points would be too many.
     step = max(step, -(-(end - start) // (_MINUTE * POINTS_MAX)) * _MINUTE)
-    read = {"since_ns": start * _NS, "until_ns": (end + 1) * _NS}
-    most = MINUTES_READ_MAX
-    if step % _HOUR and history.traded_minutes(token.market, most=most + 1, **read) > most:
-        step += _HOUR - step % _HOUR
-    found = history.candles(token.market, step * _NS, **read)
-    prices = {max(start, one.start_ns // _NS): one.close for one in found}
+    step += -step % _MINUTE  # The history keeps minutes also for months that were moved.
+    width_ns, _, closes = history.closes(
+        token.market, step * _NS, since_ns=start * _NS, until_ns=(end + 1) * _NS
+    )
+    step, prices = width_ns // _NS, {max(start, at // _NS): one for at, one in closes.items()}
     if last:  # The last candle may have trades from after the end.
         prices[max(start, end - end % step)] = last[1]
     return _Prices([Point(at, token.price(one) / PRICE_SCALE) for at, one in prices.items()], step)

@@ -1,6 +1,5 @@
 """When markets were closed under rules 1 and 2, which keep no such time."""
 
-import asyncio
 from collections.abc import Callable, Iterable
 from typing import Final
 
@@ -22,8 +21,7 @@ class ClosingTimes:
         self._trading: set[int] = set()
         self._scheduled_ns: dict[int, int] = {}
         self._closed_ns: dict[int, int] = {}
-        self._reading = asyncio.Lock()
-        self._read_at = float("-inf")
+        self._failed_at = float("-inf")
 
     def restart(self, tickers: Iterable[Ticker]) -> None:
         """Start with a new feed. Its tickers do not say when earlier closings happened."""
@@ -50,15 +48,15 @@ class ClosingTimes:
     async def of(self, market: int) -> int:
         """Return when a closed market was closed, in nanoseconds; 0 if that is unknown now."""
         if market not in self._closed_ns:
-            await self._read()
+            await self._read(market)
         closed_ns, scheduled_ns = self._closed_ns.get(market, 0), self._scheduled_ns.get(market, 0)
         # The timer of a scheduled closing runs a moment after its time.
         return scheduled_ns if 0 <= closed_ns - scheduled_ns < _TIMER_DELAY_NS else closed_ns
 
-    async def _read(self) -> None:
-        async with self._reading:
-            if self._clock() - self._read_at < _READ_AGAIN_SECONDS:
-                return
-            found = await self._past.try_ask(lambda history: history.closing_times())
-            self._closed_ns |= found or {}
-            self._read_at = self._clock()
+    async def _read(self, market: int) -> None:
+        if self._clock() - self._failed_at < _READ_AGAIN_SECONDS:
+            return
+        found = await self._past.try_ask(lambda history: history.closing_times(market))
+        if found is None:
+            self._failed_at = self._clock()
+        self._closed_ns |= found or {}

@@ -2,11 +2,20 @@
 
 from collections.abc import Iterator
 from contextlib import closing
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
 
-from quorumbook.client.history import History, all_items, own_trading, profits, record_lists
+from quorumbook.client.history import (
+    History,
+    all_items,
+    candles,
+    own_trading,
+    profits,
+    record_lists,
+)
+from quorumbook.client.history.candles import HOUR_NS
 from quorumbook.client.history.database import Database, open_database
 from quorumbook.client.history.own_trading import ClosedPosition, ClosedQuery, Place
 from quorumbook.client.history.records import EntryType
@@ -66,6 +75,9 @@ def test_each_trade_is_found_by_its_id_in_its_own_market_only(database: Database
     for trade in history.trades(3).items:
         found = [history.find_trade(trade.fill_id, market=market) for market in (0, 2, 3, 4)]
         assert found == [trade, None, trade, None]
+    trades = [one for market in range(1, 8) for one in history.trades(market).items]
+    assert [history.find_trade(one.fill_id) for one in trades] == trades
+    assert history.find_trade(trades[-1].fill_id + 99) is None
 
 
 def pages(database: Database, query: ClosedQuery) -> list[list[ClosedPosition]]:
@@ -129,16 +141,76 @@ def test_profit_of_a_busy_account_is_exact_at_the_ends_of_days(
         assert total == [one for when, one in exact if when <= at_ns][-1]
 
 
-def test_prices_of_a_busy_market_are_whole_hours_apart(
-    database: Database, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("step", [60, 90, 600, 7_200])
+def test_prices_of_a_busy_market_have_the_step_that_was_asked_for_or_name_a_longer_one(
+    database: Database, monkeypatch: pytest.MonkeyPatch, step: int
 ) -> None:
-    def step() -> int:
-        token, period = Token(1, is_yes=True), (0, 5 * 86_400)
-        return history_routes._read(History(database), token, period, 600, is_over=False).step
+    def prices(seconds: int) -> history_routes._Prices:
+        token, period = Token(1, is_yes=True), (0, 4 * 86_400)
+        return history_routes._read(History(database), token, period, seconds, is_over=False)
 
-    assert step() == 600
-    monkeypatch.setattr(history_routes, "MINUTES_READ_MAX", 2)
-    assert step() == 3_600
+    quiet = prices(step)
+    assert (quiet.step, {one.p for one in quiet.points}) == (step + -step % 60, {0.5, 0.53})
+    monkeypatch.setattr(candles, "STORED_READ_MOST", 1)
+    monkeypatch.setattr(candles, "LOOK_UPS_MOST", 5_000)
+    assert prices(step) == quiet
+
+    monkeypatch.setattr(candles, "LOOK_UPS_MOST", 10)
+    few = prices(step)
+    assert len(few.points) <= 11
+    assert few.step > step
+    assert {b.t - a.t for a, b in pairwise(few.points[1:])} == {few.step}
+
+
+@pytest.mark.parametrize("seconds", [1_000, 600, 7_200, 86_400])
+def test_closes_of_a_busy_market_are_those_of_its_candles(
+    database: Database, monkeypatch: pytest.MonkeyPatch, seconds: int
+) -> None:
+    monkeypatch.setattr(candles, "STORED_READ_MOST", 0)
+    history, width_ns = History(database), seconds * 10**9
+    first, *_, last = history.trades(3, oldest_first=True).items
+    for since_ns in (0, first.stamp_ns, first.stamp_ns + HOUR_NS, last.stamp_ns - HOUR_NS):
+        period = {"since_ns": since_ns, "until_ns": last.stamp_ns + DAY_NS}
+        found = history.candles(3, width_ns, **period)
+        closes = {one.start_ns: one.close for one in found}
+        assert history.closes(3, width_ns, **period) == (width_ns, found[0].open, closes)
+
+
+def test_candles_of_days_are_the_same_from_stored_days_and_after_an_older_recorder(
+    address: str, tmp_path: Path
+) -> None:
+    exchange = Exchange(tmp_path, step_ns=DAY_NS // 7)
+    days = f"FROM history_candles WHERE width_ns = {DAY_NS}"
+    with closing(open_database(address)) as database:
+        for turn in range(3):
+            for cents in (40, 45, 35, 42, 50, 30, 41):
+                exchange.trade(Intent.BUY_YES, 1, (cents + turn) / 100)
+            with exchange.history(address) as history:
+                period = {"since_ns": 0, "until_ns": history.trades(1).items[0].stamp_ns + 1}
+                hours = [one for one in history.candles(1, HOUR_NS, **period) if one.trades]
+                expected = candles.joined(hours, DAY_NS)
+                assert history.candles(1, DAY_NS, **period) == expected
+                with database.transaction() as transaction:
+                    assert transaction.row(f"SELECT COUNT(*) {days}") == (len(expected) - 1,)
+                    transaction.execute(f"DELETE {days} AND start_ns >= ?", (turn * DAY_NS,))
+                assert history.candles(1, DAY_NS, **period) == expected
+
+
+def test_positions_without_the_closed_ones_and_markets_without_totals_are_otherwise_the_same(
+    database: Database,
+) -> None:
+    history = History(database)
+    for moment in ({}, {"at_ns": history.trades(3).items[-1].stamp_ns}):
+        held = [one for one in history.positions(ME, **moment) if one.yes + one.no]
+        assert history.positions(ME, **moment, with_closed=False) == held != []
+    assert history.markets(totals=False) == [(*one[:4], 0, 0, 0, 0) for one in history.markets()]
+
+
+def test_disposals_say_how_far_they_have_read(database: Database) -> None:
+    history, reached = History(database), list[int]()
+
+    assert history.disposals(ME, on_page=reached.append) == history.disposals(ME) != []
+    assert reached == [history.entries(ME).items[0].stamp_ns]
 
 
 def test_totals_of_the_makers_report_count_the_events_that_it_does_not_list(

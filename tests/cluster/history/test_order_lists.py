@@ -77,7 +77,7 @@ def test_page_for_a_quiet_market_ends_early_with_a_cursor(history: History) -> N
 def test_client_order_id_is_searched_only_among_the_newest_orders(
     history: History, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorumbook.client.history.queries.ORDERS_SEARCHED", 5)
+    monkeypatch.setattr("quorumbook.client.history.queries.lists.ORDERS_SEARCHED", 5)
 
     assert history.order_by_client_id(MAKER, 41) == ORDERS[40]
     assert history.order_by_client_id(MAKER, 40) is None

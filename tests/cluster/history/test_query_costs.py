@@ -2,13 +2,15 @@
 
 from collections.abc import Iterator
 from contextlib import closing
+from functools import partial
 from typing import Final
 
 import pytest
 
 from quorumbook.client.history import History
 from quorumbook.client.history.database import open_database
-from tests.support.history.made_up_past import MAKER, MadeUpPast
+from quorumbook.client.history.revenue import DAY_NS
+from tests.support.history.made_up_past import END_NS, LASTING, MAKER, MadeUpPast
 from tests.support.history.maker_questions import COUNTING, buffers, questions
 from tests.support.history.postgresql_server import PostgresqlServer
 
@@ -17,12 +19,13 @@ pytestmark = pytest.mark.integration
 SHORT, LONG = (MadeUpPast(days, 200, 4, 50) for days in (31, 153))
 WITHOUT_A_QUERY: Final = {"open", "local", "close", "name"}
 ABOUT_ALL_TIME: Final = {
-    "closing_times": "It returns a row for each closed market.",
     "disposals": "First in, first out needs every purchase. No route calls it.",
 }
 LIMITS: Final = {
     "record_lists.ROWS_A_PAGE_MAX": 400,
-    "queries.ORDERS_SEARCHED": 2_000,
+    "queries.lists.ORDERS_SEARCHED": 2_000,
+    "candles.STORED_READ_MOST": 300,
+    "candles.LOOK_UPS_MOST": 25,
     "profits.ENTRIES_MOST": 400,
     "own_trading.MARKETS_SORTED": 50,
     "own_trading.ENTRIES_A_PAGE_MAX": 400,
@@ -59,16 +62,16 @@ def costs(server: PostgresqlServer, past: MadeUpPast, plans: str) -> Costs:
 
 
 def test_each_query_is_measured(postgresql: PostgresqlServer) -> None:
-    """`positions`, `markets` and `find_trade` are measured with a market or an event.
+    """`positions`, `markets` and `closing_times` are measured with a market or an event.
 
-    Without one, they read a row for each market, or all trades. No route calls them.
+    Without one, they read a row for each market. No route calls them so.
     """
     past, address = SHORT._replace(days=5), postgresql.create_database("each_query")
     past.write(address)
     with closing(open_database(address)) as database:
         asked = {question.split()[0] for question in questions(database, past)}
 
-    methods = {name for name in vars(History) if not name.startswith("_")}
+    methods = {name for name in dir(History) if not name.startswith("_")}
     assert methods - asked == WITHOUT_A_QUERY | ABOUT_ALL_TIME.keys()
 
 
@@ -98,3 +101,12 @@ def test_profit_of_all_time_reads_a_few_buffers_for_each_day(
 
         assert (course[0][1], course[-1][1]) == (0, standing.profit) != (0, 0)
         assert buffers(server, lambda: history.profits(MAKER)) < 4 * LONG.days + 100
+
+
+@pytest.mark.slow
+def test_chart_of_days_reads_a_buffer_for_each_day(server: PostgresqlServer) -> None:
+    with History.open(server.address(f"days_{LONG.days}")) as history:
+        chart = partial(history.candles, LASTING, DAY_NS, since_ns=0, until_ns=END_NS)
+
+        assert sum(one.trades for one in chart()) == LONG.fills // 10
+        assert buffers(server, chart) < LONG.days + 100

@@ -235,6 +235,18 @@ def test_price_history_has_no_points_before_trading_began_or_outside_the_period(
     assert batch["history"][example.small.yes][-1]["p"] == 0.9
 
 
+def test_price_history_names_its_step(example: Example) -> None:
+    target = f"/polymarket/prices-history?market={example.big.no}&fidelity=5"
+    batch = {"markets": [example.small.yes], "fidelity": 5}
+    for answer in (
+        example.alice.browser("GET", target),
+        example.alice("POST", "/batch-prices-history", batch),
+    ):
+        assert answer.headers["quorumbook-fidelity"] == "5"
+    odd = example.get("/data-api/v2/prices-history?token_id={big.no}&bucket_seconds=90")
+    assert odd["data"][0]["resolution_seconds"] == 120
+
+
 def test_prices_of_several_tokens_can_be_named_in_the_query(example: Example) -> None:
     yes = example.big.yes
     assert example.get("/prices?token_ids={big.yes},{big.yes}&sides=BUY,SELL") == {

@@ -1,0 +1,107 @@
+"""Queries about markets: prices, volumes and books."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from quorumbook.client.errors import ArgumentError
+from quorumbook.client.history.books import levels_at
+from quorumbook.client.history.candles import (
+    Closes,
+    read_candles,
+    read_closes,
+    read_first_trade_ns,
+    read_last_trade,
+    read_price_changes,
+    read_price_moves,
+    read_volumes,
+)
+from quorumbook.client.history.markets import read_closing_times, read_markets
+from quorumbook.client.history.moments import (
+    FOREVER_NS,
+    check_kept,
+    checked_index,
+)
+from quorumbook.client.history.queries.reading import Reader
+from quorumbook.client.history.records import (
+    BookRecord,
+    Candle,
+    MarketSummary,
+)
+from quorumbook.node.domain.terms import ASK, BID
+
+
+class MarketQueries(Reader):
+    """Prices are those of YES."""
+
+    def candles(self, market: int, width_ns: int, *, since_ns: int, until_ns: int) -> list[Candle]:
+        """Return the candles of a market, oldest first, from its first trade on.
+
+        Intervals begin at multiples of `width_ns` since 1970. One without a trade has the last
+        price before it. They end now, or where the recorder has stopped.
+        """
+        if width_ns < 1:
+            raise ArgumentError("width_ns", width_ns, "above 0")
+        with self._reading() as transaction:
+            return read_candles(transaction, market, width_ns, since_ns, until_ns)
+
+    def first_trade_ns(self, market: int) -> int | None:
+        """Return when a market first traded, or the minute if that trade was moved or removed."""
+        with self._reading() as transaction:
+            return read_first_trade_ns(transaction, market)
+
+    def last_trade(self, market: int, until_ns: int = FOREVER_NS) -> tuple[int, int] | None:
+        """Return the time, as in `first_trade_ns`, and the price of a market's last trade."""
+        with self._reading() as transaction:
+            return read_last_trade(transaction, market, until_ns - 1)
+
+    def closes(self, market: int, width_ns: int, *, since_ns: int, until_ns: int) -> Closes:
+        """Return the last prices of those candles, which costs less for a busy market.
+
+        If the period has over 6,000 stored candles or trades, the answer's `width_ns` may be a
+        multiple of this one, so that it has at most about 2,000 prices.
+        """
+        if width_ns < 1:
+            raise ArgumentError("width_ns", width_ns, "above 0")
+        with self._reading() as transaction:
+            return read_closes(transaction, market, width_ns, since_ns, until_ns)
+
+    def markets(
+        self, *, event: int = 0, since_ns: int = 0, until_ns: int = FOREVER_NS, totals: bool = True
+    ) -> list[MarketSummary]:
+        """Return the markets with what was traded in whole hours of a period.
+
+        Without `totals`, volume and open interest are 0, and no candle or position is read.
+        """
+        with self._reading() as transaction:
+            return read_markets(transaction, event, since_ns, until_ns, totals=totals)
+
+    def volumes(self, markets: Sequence[int], since_ns: int) -> dict[int, int]:
+        """Return the lots that some markets have traded in the whole hours since a time."""
+        with self._reading() as transaction:
+            return read_volumes(transaction, markets, since_ns)
+
+    def price_changes(self, markets: Sequence[int], since_ns: int) -> dict[int, int]:
+        """Return the last price of some markets less that at a time, or less their first one."""
+        with self._reading() as transaction:
+            return read_price_changes(transaction, markets, since_ns)
+
+    def price_moves(self, markets: Sequence[int], since_ns: int) -> dict[int, tuple[int, int]]:
+        """Return the two prices that `price_changes` compares, the earlier one first."""
+        with self._reading() as transaction:
+            return read_price_moves(transaction, markets, since_ns)
+
+    def closing_times(self, market: int = 0) -> dict[int, int]:
+        """Return when one market, or (0) each, was closed, in nanoseconds, if it was."""
+        with self._reading() as transaction:
+            return read_closing_times(transaction, market)
+
+    def book(self, market: int, log_index: int = 0) -> BookRecord:
+        """Return a market's depth after a log entry, by default the last recorded one."""
+        with self._reading() as transaction:
+            index = checked_index(transaction, log_index)
+            check_kept(transaction, index)
+            levels = levels_at(transaction, market, index)
+        bids = sorted(((price, lots) for (side, price), lots in levels.items() if side == BID))
+        asks = sorted(((price, lots) for (side, price), lots in levels.items() if side == ASK))
+        return BookRecord(market, index, bids[::-1], asks)

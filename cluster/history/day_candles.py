@@ -1,0 +1,47 @@
+"""Stores a candle for each past day of a market, so that a long chart reads few rows.
+
+A market's first trade on a day adds all its earlier days that are missing. So this needs no
+migration, and an older recorder may write meanwhile: readers take the hours after the last day.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final
+
+from quorumbook.client.history.candles import HOUR_NS, joined, stored
+from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.revenue import DAY_NS
+
+CANDLE_COLUMNS: Final = (
+    *("market", "width_ns", "start_ns", "open", "high", "low", "close", "lots", "value", "trades"),
+)
+
+
+class DayCandles:
+    """Remembers which markets have all their days before the current one."""
+
+    def __init__(self) -> None:
+        """Know of none."""
+        self._day_ns = 0
+        self._complete: set[int] = set()
+
+    def complete(self, transaction: Transaction, traded: Iterable[tuple[int, int]]) -> None:
+        """Take markets with the times of their new trades, once the hours of these are written."""
+        for day_ns, market in sorted({(at - at % DAY_NS, market) for market, at in traded}):
+            if day_ns != self._day_ns:
+                self._day_ns, self._complete = day_ns, set()
+            if market not in self._complete:
+                _add_days(transaction, market, day_ns)
+                self._complete.add(market)
+
+
+def _add_days(transaction: Transaction, market: int, before_ns: int) -> None:
+    last = transaction.row(
+        "SELECT start_ns FROM history_candles WHERE market = ? AND width_ns = ? "
+        "ORDER BY start_ns DESC LIMIT 1",
+        (market, DAY_NS),
+    )
+    hours = stored(transaction, market, HOUR_NS, last[0] + DAY_NS if last else 0, before_ns)
+    if days := [(market, DAY_NS, *one) for one in joined(hours, DAY_NS)]:
+        transaction.insert("history_candles", CANDLE_COLUMNS, days)
