@@ -2,7 +2,8 @@
 
 import json
 import re
-from pathlib import Path
+from collections.abc import Iterator
+from contextlib import suppress
 from typing import Final
 
 import pytest
@@ -20,6 +21,7 @@ from tests.support.namespaces.launching import (
     install,
     launch,
     make_api_keys,
+    replace,
     running_world,
     shares_of,
     trade,
@@ -66,14 +68,38 @@ def await_more_fills(world: World, number: int) -> None:
     wait_until(lambda: fills_at(world, number) > before + 1, WAIT_SECONDS, every=2)
 
 
-def launch_and_trade(world: World) -> None:
+def await_every_fill(world: World, number: int) -> None:
+    def has_all() -> bool:
+        with suppress(AssertionError):  # A load has not created the table yet.
+            lots = sql(world, number, "SELECT sum(lots) FROM history_trades")
+            return shares_of(world) == [int(lots or 0)] * 2
+        return False
+
+    wait_until(has_all, WAIT_SECONDS, every=2)
+
+
+def dump(world: World) -> None:
+    """Let the primary make one. The standby's command does nothing."""
+    for number in (DATABASE, STANDBY):
+        world.team.type(number, "quorumbook machine dump")
+
+
+@pytest.fixture(scope="module")
+def world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[World]:
+    """Return an exchange that has traded. The tests share it, because a launch takes minutes."""
+    servers = (11, 12, 13, DATABASE, STANDBY, SERVER)
+    with running_world(tmp_path_factory.mktemp("standby"), servers) as world:
+        world.file = FILE.partition("[hosts]")[0] + HOSTS
+        install(world, commit_release(world.team.outside / "source", "1"))
+        launch(world)
+        admit_traders(world)
+        make_api_keys(world)
+        trade(world)
+        yield world
+
+
+def keep_trading(world: World) -> None:
     team = world.team
-    world.file = FILE.partition("[hosts]")[0] + HOSTS
-    install(world, commit_release(team.outside / "source", "1"))
-    launch(world)
-    admit_traders(world)
-    make_api_keys(world)
-    trade(world)
     old = team.machines[DATABASE]
     old.run("systemctl enable -q postgresql")  # As Debian's package does.
     tuned = "SELECT setting FROM pg_settings WHERE name IN ('max_connections', 'shared_buffers')"
@@ -138,13 +164,8 @@ def follow_and_compare(world: World) -> None:
     team.type(DATABASE, f"{FOLLOW} --yes")
     await_role(world, DATABASE, "standby")
     team.type(CLEO, "touch enough; while [ -e enough ]; do sleep 1; done")
-    lots = "SELECT sum(lots) FROM history_trades"
     for number in (STANDBY, DATABASE):
-        wait_until(
-            lambda: shares_of(world) == [int(sql(world, number, lots))] * 2,  # noqa: B023
-            WAIT_SECONDS,
-            every=2,
-        )
+        await_every_fill(world, number)
         assert sql(world, number, _REVOKED) == "1"
     assert status_with_third_key(world) == "401"
     team.type(DATABASE, "quorumbook machine sync")
@@ -153,9 +174,26 @@ def follow_and_compare(world: World) -> None:
     )
 
 
-def test_promoted_standby_has_every_fill_and_no_revoked_key_returns(tmp_path: Path) -> None:
-    with running_world(tmp_path, (11, 12, 13, DATABASE, STANDBY, SERVER)) as world:
-        launch_and_trade(world)
-        fail_over(world)
-        let_the_old_machine_return(world)
-        follow_and_compare(world)
+def test_promoted_standby_has_every_fill_and_no_revoked_key_returns(world: World) -> None:
+    keep_trading(world)
+    fail_over(world)
+    let_the_old_machine_return(world)
+    follow_and_compare(world)
+
+
+def test_new_database_replaces_both_servers(world: World) -> None:
+    team = world.team
+    dump(world)
+    trade(world)
+    team.machines.pop(STANDBY).lose_power()
+
+    replace(world, DATABASE, "--new-database")
+    loaded = "journalctl -u quorumbook-load | grep -q 'was loaded from the newest dump'"
+    team.type(DATABASE, f"until {loaded}; do sleep 3; done")
+    trade(world)
+    await_every_fill(world, DATABASE)
+
+    replace(world, STANDBY)
+    await_role(world, STANDBY, "standby")
+    trade(world)
+    await_every_fill(world, STANDBY)

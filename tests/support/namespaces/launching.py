@@ -269,9 +269,9 @@ def await_settled(world: World) -> None:
 def lose_all_machines(world: World) -> None:
     """Only the safes, the bucket and the chain are left. Ana is away from now on."""
     team = world.team
-    for number in (*SERVERS, *OPERATORS):
+    for number in (*world.servers, *OPERATORS):
         team.machines.pop(number).lose_power()
-    for number in (BEN, CLEO, *SERVERS):
+    for number in (BEN, CLEO, *world.servers):
         team.add(number)
 
 
@@ -282,9 +282,9 @@ def restore(world: World) -> None:
     world.file = team.type(BEN, "cat opened/exchange.toml")
     world.lead(BEN, RESTORE)
     team.export(CLEO, world.bucket)
-    for number in (*SERVERS, CLEO):
+    for number in (*world.servers, CLEO):
         team.accept(BEN, number, APPROVE_RESTORE if number == CLEO else JOIN_AGAIN)
-    team.call((BEN, CLEO), SERVERS)
+    team.call((BEN, CLEO), world.servers)
     team.finish()
 
 
@@ -299,13 +299,14 @@ def resume(world: World) -> None:
     assert "has every batch of the vault" in world.team.type(CLEO, RESUME)
 
 
-def replace(world: World, number: int) -> None:
-    """Lose one machine, and replace it."""
+def replace(world: World, number: int, options: str = "") -> None:
+    """Lose one machine, unless it is lost already, and replace it."""
     team = world.team
-    team.machines.pop(number).lose_power()
+    if number in team.machines:
+        team.machines.pop(number).lose_power()
     team.add(number)
     world.lead(BEN, REPLACE.replace("10.0.0.13", f"10.0.0.{number}"))
-    team.accept(BEN, number, JOIN_AGAIN)
+    team.accept(BEN, number, f"{JOIN_AGAIN.strip()} {options}")
     team.accept(BEN, CLEO, APPROVE)
     team.call((BEN, CLEO), [number])
     team.finish()
