@@ -1,5 +1,6 @@
 """A standby follows and is promoted, and the old primary takes no more writes."""
 
+import shutil
 import socket
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
@@ -10,13 +11,21 @@ from prometheus_client import CollectorRegistry
 
 from quorumbook.client.history.database import DatabaseUnavailableError, WaitLimits, open_database
 from quorumbook.cluster.launch.databases import replication
+from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.upkeep.dump_archive import DumpArchive
+from quorumbook.cluster.launch.upkeep.dumps import dump_of, load_folder
+from quorumbook.cluster.launch.upkeep.history_load import Load, load_history, plan_load
 from quorumbook.cluster.launch.upkeep.promoting import SILENT_SECONDS, promote
 from quorumbook.cluster.launch.upkeep.reporter import DUMPED, DatabaseStatus, Reporter
 from quorumbook.cluster.launch.upkeep.watching import UNCONFIRMED_SECONDS_MAX, Watch, with_primary
 from quorumbook.cluster.machines.units import REPORTER
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.service.health import serve
+from quorumbook.node.domain.terms import Intent
+from tests.cluster.history.test_dump_load import LINE, content
 from tests.cluster.launch.databases.loopback import DUMP_KEY, HOSTS, LoopbackServer, Site
+from tests.support.history.exchange import Exchange
 from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.slow
@@ -203,3 +212,48 @@ def test_nodes_never_again_confirm_a_database_that_a_new_one_has_replaced() -> N
         assert known["old"] >= 3
     assert known["old"] > 3
     assert known["new"] == 1
+
+
+class DatabaseMachine(Machine):
+    """The machine of one of the two servers, as far as a load needs it."""
+
+    def __init__(self, site: Site, number: int) -> None:
+        super().__init__(site.folder / f"machine-{number}")
+        self.progress.mkdir(parents=True)
+        server = site.servers[number]
+        self.login = f"postgresql://owner@/{{}}?host={server.sockets}&port={server.port}"
+
+    def database(self) -> str:
+        return self.login.format("restored")
+
+
+def test_promoted_standby_finishes_the_load_that_its_primary_has_begun(site: Site) -> None:
+    def interrupt(*_: object) -> None:
+        raise KeyboardInterrupt
+
+    first, second = DatabaseMachine(site, 0), DatabaseMachine(site, 1)
+    site.servers[0].sql(
+        "CREATE USER owner; CREATE DATABASE lost OWNER owner; CREATE DATABASE restored OWNER owner"
+    )
+    exchange, lost = Exchange(site.folder), first.login.format("lost")
+    exchange.trade(Intent.BUY_YES, 10, 0.6)
+    exchange.history(lost).close()
+    expected, person = content(lost), Person({}, print, str, site.folder)
+    source = Load(str(site.folder / "store"), LINE, {}, DUMP_KEY)
+    source.dumps().write(dump_of(lost))
+
+    assert plan_load(first, source, person)
+    replication.follow(site.pairs[1])  # As in a restore, the standby copies a marked database.
+    with pytest.MonkeyPatch.context() as patch, pytest.raises(KeyboardInterrupt):  # noqa: PT012
+        patch.setattr(DumpArchive, "_analyze", interrupt)
+        load_history(first, person)
+    wait_until(lambda: content(second.database()).get("history_trades"))
+    fail_over(site)
+    load_folder(second).mkdir()
+    shutil.copy(load_folder(first) / "plan.json", load_folder(second))
+
+    assert load_history(second, person)
+    assert content(second.database()) == expected
+    replication.follow(site.pairs[0])
+    assert not load_history(first, person)  # Its unit tries again, and must end.
+    assert content(first.database()) == expected
