@@ -252,6 +252,8 @@ class PostgresqlDatabase(Database):
         """Raise UnsuitableDatabaseError for a replica, a wrong encoding or missing rights."""
         with self.transaction(read_only=True) as transaction:
             obstacle = _server_obstacle(transaction) or _missing_right(transaction, prefix)
+        if obstacle == _OWNER_MIGRATES:  # This ends by itself, so programs wait as in an outage.
+            raise DatabaseUnavailableError(f"{self.name}: {obstacle}")
         if obstacle:
             raise UnsuitableDatabaseError(f"{self.name}: {obstacle}")
 

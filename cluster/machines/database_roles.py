@@ -89,7 +89,6 @@ CREATE SCHEMA quorumbook_roles;
 CREATE TABLE IF NOT EXISTS public.schema_versions (name TEXT PRIMARY KEY, version BIGINT NOT NULL);
 ALTER TABLE public.schema_versions OWNER TO {operator};
 GRANT SELECT ON public.schema_versions TO {group};
-GRANT INSERT, UPDATE ON public.schema_versions TO {owners};
 ALTER TABLE public.schema_versions ENABLE ROW LEVEL SECURITY;
 DROP POLICY IF EXISTS reading ON public.schema_versions;
 CREATE POLICY reading ON public.schema_versions FOR SELECT USING (true);
@@ -105,6 +104,7 @@ SET LOCAL lock_timeout = '{lock_timeout}';
 SET LOCAL search_path = pg_catalog, pg_temp;
 {common}
 GRANT CREATE ON SCHEMA public TO {owners};
+GRANT INSERT, UPDATE ON public.schema_versions TO {owners};
 DO $$ BEGIN
   EXECUTE format('GRANT TEMPORARY ON DATABASE %I TO {owners}', current_database());
 END $$;

@@ -238,9 +238,10 @@ def test_no_role_can_do_more_than_its_work(site: Site) -> None:
         assert len(rows) > 30
         # Without a superuser, no program owns a table, and so none may add a trigger.
         withheld = set() if site.has_superuser else {"TRIGGER"}
-        assert {table: set(rights) for table, rights in rows} == {
-            table: expected_rights(role, table) - withheld for table, _ in rows
-        }
+        expected = {table: expected_rights(role, table) - withheld for table, _ in rows}
+        if not site.has_superuser:  # Only the owner migrates.
+            expected["schema_versions"] = {"SELECT"}
+        assert {table: set(rights) for table, rights in rows} == expected
         if role != "web":
             for statement in (
                 "UPDATE web_keys SET account = 1",
@@ -256,8 +257,10 @@ def test_no_role_can_do_more_than_its_work(site: Site) -> None:
             ):
                 with pytest.raises(psycopg.errors.InsufficientPrivilege):
                     query(address, statement)
-    changed = query(site.of["recorder"], "UPDATE schema_versions SET name = name RETURNING name")
-    assert {name.partition("_")[0] for (name,) in changed} == {"history"}
+    if site.has_superuser:
+        statement = "UPDATE schema_versions SET name = name RETURNING name"
+        changed = query(site.of["recorder"], statement)
+        assert {name.partition("_")[0] for (name,) in changed} == {"history"}
 
 
 @pytest.mark.slow

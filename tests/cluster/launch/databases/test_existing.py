@@ -2,12 +2,13 @@
 
 from collections.abc import Iterator
 from contextlib import closing
+from pathlib import Path
 from typing import Final
 
 import psycopg
 import pytest
 
-from quorumbook.client.history.database import UnsuitableDatabaseError, open_database
+from quorumbook.client.history.database import DatabaseUnavailableError, open_database
 from quorumbook.client.history.postgresql import COPIED_LEAST
 from quorumbook.cluster.catalogue import key_uses
 from quorumbook.cluster.catalogue.store import Store
@@ -18,6 +19,8 @@ from quorumbook.cluster.launch.databases import existing
 from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.machines.database_roles import new_passwords
 from quorumbook.cluster.web.leader_names import write_name
+from quorumbook.cluster.web.login.permissions import open_permissions
+from quorumbook.cluster.web.settings import WebSettings
 from tests.cluster.history.test_roles import query
 from tests.support.history.postgresql_server import PostgresqlServer
 
@@ -86,7 +89,7 @@ def test_recorder_waits_for_the_owners_migration_and_then_nothing_is_written(
     query(owner, "DROP TABLE history_expiry")
     query(owner, f"DELETE FROM schema_versions WHERE name = '{expiry.SCHEMA}'")  # noqa: S608
     with closing(open_database(server.address("exchange", "quorumbook_recorder"))) as recorder:
-        with pytest.raises(UnsuitableDatabaseError, match="machine sync"):
+        with pytest.raises(DatabaseUnavailableError, match="machine sync"):
             prepare(recorder)
         existing.bring_up_to_date(owner)
         prepare(recorder)
@@ -152,6 +155,7 @@ def test_webs_role_can_leave_no_code_for_the_owner_to_run(server: PostgresqlServ
         "CREATE VIEW history_loading AS SELECT 1",
         "CREATE DOMAIN to_regclass AS text",
         "CREATE SCHEMA owner",
+        "UPDATE schema_versions SET version = 0",
         "ALTER TABLE web_keys ADD CHECK (true)",
         "ALTER FUNCTION web_keys_changed RENAME TO other",
         "CREATE RULE own AS ON INSERT TO web_keys DO NOTHING",
@@ -163,15 +167,20 @@ def test_webs_role_can_leave_no_code_for_the_owner_to_run(server: PostgresqlServ
     assert query(owner, f"{owned} AND dbid <> 0") == []
 
 
-def test_web_process_waits_for_the_owners_migration(server: PostgresqlServer) -> None:
-    owner = set_up(server)
-    query(owner, "DROP TABLE web_key_uses")
-    query(owner, f"DELETE FROM schema_versions WHERE name = '{key_uses.SCHEMA}'")  # noqa: S608
-    with closing(Store(open_database(server.address("exchange", "quorumbook_web")))) as store:
-        with pytest.raises(UnsuitableDatabaseError, match="machine sync"):
-            store.migrate()
-        existing.bring_up_to_date(owner)
-        store.migrate()
+def test_upgraded_web_process_starts_and_waits_for_the_owners_migration(
+    server: PostgresqlServer, tmp_path: Path
+) -> None:
+    owner, address = set_up(server), server.address("exchange", "quorumbook_web")
+    settings = WebSettings(("127.0.0.1:1",), "broker.key", str(tmp_path / "server.key"), address)
+    with closing(Store(open_database(address))) as store:
+        open_permissions(store, settings).close()
+        query(owner, "DROP TABLE web_key_uses")
+        query(owner, f"DELETE FROM schema_versions WHERE name = '{key_uses.SCHEMA}'")  # noqa: S608
+        with closing(open_permissions(store, settings)) as permissions:
+            assert "machine sync" in store.failure
+            existing.bring_up_to_date(owner)
+            permissions.compare()
+            assert store.failure == ""
         with store.database.transaction() as transaction:
             transaction.execute("DELETE FROM web_key_uses")
             assert write_name(transaction, bytes(20), "Alice") == "Alice"
