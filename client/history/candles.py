@@ -45,6 +45,7 @@ class Closes(NamedTuple):
 class _Source(NamedTuple):
     """The SQL for the widest stored rows that an interval consists of."""
 
+    unit_ns: int
     rows: str
     time: str
     order: str
@@ -133,15 +134,17 @@ def read_closes(
     source = _source_of(width_ns)
     most = min(STORED_READ_MOST, _BUFFERS_A_LOOK_UP * (1 + (until_ns - since_ns) // width_ns))
     within = f"{source.rows} AND {source.time} >= ? AND {source.time} <"
-    earliest = f"SELECT {source.open} {within} ? ORDER BY {source.order} LIMIT 1 OFFSET ?"
+    earliest = f"{within} ? ORDER BY {source.order} LIMIT 1 OFFSET ?"
     first_ns = since_ns - since_ns % width_ns
     is_moved = bool(width_ns % MINUTE_NS) and first_ns < local_since_ns(transaction)
-    if is_moved or not transaction.row(earliest, (market, since_ns, until_ns, max(most, 0))):
+    beyond = market, since_ns, until_ns, max(most, 0)
+    if is_moved or not transaction.row(f"SELECT 1 {earliest}", beyond):  # It needs only the index.
         candles = read_candles(transaction, market, width_ns, since_ns, until_ns)
         closes = {one.start_ns: one.close for one in candles}
         return Closes(width_ns, candles[0].open if candles else 0, closes)
     until_ns = min(until_ns, _known_until(transaction) + 1)
-    width_ns *= max(1, -(-(until_ns - since_ns) // (width_ns * LOOK_UPS_MOST)))  # Rounds up.
+    units = -(-(until_ns - since_ns) // (source.unit_ns * LOOK_UPS_MOST))  # Rounds up.
+    width_ns = max(width_ns, units * source.unit_ns)
     starts = range(since_ns - since_ns % width_ns, until_ns, width_ns)
     last = f"ORDER BY {source.order.replace(',', ' DESC,')} DESC LIMIT 1"
     traded = {
@@ -154,7 +157,9 @@ def read_closes(
         )
     }
     before = last_price(transaction, market, first_ns - 1)
-    ((opening,),) = transaction.rows(earliest, (market, first_ns, FOREVER_NS, 0))
+    ((opening,),) = transaction.rows(
+        f"SELECT {source.open} {earliest}", (market, first_ns, FOREVER_NS, 0)
+    )
     closes = {one: price for one in starts if (price := traded[one] or before)}
     return Closes(width_ns, opening if traded[starts[0]] else before or opening, closes)
 
@@ -162,10 +167,10 @@ def read_closes(
 def _source_of(width_ns: int) -> _Source:
     if width_ns % MINUTE_NS:
         trades = "FROM history_trades WHERE market = ?"
-        return _Source(trades, "stamp_ns", "stamp_ns, log_index, ordinal", "price", "price")
-    hours = f"FROM history_candles WHERE market = ? AND width_ns = {HOUR_NS}"
-    rows = _MINUTES if width_ns % HOUR_NS else hours
-    return _Source(rows, "start_ns", "start_ns", "open", "close")
+        return _Source(10**9, trades, "stamp_ns", "stamp_ns, log_index, ordinal", "price", "price")
+    unit_ns = MINUTE_NS if width_ns % HOUR_NS else HOUR_NS
+    rows = f"FROM history_candles WHERE market = ? AND width_ns = {unit_ns}"
+    return _Source(unit_ns, rows, "start_ns", "start_ns", "open", "close")
 
 
 def read_price_changes(
@@ -245,13 +250,19 @@ def _traded(
 
 
 def stored(
-    transaction: Transaction, market: int, width_ns: int, since_ns: int, until_ns: int
+    transaction: Transaction,
+    market: int,
+    width_ns: int,
+    since_ns: int,
+    until_ns: int,
+    most: int = FOREVER_NS,
 ) -> list[Row]:
     """Return the stored candles of a width that begin in a period, the oldest first."""
     return transaction.rows(
         "SELECT start_ns, open, high, low, close, lots, value, trades FROM history_candles "
-        "WHERE market = ? AND width_ns = ? AND start_ns >= ? AND start_ns < ? ORDER BY start_ns",
-        (market, width_ns, since_ns, until_ns),
+        "WHERE market = ? AND width_ns = ? AND start_ns >= ? AND start_ns < ? "
+        "ORDER BY start_ns LIMIT ?",
+        (market, width_ns, since_ns, until_ns, most),
     )
 
 

@@ -11,18 +11,19 @@ from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import MarketSummary
 from quorumbook.node.domain.terms import CLOSED, FIRST_PARLAY, RESOLVED, VOIDED
 
-_MARKETS: Final = """
+_NAMES: Final = """
     SELECT m.market, m.name, m.event,
     COALESCE((SELECT state FROM history_market_states s WHERE s.market = m.market
               ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC LIMIT 1), 1),
+    {totals} WHERE m.market {chosen} ORDER BY m.market"""
+_TOTALS: Final = """
     COALESCE(c.lots, 0), COALESCE(c.value, 0), COALESCE(c.trades, 0), COALESCE(p.yes, 0)
     FROM history_markets m
     LEFT JOIN (SELECT market, SUM(lots) AS lots, SUM(value) AS value, SUM(trades) AS trades
-               FROM history_candles WHERE {summed} AND width_ns = 3600000000000
+               FROM history_candles WHERE market {chosen} AND width_ns = 3600000000000
                AND start_ns >= ? AND start_ns < ? GROUP BY market) c ON c.market = m.market
     LEFT JOIN (SELECT market, SUM(yes) AS yes FROM history_positions
-               WHERE {summed} GROUP BY market) p ON p.market = m.market
-    WHERE m.market {chosen} ORDER BY m.market"""
+               WHERE market {chosen} GROUP BY market) p ON p.market = m.market"""
 
 
 def read_markets(
@@ -33,8 +34,9 @@ def read_markets(
     if event:
         own = transaction.rows("SELECT market FROM history_markets WHERE event = ?", (event,))
         chosen = f"IN ({', '.join(str(int(market)) for (market,) in own) or 0})"
-    summed = f"market {chosen}" if totals else "1 = 0"
-    rows = transaction.rows(_MARKETS.format(chosen=chosen, summed=summed), (since_ns, until_ns))
+    sums = _TOTALS.format(chosen=chosen) if totals else "0, 0, 0, 0 FROM history_markets m"
+    query = _NAMES.format(totals=sums, chosen=chosen)
+    rows = transaction.rows(query, (since_ns, until_ns) if totals else ())
     return [MarketSummary(*row) for row in rows]
 
 

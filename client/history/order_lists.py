@@ -86,7 +86,8 @@ def read_order(transaction: Transaction, account: int | None, order_id: int) -> 
         whose, values = "account IN (SELECT account FROM history_accounts)", [order_id]
     query = f"SELECT {', '.join(PastOrder._fields)} FROM {{}} WHERE {whose} AND order_id = ?"  # noqa: S608
     local = query.format(local_orders(transaction))
-    if account is None and transaction.kind == "postgresql":
+    may_join = account is None and transaction.kind == "postgresql"
+    if may_join and not transaction.has_table("pg_dist_partition"):  # Citus cannot plan it.
         local = _OF_ANY_ACCOUNT
     row = transaction.row(local, values)
     if row is None and _may_be_moved(transaction, account, order_id):

@@ -1,6 +1,6 @@
 """Stores a candle for each past day of a market, so that a long chart reads few rows.
 
-A market's first trade on a day adds all its earlier days that are missing. So this needs no
+A market's first trade on a day adds its earlier days that are missing. So this needs no
 migration, and an older recorder may write meanwhile: readers take the hours after the last day.
 """
 
@@ -16,6 +16,8 @@ from quorumbook.client.history.revenue import DAY_NS
 CANDLE_COLUMNS: Final = (
     *("market", "width_ns", "start_ns", "open", "high", "low", "close", "lots", "value", "trades"),
 )
+HOURS_AT_ONCE: Final = 240
+"""After an upgrade, a market may lack years. Its later trades add the rest, so no fill waits."""
 
 
 class DayCandles:
@@ -31,17 +33,20 @@ class DayCandles:
         for day_ns, market in sorted({(at - at % DAY_NS, market) for market, at in traded}):
             if day_ns != self._day_ns:
                 self._day_ns, self._complete = day_ns, set()
-            if market not in self._complete:
-                _add_days(transaction, market, day_ns)
+            if market not in self._complete and _add_days(transaction, market, day_ns):
                 self._complete.add(market)
 
 
-def _add_days(transaction: Transaction, market: int, before_ns: int) -> None:
+def _add_days(transaction: Transaction, market: int, before_ns: int) -> bool:
+    """Add some of the days that are missing before a time, and return whether that was all."""
     last = transaction.row(
         "SELECT start_ns FROM history_candles WHERE market = ? AND width_ns = ? "
         "ORDER BY start_ns DESC LIMIT 1",
         (market, DAY_NS),
     )
-    hours = stored(transaction, market, HOUR_NS, last[0] + DAY_NS if last else 0, before_ns)
-    if days := [(market, DAY_NS, *one) for one in joined(hours, DAY_NS)]:
-        transaction.insert("history_candles", CANDLE_COLUMNS, days)
+    since_ns = last[0] + DAY_NS if last else 0
+    hours = stored(transaction, market, HOUR_NS, since_ns, before_ns, HOURS_AT_ONCE)
+    days, is_all = joined(hours, DAY_NS), len(hours) < HOURS_AT_ONCE
+    if rows := [(market, DAY_NS, *one) for one in (days if is_all else days[:-1])]:
+        transaction.insert("history_candles", CANDLE_COLUMNS, rows)
+    return is_all

@@ -58,8 +58,8 @@ class MarketQueries(Reader):
     def closes(self, market: int, width_ns: int, *, since_ns: int, until_ns: int) -> Closes:
         """Return the last prices of those candles, which costs less for a busy market.
 
-        If the period has over 6,000 stored candles or trades, the answer's `width_ns` may be a
-        multiple of this one, so that it has at most about 2,000 prices.
+        If the period has over 6,000 stored candles or trades, the answer's `width_ns` may be
+        longer than this one, so that it has at most about 2,000 prices.
         """
         if width_ns < 1:
             raise ArgumentError("width_ns", width_ns, "above 0")

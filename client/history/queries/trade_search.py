@@ -12,6 +12,7 @@ from quorumbook.client.history.records import TradeRecord
 from quorumbook.client.history.revenue import ALL, ALL_PARLAYS, DAY_NS, is_summed
 
 _TRADES: Final = f"SELECT {', '.join(TradeRecord._fields)} FROM history_trades WHERE stamp_ns >= ?"  # noqa: S608
+_DAY: Final = f"SELECT day_ns FROM history_market_days WHERE market = {ALL} AND fills > 0"  # noqa: S608
 
 
 def search_trades(transaction: Transaction, fill_id: int, market: int) -> TradeRecord | None:
@@ -61,21 +62,25 @@ def _by_days(transaction: Transaction, fill_id: int, since_ns: int) -> Row | Non
     """Find two days by a binary search, with any one trade of a day, and read their trades."""
     transaction.use_indexes()
     (removed_ns,) = transaction.row("SELECT before_ns FROM history_removed") or (0,)
-    days = [
-        day_ns
-        for (day_ns,) in transaction.rows(
-            "SELECT day_ns FROM history_market_days WHERE market = ? AND day_ns >= ? "
-            "AND fills > 0 ORDER BY day_ns",
-            (ALL, max(since_ns, removed_ns)),
-        )
-    ]
+    ((first_ns, last_ns),) = transaction.rows(
+        f"SELECT ({_DAY} AND day_ns >= ? ORDER BY day_ns LIMIT 1), "
+        f"({_DAY} ORDER BY day_ns DESC LIMIT 1)",
+        (max(since_ns, removed_ns),),
+    )
+    if first_ns is None:
+        return None
 
-    def is_not_before(day_ns: int) -> bool:
-        row = next(_of_each_market(transaction, day_ns, "", ()), None)
-        return row is None or TradeRecord(*row).fill_id >= fill_id  # Trades may be recorded later.
+    def day_from(at_ns: int) -> int:
+        query = f"{_DAY} AND day_ns >= ? ORDER BY day_ns LIMIT 1"
+        return int(transaction.rows(query, (at_ns,))[0][0])
 
-    place = bisect_left(days, True, key=is_not_before)  # noqa: FBT003
-    for day_ns in days[max(0, place - 1) : place + 1]:
+    def is_after(at_ns: int) -> bool:
+        row = next(_of_each_market(transaction, day_from(at_ns), "", ()), None)
+        return row is None or TradeRecord(*row).fill_id > fill_id  # Trades may be recorded later.
+
+    days = range(first_ns, last_ns + 1, DAY_NS)
+    place = bisect_left(days, True, key=is_after)  # noqa: FBT003
+    for day_ns in map(day_from, days[max(0, place - 1) : place + 1]):
         if row := next(_of_each_market(transaction, day_ns, "AND fill_id = ?", (fill_id,)), None):
             return row
     return None

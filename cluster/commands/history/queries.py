@@ -373,7 +373,7 @@ def markets(*, event: int, data: Path, as_json: bool, **period: int) -> None:
 
     Example: quorumbook history markets --since 2027-01-01T00:00:00Z
     """
-    found = _ask(data, lambda history: history.markets(event=event, **period))
+    found = _ask(data, lambda history: history.markets(event=event, totals=True, **period))
     views.say_items(found, views.MARKETS, json=as_json)
 
 

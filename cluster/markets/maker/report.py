@@ -88,13 +88,16 @@ def _last_traded(transaction: Transaction, account: int, limit: int) -> list[int
     below = FIRST_PARLAY
     while len(events) < limit:
         rows = transaction.rows(
-            "SELECT market, (SELECT event FROM history_markets m WHERE m.market = p.market) FROM "
-            "(SELECT market FROM history_positions WHERE account = ? AND market > 0 AND market < ? "
-            "ORDER BY market DESC LIMIT ?) AS p ORDER BY market DESC",
+            "SELECT market FROM history_positions WHERE account = ? AND market > 0 AND market < ? "
+            "ORDER BY market DESC LIMIT ?",
             (account, below, _MARKETS_AT_ONCE),
         )
         if not rows:
             break
-        events |= dict.fromkeys(event for _, event in rows if event is not None)
+        for places, some in in_lists([market for (market,) in rows]):
+            query = (
+                f"SELECT event FROM history_markets WHERE market IN ({places}) ORDER BY market DESC"  # noqa: S608 - only placeholders
+            )
+            events |= dict.fromkeys(event for (event,) in transaction.rows(query, some))
         below = rows[-1][0]
     return [*events][:limit]

@@ -20,6 +20,7 @@ from quorumbook.client.history.database import Database, open_database
 from quorumbook.client.history.own_trading import ClosedPosition, ClosedQuery, Place
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.revenue import DAY_NS
+from quorumbook.cluster.history import day_candles
 from quorumbook.cluster.markets.maker.report import read_report
 from quorumbook.cluster.web.polymarket import history_routes
 from quorumbook.cluster.web.polymarket.identifiers import Token
@@ -194,6 +195,34 @@ def test_candles_of_days_are_the_same_from_stored_days_and_after_an_older_record
                     assert transaction.row(f"SELECT COUNT(*) {days}") == (len(expected) - 1,)
                     transaction.execute(f"DELETE {days} AND start_ns >= ?", (turn * DAY_NS,))
                 assert history.candles(1, DAY_NS, **period) == expected
+
+
+def test_each_trade_adds_only_some_of_many_missing_days(
+    address: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    exchange = Exchange(tmp_path, step_ns=DAY_NS // 7)
+    days = f"FROM history_candles WHERE width_ns = {DAY_NS}"
+    for _ in range(20):
+        exchange.trade(Intent.BUY_YES, 1, 0.40)
+    exchange.history(address).close()
+    with closing(open_database(address)) as database:
+        with database.transaction() as transaction:
+            expected = transaction.rows(f"SELECT * {days} ORDER BY start_ns")
+            transaction.execute(f"DELETE {days}")
+        monkeypatch.setattr(day_candles, "HOURS_AT_ONCE", 6)
+        recorder, found = day_candles.DayCandles(), []
+        for _ in expected:
+            with database.transaction() as transaction:
+                recorder.complete(transaction, [(1, expected[-1][2] + DAY_NS)])
+                found.append(transaction.rows(f"SELECT * {days} ORDER BY start_ns"))
+    assert 0 < len(found[0]) < len(expected)
+    assert found[-1] == expected
+
+
+def test_each_order_is_found_without_its_account(database: Database) -> None:
+    history = History(database)
+    orders = [*history.orders(ME).items, *history.orders(MAKER).items]
+    assert [history.find_order(one.order_id) for one in orders] == orders != []
 
 
 def test_positions_without_the_closed_ones_and_markets_without_totals_are_otherwise_the_same(
