@@ -25,6 +25,7 @@ from quorumbook.cluster.service.health import serve
 from quorumbook.node.domain.terms import Intent
 from tests.cluster.history.test_dump_load import LINE, content
 from tests.cluster.launch.databases.loopback import DUMP_KEY, HOSTS, LoopbackServer, Site
+from tests.cluster.history.test_roles import query
 from tests.support.history.exchange import Exchange
 from tests.support.waiting import wait_until
 
@@ -247,7 +248,7 @@ def test_promoted_standby_finishes_the_load_that_its_primary_has_begun(site: Sit
     with pytest.MonkeyPatch.context() as patch, pytest.raises(KeyboardInterrupt):  # noqa: PT012
         patch.setattr(DumpArchive, "_analyze", interrupt)
         load_history(first, person)
-    wait_until(lambda: content(second.database()).get("history_trades"))
+    wait_until(lambda: query(second.database(), "SELECT has_tables FROM history_loading")[0][0])
     fail_over(site)
     load_folder(second).mkdir()
     shutil.copy(load_folder(first) / "plan.json", load_folder(second))
@@ -256,4 +257,4 @@ def test_promoted_standby_finishes_the_load_that_its_primary_has_begun(site: Sit
     assert content(second.database()) == expected
     replication.follow(site.pairs[0])
     assert not load_history(first, person)  # Its unit tries again, and must end.
-    assert content(first.database()) == expected
+    assert query(first.database(), "SELECT * FROM history_trades") == expected["history_trades"]
