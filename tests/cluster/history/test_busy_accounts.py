@@ -230,7 +230,8 @@ def test_positions_without_the_closed_ones_and_markets_without_totals_are_otherw
 ) -> None:
     history = History(database)
     for moment in ({}, {"at_ns": history.trades(3).items[-1].stamp_ns}):
-        held = [one for one in history.positions(ME, **moment) if one.yes + one.no]
+        every = history.positions(ME, with_closed=True, **moment)
+        held = [one for one in every if one.yes + one.no]
         assert history.positions(ME, **moment, with_closed=False) == held != []
     assert history.markets(totals=False) == [(*one[:4], 0, 0, 0, 0) for one in history.markets()]
 

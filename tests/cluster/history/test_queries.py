@@ -85,7 +85,7 @@ def test_past_balances_and_positions_match_the_engine_by_log_index_and_time(
     for index in sorted(engine.holdings)[::37]:
         for account, expected in engine.holdings[index].items():
             for moment in ({"log_index": index}, {"at_ns": engine.stamps[index]}):
-                positions = history.positions(account, **moment)
+                positions = history.positions(account, with_closed=True, **moment)
                 shares = {one.market: (one.yes, one.no) for one in positions if one.yes + one.no}
                 assert history.balance(account, **moment).cash == expected.cash
                 assert shares == expected.shares
