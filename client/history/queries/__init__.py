@@ -8,11 +8,14 @@ from typing import Final, Self
 
 from quorumbook.client.history.database import Database, WaitLimits, open_database
 from quorumbook.client.history.location import history_address
+from quorumbook.client.history.moments import FOREVER_NS as FOREVER_NS
 from quorumbook.client.history.moments import Moment as Moment
 from quorumbook.client.history.moments import read_recorded_index
 from quorumbook.client.history.queries import lists
 from quorumbook.client.history.queries.accounts import AccountQueries
 from quorumbook.client.history.queries.markets import MarketQueries
+from quorumbook.client.history.record_lists import LIMIT_MOST as LIMIT_MOST
+from quorumbook.client.history.record_lists import Record as Record
 from quorumbook.client.history.revenue import Revenue, read_revenue
 from quorumbook.client.history.schema import check_recorded
 from quorumbook.client.history.source import HistoryBehindError, Source, read_source
