@@ -24,8 +24,8 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.service.health import serve
 from quorumbook.node.domain.terms import Intent
 from tests.cluster.history.test_dump_load import LINE, content
-from tests.cluster.launch.databases.loopback import DUMP_KEY, HOSTS, LoopbackServer, Site
 from tests.cluster.history.test_roles import query
+from tests.cluster.launch.databases.loopback import DUMP_KEY, HOSTS, LoopbackServer, Site
 from tests.support.history.exchange import Exchange
 from tests.support.waiting import wait_until
 
