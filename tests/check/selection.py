@@ -26,11 +26,15 @@ _PAGE: Final = "cluster/web/page"
 _NPM_PACKAGES: Final = (_PAGE, "cluster/web/typescript")
 _BROWSER_TESTS: Final = ("tests/cluster/web/test_page.py",)
 """All browser tests are slow. This file visits every screen."""
+_PAGE_MARKS: Final = ("web/page", '"page"')
+"""A test that contains one of these may read the page's files."""
+_ENGINE_TESTS: Final = "tests/node/engine"
+"""The engine imports nothing outside `node`, so no other change can break it."""
 _ALL_SOAK: Final = re.compile(r"^pytestmark = .*mark\.soak\b", re.MULTILINE)
 
 
 def commands_for(changed: Collection[str]) -> list[Command]:
-    """Return the commands for these files, the quickest first. Paths are relative to the root."""
+    """Return the commands for these files, the likeliest to fail first. Paths start at the root."""
     if any(file.startswith(_CRITICAL) for file in changed):
         return [(".ci/run",)]
     commands: list[Command] = [("make", "-j2", "lint", "types", "imports", "docs")]
@@ -41,10 +45,15 @@ def commands_for(changed: Collection[str]) -> list[Command]:
     if any(file.startswith(_PRODUCT) and file.endswith(".py") for file in changed):
         names = ("tests.released", "names", "--release", releases()[-1].name)
         commands.append((".venv/bin/python", "-m", *names))
-    commands.append(("make", "test" if any(map(_is_in_doubt, changed)) else "quick"))
-    commands.append(("make", "test", f"TESTS={' '.join(_short_tests(changed))}"))
+    short = _short_tests(changed)
+    commands.append(("make", "test", f"TESTS={' '.join(short)}"))
     if slow := _slow_tests(changed):
         commands.append(("make", "test-slow", f"TESTS={' '.join(slow)}"))
+    if any(map(_is_in_doubt, changed)):
+        commands.append(("make", "test"))
+    else:
+        ignored = (f"--ignore={one}" for one in (*short, _ENGINE_TESTS))
+        commands.append(("make", "quick", f"TESTS={' '.join(ignored)}"))
     return commands
 
 
@@ -52,6 +61,8 @@ def _mirror_of(file: str) -> str | None:
     """Return the folder with the tests of a file's package, if there is one."""
     if file.startswith("docs/") or file.endswith(".md") or file == "mkdocs.yml":
         return "tests/docs"
+    if file.startswith(f"{_PAGE}/"):
+        return "tests/architecture"  # The page's own tests run with npm, and in a browser.
     folders = PurePosixPath(file.removeprefix("tests/")).parent.parts
     depth = 2 if folders[:1] in {("cluster",), ("node",)} else 1
     mirror = "/".join(("tests", *folders[:depth]))
@@ -91,9 +102,11 @@ def _users_of(file: str) -> Iterator[str]:
     if path.suffix == ".py":
         module = ".".join(path.with_suffix("").parts).removesuffix(".__init__")
         package, _, name = module.rpartition(".")
-        marks = (f"{module} import", f"{package} import {name}")
+        marks: tuple[str, ...] = (f"{module} import", f"{package} import {name}")
     else:
         marks = (f'"{path.name}"', f'/{path.name}"')
+    if file.startswith(f"{_PAGE}/"):
+        marks += _PAGE_MARKS
     return (test for test, text in _test_files().items() if any(one in text for one in marks))
 
 

@@ -42,7 +42,8 @@ def test_route_gets_the_static_checks_the_quick_tests_and_its_mirror() -> None:
 
     assert plan(route)[0] == "make -j2 lint types imports docs"
     assert "tests.released names" in plan(route)[1]
-    assert "make quick" in plan(route)
+    assert "--ignore=tests/cluster/web" in chosen("quick", route)
+    assert "--ignore=tests/cluster/history" not in chosen("quick", route)
     assert "tests/cluster/web" in chosen("test", route)
     assert "tests/cluster/history" not in chosen("test", route)
 
@@ -57,6 +58,7 @@ def test_page_is_built_and_opened_in_a_browser() -> None:
 
     assert "npm run --silent --prefix cluster/web/page check" in plan(source)
     assert chosen("test-slow", source) == ["tests/cluster/web/test_page.py"]
+    assert "tests/cluster/web/test_site.py" in chosen("test", source)
 
 
 def test_test_in_another_folder_runs_if_it_imports_the_changed_module() -> None:
