@@ -42,7 +42,13 @@ def test_past_order_is_current_as_soon_as_the_exchange_has_answered(venue: Venue
 
     second = buy(alice, market, "0.1", "1")["order_id"]
     past(alice, second)
-    for query, orders in (("", [second, first]), ("state=closed", [first]), ("limit=1", [second])):
+    for query, orders in (
+        ("", [second, first]),
+        ("state=closed", [first]),
+        ("limit=1", [second]),
+        (f"market={market}", [second, first]),
+        (f"market={venue.market}", []),
+    ):
         listed = alice("GET", f"/v1/past-orders?{query}").json["data"]
         assert [one["order_id"] for one in listed] == orders
     for unknown in (first, "by-client-id/7", "9" * 30):
