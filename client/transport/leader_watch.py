@@ -40,6 +40,11 @@ _BUSY_LOOKS: Final = 5
 _ASK_SECONDS: Final = 0.04
 _KEEP_SECONDS: Final = 30.0
 """The second connection stays so long, so that a leader which often stalls costs only one login."""
+_USELESS_SECONDS: Final = 1.0
+"""A node that names no other leader for so long may be cut off together with the silent one.
+
+Each further node gets twice the time, so that a long election costs few logins.
+"""
 _WHO_LEADS: Final = encode_query(1, messages.MEMBERS, 0, 0, 0, 0, 0)
 
 
@@ -63,11 +68,14 @@ class LeaderWatch:
         self._silent_looks = self._busy_looks = 0
         self._has_events = False
         self._asking: asyncio.Task[None] | None = None
+        self._may_ask_at = 0.0
+        self._patience = _USELESS_SECONDS
 
     def watch(self, connection: Connection, *, node_leads: bool) -> None:
         """Watch a new connection in place of the last one."""
         self._stop_looking()
         self._connection, self.node_leads = connection, node_leads
+        self._may_ask_at = 0.0  # The client's own network may have been the trouble.
         connection.on_next_write = self._start_looking
         connection.on_overdue = self._note_overdue
 
@@ -103,6 +111,7 @@ class LeaderWatch:
         self._timer = None
         self._silent_looks = self._busy_looks = 0
         self._is_overdue = False
+        self._patience = _USELESS_SECONDS
 
     def _look(self) -> None:
         connection = self._connection
@@ -126,7 +135,7 @@ class LeaderWatch:
         self._timer = loop.call_later(LOOK_SECONDS * max(1.0, connection.slowness), self._look)
         if self._silent_looks == _LOOKS_TO_PING:
             connection.ping()
-        elif self._is_in_doubt and (self._asking is None or self._asking.done()):
+        elif self._is_in_doubt and self._may_ask(loop.time()):
             self._asking = loop.create_task(self._ask_others())
 
     @property
@@ -142,7 +151,11 @@ class LeaderWatch:
 
     # Asking another node.
 
+    def _may_ask(self, now: float) -> bool:
+        return now >= self._may_ask_at and (self._asking is None or self._asking.done())
+
     async def _ask_others(self) -> None:
+        watched, has_any_answered = self._connection, False
         for address in self._finder.others():
             with suppress(ClientError, LoginFailedError, RedirectedError):
                 witness = _Witness(self._take_leader)
@@ -150,24 +163,35 @@ class LeaderWatch:
                     address, taker=witness, timing=self._finder.timing
                 )
                 try:
-                    await self._keep_asking(connection, witness)
+                    has_any_answered |= await self._keep_asking(connection, witness)
                 finally:
                     connection.abort()
                 if not self._is_in_doubt:
                     return
-        await asyncio.sleep(_KEEP_SECONDS)  # Nodes that refuse are not tried again at once.
+        if not has_any_answered and self._connection is watched:
+            # Nodes that refuse are not tried again at once.
+            self._may_ask_at = asyncio.get_running_loop().time() + _KEEP_SECONDS
 
-    async def _keep_asking(self, connection: Connection, witness: _Witness) -> None:
-        """Ask while there is doubt, until the connection is of no use or unused for long."""
+    async def _keep_asking(self, connection: Connection, witness: _Witness) -> bool:
+        """Ask while there is doubt, until the connection is of no use or unused for long.
+
+        Return whether it is left only because the doubt has lasted.
+        """
         loop = asyncio.get_running_loop()
-        used_at = loop.time()
+        used_at = calm_at = loop.time()
         while connection.is_open and loop.time() - used_at < _KEEP_SECONDS:
             if self._connection is not None and self._connection.node == connection.node:
-                return  # The client has moved to this very node.
-            if self._is_in_doubt:
+                return False  # The client has moved to this very node.
+            if not self._is_in_doubt:
+                calm_at = loop.time()
+            elif loop.time() - calm_at > self._patience * max(1.0, connection.slowness):
+                self._patience *= 2
+                return True
+            else:
                 used_at = loop.time()
                 witness.ask(connection)
             await asyncio.sleep(_ASK_SECONDS if self._is_in_doubt else LOOK_SECONDS)
+        return False
 
     def _take_leader(self, leader: int) -> None:
         connection = self._connection

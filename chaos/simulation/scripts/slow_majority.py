@@ -17,6 +17,8 @@ _DELAYS_NS: Final = (400_000_000, 2_000_000_000)
 """Of each sync, and of each message in either direction."""
 _LOOK_SECONDS: Final = 0.25
 _ORDINARY_SECONDS: Final = 5.0
+_STAYING_SECONDS: Final = 10.0
+"""Longer than a leader waits before it hands over because its clock seems wrong."""
 _SLOW_STEPS: Final = 60
 """An election may take so many delays longer than an ordinary one."""
 
@@ -47,7 +49,7 @@ class SlowMajority(Script):
             del host.sync_ns
 
     def play(self) -> None:
-        """Leave a slow majority, and wait until it has committed two entries in one term."""
+        """Leave a slow majority, and wait until a leader commits two entries and then stays."""
         cluster, random = self.cluster, self.cluster.random
         self.wait_until(lambda: len(cluster.clients) > 1 and self._all_trade(), STEP)
         leader = cluster.leading[0]
@@ -94,9 +96,13 @@ class SlowMajority(Script):
                     proposed[replica.term] = replica.last_index + 1
                     self.propose(host.number, 1)
                 elif replica.ready and replica.commit_index >= proposed[replica.term]:
-                    return
+                    term = replica.term
+                    self.wait(_STAYING_SECONDS)
+                    if replica.ready and replica.term == term:
+                        return
+                    self.say(f"node {host.number} has lost the leadership again")
             self.wait(_LOOK_SECONDS)
-        what = f"no entry is committed within {most_seconds:.0f} s: {cluster.describe()}"
+        what = f"no leader commits and stays within {most_seconds:.0f} s: {cluster.describe()}"
         cluster.violate(ViolationError(MajorityElects.name, what))
 
 

@@ -25,6 +25,11 @@ from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.consensus.raft.voters import Voters
 
 _EXCUSED_HEARTBEATS: Final = 3
+_STAYING_SECONDS: Final = 3_600.0
+"""For so long, the winner of a slow election does not hand over because of its clock.
+
+The successor's election would be as slow, and over a slow link all other clocks seem to be behind.
+"""
 
 
 class Election:
@@ -80,6 +85,8 @@ class Election:
         self.is_second_choice: Callable[[], bool] = lambda: True
         """Whether others should lead, as long as one of them can: perhaps only this node's log has
         everything that was acknowledged."""
+        self.has_long_backlog: Callable[[], bool] = lambda: False
+        """Whether this node is the second choice because it must apply entries for long."""
         self._defer_until = now() + timing.wrong_clock_delay
         self.transferring_to: int | None = None
         self._transfer_until = NEVER
@@ -89,6 +96,8 @@ class Election:
         self._backoff = ElectionBackoff(timing)
         self._won_at = self._first_answers_due = NEVER
         """Until when the winner of a long election waits for its followers' first answers."""
+        self._campaigned_at = self._stays_until = NEVER
+        self._gave_way_to = 0
         self.campaigns = 0
         self._patience = 0.0
         """Time without a leader before an election; another random time after each attempt."""
@@ -104,6 +113,7 @@ class Election:
         self.deadline = self._now() + self._patience
 
     def _record_vote(self) -> None:
+        self._gave_way_to = 0
         self._backoff.record_vote()
         self.deadline = self._now() + self._patience * self._backoff.factor
 
@@ -167,9 +177,14 @@ class Election:
     def forget_votes_of(self, peer: int) -> None:
         """Count no vote from a connection that has ended: the voter may have lost its disk."""
         self._votes.pop(peer, None)
-        if self._core.leader is None and peer == self._core.journal.vote:
-            # The candidate that this node has voted for may be gone, so the long wait ends.
+        if self._core.leader is None and peer in {self._core.journal.vote, self._gave_way_to}:
+            # The candidate that this node waits for may be gone, so the long wait ends.
             self.deadline = min(self.deadline, self._now() + self._patience)
+
+    def ask_newly_connected(self, peer: int) -> None:
+        """Ask a voter that has missed the start of a long election. It may be a quick one."""
+        if self._is_in_long_election and peer in self._voters.numbers:
+            self._ask_for_vote(peer)
 
     @property
     def has_active_leader(self) -> bool:
@@ -254,10 +269,13 @@ class Election:
         self._may_excuse = True
         if self.transferring_to is not None:
             self._continue_transfer(now)
-        elif now >= self._defer_until and self.is_second_choice():
+        elif now >= self._defer_until and self._should_hand_over(now):
             # Clients are not served meanwhile.
             self._defer_until = now + self._timing.wrong_clock_delay
             self.transfer(None)
+
+    def _should_hand_over(self, now: float) -> bool:
+        return self.has_long_backlog() if now < self._stays_until else self.is_second_choice()
 
     # Pre-votes.
 
@@ -293,7 +311,7 @@ class Election:
             and not self._insists_against(peer, message)
         )
         if granted:
-            self._give_way()
+            self._give_way(peer)
             self._grant(peer, message.term, is_pre_vote=True)
         else:
             self._outbound.send_when_durable(peer, PreVote(message.term, granted=False))
@@ -309,11 +327,11 @@ class Election:
             and (message.last_term, message.last_index) == (journal.last_term, journal.last_index)
         )
 
-    def _give_way(self) -> None:
+    def _give_way(self, peer: int) -> None:
         seconds = self._backoff.give_way()
         if seconds:
             assert self._core.state != CANDIDATE, "a candidate's deadline is never put off"
-            self._pre_term = 0
+            self._pre_term, self._gave_way_to = 0, peer
             self.deadline = max(self.deadline, self._now() + seconds)
 
     def receive_pre_vote(self, peer: int, message: PreVote) -> None:
@@ -333,6 +351,7 @@ class Election:
     def _campaign(self) -> None:
         self._pre_term = 0
         self.campaigns += 1
+        self._campaigned_at = self._now()
         self._wait()
         term = self._core.term
         self._core.campaign()
@@ -341,10 +360,13 @@ class Election:
         assert self._core.journal.vote == self._core.number, "a candidate votes for itself"
         self._record_vote()
         self._votes = {}
+        for progress in self._electors():
+            self._ask_for_vote(progress.peer)
+
+    def _ask_for_vote(self, peer: int) -> None:
         journal = self._core.journal
         message = VoteRequest(self._core.term, journal.last_index, journal.last_term)
-        for progress in self._electors():
-            self._outbound.send_when_durable(progress.peer, message)
+        self._outbound.send_when_durable(peer, message)
 
     def receive_vote_request(self, peer: int, message: VoteRequest) -> None:
         """Vote for `peer` if our own state allows it, and Raft does (sections 3.4 and 3.6.1).
@@ -380,6 +402,8 @@ class Election:
     def _win(self) -> None:
         # The first answers to the new leader need as long as the votes did.
         self._first_answers_due = self._now() + self._timing.election_most * self._backoff.factor
+        was_slow = self._now() - self._campaigned_at > self._timing.election_most
+        self._stays_until = self._now() + _STAYING_SECONDS if was_slow else NEVER
         self._backoff.reset()
         self._core.win_election()
         self._won_at = self._now()  # After the term's start, which counts as everybody's answer.

@@ -65,8 +65,8 @@ class ReadIndex:
                 self._outbound.send_now(progress.peer, ReadProbe(core.term, self._number))
 
     def receive_probe(self, peer: int, message: ReadProbe) -> None:
-        """Confirm the leader's term, as a follower."""
-        self._outbound.send_when_durable(peer, ReadProbed(message.term, message.number))
+        """Confirm the leader's term, as a follower. That says nothing about entries on the disk."""
+        self._outbound.send_when_term_durable(peer, ReadProbed(message.term, message.number))
 
     def receive_answer(self, progress: Progress, message: ReadProbed) -> None:
         """Count a confirmation in the current term."""

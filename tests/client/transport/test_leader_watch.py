@@ -32,11 +32,11 @@ NOTICE_SECONDS = 0.2
 
 
 class QuietCluster(Cluster):
-    """Three nodes and one client, which is connected to the leader."""
+    """Some nodes and one client, which is connected to the leader."""
 
-    def __init__(self) -> None:
+    def __init__(self, nodes: int) -> None:
         """Run until the client has logged in for trading and for reading."""
-        super().__init__(0, 3, (), record=False, timing=LAUNCH)
+        super().__init__(0, nodes, (), record=False, timing=LAUNCH)
         self.loop = self.begin_process(ADDRESS, "the client")
         self.events_created = 0
         self.finish_work(self._open)
@@ -107,9 +107,9 @@ class QuietCluster(Cluster):
 
 
 @pytest.fixture
-def cluster() -> Iterator[QuietCluster]:
+def cluster(request: pytest.FixtureRequest) -> Iterator[QuietCluster]:
     quiet_logs.silence()
-    made = QuietCluster()
+    made = QuietCluster(getattr(request, "param", 3))
     yield made
     for loop in made.network.loops:
         loop.kill()
@@ -176,6 +176,63 @@ def test_idle_recorder_leaves_a_silent_leader_although_it_allows_a_long_silence(
     assert cluster.finish_work(lambda: wait_until(lambda: reader.reconnections > 0)) < 2.5
 
 
+def test_subscriber_learns_that_its_node_has_become_the_leader(cluster: QuietCluster) -> None:
+    follower = next(host for host in cluster.hosts.values() if host is not cluster.leader)
+    reader = recorder_at(cluster, follower)
+    assert cluster.leader.node is not None
+    assert not reader._watch.node_leads
+
+    cluster.leader.loop.call_soon(cluster.leader.node.replica.transfer_leadership, follower.number)
+    cluster.run(1.0)
+
+    assert cluster.leading == [follower]
+    assert reader._watch.node_leads
+
+
+@pytest.mark.parametrize("cluster", [5], indirect=True)
+def test_recorder_asks_a_third_node_if_the_second_is_cut_off_with_the_leader(
+    cluster: QuietCluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    reader, leader = recorder_at(cluster, cluster.leader), cluster.leader
+    others = sorted(reader._finder.others())
+    monkeypatch.setattr(reader._finder, "others", lambda: others)
+
+    for cut_off in (leader.address, others[0].host):
+        for rest in others[1:]:
+            cluster.network.link(cut_off, rest.host).add_fault(CUT)
+            cluster.network.link(rest.host, cut_off).add_fault(CUT)
+    cluster.network.link(leader.address, ADDRESS).add_fault(CUT)
+
+    assert cluster.finish_work(lambda: wait_until(lambda: reader.reconnections > 0)) < 4
+
+
+def test_long_time_without_a_leader_costs_a_recorder_few_logins(cluster: QuietCluster) -> None:
+    recorder_at(cluster, cluster.leader)
+    cluster.finish_work(cluster.client.close)
+    dialled = cluster.count_connections()
+    first, second = (host for host in cluster.hosts.values() if host is not cluster.leader)
+    cluster.network.link(first.address, second.address).add_fault(CUT)
+    cluster.leader.loop.pause()
+
+    cluster.run(20.0)
+
+    assert 2 <= len(dialled) <= 5
+
+
+def test_client_whose_own_network_was_down_still_leaves_the_next_silent_leader_soon(
+    cluster: QuietCluster,
+) -> None:
+    for host in cluster.hosts.values():
+        link = cluster.network.link(host.address, ADDRESS)
+        cluster.scheduler.after(6_000_000_000, link.add_fault(CUT))
+    cluster.finish_work(cluster.command)
+
+    cluster.leader.loop.pause()
+    elected = cluster.seconds_until_a_new_leader()
+
+    assert cluster.finish_work(cluster.command) < elected[0] + NOTICE_SECONDS
+
+
 def test_recorder_that_stops_reading_does_not_blame_its_node(cluster: QuietCluster) -> None:
     follower = next(host for host in cluster.hosts.values() if host is not cluster.leader)
     connection = recorder_at(cluster, follower)._connection
@@ -207,6 +264,18 @@ def test_slow_commits_cost_no_connection(cluster: QuietCluster) -> None:
         host.slow_disk_down(1_500_000_000, lambda: None)
 
     assert cluster.finish_work(cluster.command) > 1.5
+    assert dialled == []
+
+
+def test_query_does_not_wait_for_slow_disks(cluster: QuietCluster) -> None:
+    """After two seconds the leader would refuse it, and the client would log in at each node."""
+    dialled = cluster.count_connections()
+    for host in cluster.hosts.values():
+        host.slow_disk_down(3_000_000_000, lambda: None)
+    cluster.keep_running(cluster.loop, cluster.command(), "the client")
+    cluster.run(0.1)
+
+    assert cluster.finish_work(cluster.query) < 0.1
     assert dialled == []
 
 

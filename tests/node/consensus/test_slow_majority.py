@@ -14,6 +14,7 @@ from quorumbook.node.consensus.peers.peer_messages import (
     PreVoteRequest,
     RecoveryRequest,
     RecoveryResponse,
+    TimeoutNow,
     Vote,
     VoteRequest,
 )
@@ -120,6 +121,54 @@ def test_node_gives_way_once_after_a_long_election() -> None:
 
     assert is_granted_to(harness, 2, last_index=2)
     assert seconds_until_it_asks(harness) <= TIMING.election_most + STEP
+
+
+def test_node_stops_giving_way_to_a_node_whose_connection_ends() -> None:
+    harness = GuardHarness()
+    stand(harness, 5)
+    seconds_until_it_asks(harness)
+    assert is_granted_to(harness, 2, last_index=2)
+
+    harness.guard.disconnect(2)
+
+    assert seconds_until_it_asks(harness) <= TIMING.election_most + STEP
+
+
+def test_candidate_of_a_long_election_asks_a_voter_that_returns() -> None:
+    harness = GuardHarness()
+    stand(harness, 5)
+    harness.sync()
+    harness.take_sent(VoteRequest)
+
+    harness.guard.connect(3)
+    harness.sync()
+
+    asked = [(peer, one.term) for peer, one in harness.take_sent(VoteRequest)]
+    assert asked == [(3, harness.core.term)]
+
+
+@pytest.mark.parametrize(
+    ("vote_seconds", "has_backlog", "hands_over"),
+    [(0.01, False, True), (1.0, False, False), (1.0, True, True)],
+)
+def test_winner_of_a_slow_election_stays_although_its_clock_seems_wrong(
+    vote_seconds: float, *, has_backlog: bool, hands_over: bool
+) -> None:
+    """Over a slow link, the clocks of all others seem to be behind."""
+    harness = GuardHarness()
+    stand(harness, 5)
+    harness.sync()
+    harness.advance_time(vote_seconds)
+    harness.guard.receive(2, Vote(harness.core.term))
+    harness.guard.election.is_second_choice = lambda: True
+    harness.guard.election.has_long_backlog = lambda: has_backlog
+
+    for _ in range(round(2 * TIMING.wrong_clock_delay / STEP)):
+        harness.sync()
+        harness.guard.receive(2, accepted(harness, 2, harness.core.journal.last_index))
+        harness.advance_time(STEP)
+
+    assert bool(harness.take_sent(TimeoutNow)) == hands_over
 
 
 def test_lowest_number_insists_for_a_limited_time_after_a_long_election() -> None:
