@@ -1,4 +1,4 @@
-"""The compiled form of the consensus: only `python -m quorumbook.node` loads it.
+"""The compiled form of the consensus and its neighbours: only `python -m quorumbook.node` loads it.
 
 Tests, the simulator and benchmarks replace methods, which compiled classes do not allow: they load
 the sources. So does a node whose sources have changed since the last build.
@@ -15,30 +15,42 @@ from importlib.util import find_spec
 from pathlib import Path
 from types import ModuleType
 
-CONSENSUS = "quorumbook.node.consensus"
-COMPILED = (
+_IN_CONSENSUS = (
     *("journal.flush", "journal.journal", "journal.journal_files", "journal.journal_record"),
     *("peers.outbound", "peers.peer_messages", "peers.peer_wire"),
     *("raft.election", "raft.leader_clock", "raft.log_matching", "raft.log_replication"),
     *("raft.peer_progress", "raft.peer_rules", "raft.raft_guard", "raft.read_index"),
     *("raft.send_window", "raft.spare_followers", "raft.voters", "raft.election_backoff"),
     *("backpressure", "read_barriers", "replica", "replica_stats", "replica_status"),
-    "tick_schedule",
+    *("journal.synced_position", "log_group", "tick_schedule"),
+)
+OTHER_FILES = (
+    *("gateway/backpressure.py", "gateway/command_pacing.py", "gateway/command_queue.py"),
+    *("gateway/idle_timer.py", "gateway/reply_router.py", "gateway/signature_count.py"),
+    *("storage/event_journal.py", "telemetry/histogram.py", "telemetry/stages.py"),
+    *("entry_spacing.py", "garbage_collection.py", "group_size.py", "machine.py", "proposer.py"),
+    *("round_robin.py", "stall_notice.py", "verifier_threads.py"),
+)
+"""The Makefile reads these names, so that it compiles again after a change."""
+COMPILED = (
+    *(f"quorumbook.node.consensus.{name}" for name in _IN_CONSENSUS),
+    *(f"quorumbook.node.{name.removesuffix('.py').replace('/', '.')}" for name in OTHER_FILES),
 )
 """Modules that each order passes, without those whose classes inherit from interpreted ones."""
 
 
-def library_name(consensus: Path) -> str:
-    """Return the name of the library that belongs to the sources in the folder `consensus`."""
+def library_name(node: Path) -> str:
+    """Return the name of the library that belongs to the sources in the folder `node`."""
     digest = sha256()
-    for path in sorted(consensus.rglob("*.py")):  # Constants of the others are compiled in, too.
+    # Constants of the consensus's other modules are compiled in, too.
+    for path in [*sorted(node.glob("consensus/**/*.py")), *(node / one for one in OTHER_FILES)]:
         digest.update(path.read_bytes())
     return f"quorumbook_consensus_{digest.hexdigest()[:16]}"
 
 
 def use_compiled_consensus() -> bool:
     """Load the compiled form from now on; return whether there is one for these sources."""
-    library = f"{library_name(Path(__file__).parent / 'consensus')}__mypyc"
+    library = f"{library_name(Path(__file__).parent)}__mypyc"
     if find_spec(library) is None:
         return False
     sys.meta_path.insert(0, CompiledFinder(library))
@@ -51,7 +63,7 @@ class CompiledFinder(Loader):
     def __init__(self, library: str) -> None:
         """Load from the extension module `library`, which mypyc has made."""
         self._library = library
-        self._modules = {f"{CONSENSUS}.{name}" for name in COMPILED}
+        self._modules = set(COMPILED)
 
     def find_spec(
         self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None

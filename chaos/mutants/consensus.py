@@ -226,8 +226,8 @@ CONSENSUS: Final = (
         "old-terms-commit-by-counting",
         "a leader commits entries of older terms because a quorum holds them (figure 8)",
         "node/consensus/raft/log_replication.py",
-        "        durable = sorted(matches, reverse=True)[self._voters.majority - 1]\n",
-        "        durable = sorted(matches, reverse=True)[self._voters.majority - 1]\n"
+        "        durable = matches[-self._voters.majority]\n",
+        "        durable = matches[-self._voters.majority]\n"
         "        if durable > self._core.commit_index:\n"
         "            self._core._SyncObj__raftCommitIndex = durable\n"
         "            self._journal.commit = durable\n",

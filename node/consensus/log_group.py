@@ -33,11 +33,12 @@ def build_group(
     contain several. An empty group only advances time. Raises ValueError if the group would exceed
     MAX_GROUP_SIZE.
     """
-    length = GROUP_HEADER_SIZE + sum(map(len, records))
+    body = b"".join(records)
+    length = GROUP_HEADER_SIZE + len(body)
     if length + len(trailer) > MAX_GROUP_SIZE:
         raise ValueError(f"a group of {length + len(trailer)} bytes, at most {MAX_GROUP_SIZE} fit")
     header = _HEADER.pack(length, rules_version, shard, stamp_ns, count, len(trailer))
-    return b"".join((header, *records, trailer))
+    return header + body + trailer
 
 
 def group_stamp_ns(group: bytes) -> int:

@@ -4,7 +4,7 @@ They are taken in round robin by owner, and within an owner by connection. So an
 by opening more sessions. The commands of one connection keep their order.
 """
 
-from collections import Counter, deque
+from collections import deque
 from collections.abc import Callable
 from typing import Final
 
@@ -57,8 +57,9 @@ class CommandQueue:
         self._request_proposal = request_proposal
         self._pacing = pacing
         self._waiting: RoundRobin[Client, Backlog] = RoundRobin()
-        self._sizes: Counter[Client] = Counter()
-        self._counts: Counter[Client] = Counter()
+        self._sizes: dict[Client, int] = {}
+        self._counts: dict[Client, int] = {}
+        """Both have only the clients with waiting commands. A `Counter` would be slower."""
         self._overtaking: dict[Client, Backlog] = {}
         """The backlog that has gone before its owner's others, until one of those had a turn."""
         self._internal: deque[bytes] = deque()
@@ -71,7 +72,7 @@ class CommandQueue:
 
     def size_of(self, client: Client) -> int:
         """Return the waiting bytes of a client, including those of its closed connections."""
-        return self._sizes[client]
+        return self._sizes.get(client, 0)
 
     def add(self, backlog: Backlog, records: bytes, count: int) -> None:
         """Append `count` records of one connection; its earlier ones go first."""
@@ -88,7 +89,7 @@ class CommandQueue:
         backlog.chunks.append((records, count))
         self._count(backlog, len(records), count)
         if self._pacing is not None and backlog.trades:
-            self._pacing.note_trading(client, self._counts[client])
+            self._pacing.note_trading(client, self._counts.get(client, 0))
         if not is_paused:
             self.count += count
             self._request_proposal()
@@ -98,10 +99,11 @@ class CommandQueue:
         backlog.size += size
         backlog.count += count
         self.size += size
-        self._sizes[client] += size
-        self._counts[client] += count
-        if not self._counts[client]:
-            del self._sizes[client], self._counts[client]
+        if waiting := self._counts.get(client, 0) + count:
+            self._sizes[client], self._counts[client] = self.size_of(client) + size, waiting
+        else:
+            self._sizes.pop(client, None)
+            self._counts.pop(client, None)
             self._overtaking.pop(client, None)
 
     def add_internal(self, record: bytes) -> None:
@@ -161,7 +163,7 @@ class CommandQueue:
         pacing = self._pacing if self._pacing and self._pacing.applies_to(client) else None
         most_bytes, most_signatures = min(self._turn_bytes, room), self._verifications
         if pacing is not None:
-            if wait := pacing.wait(client, self._counts[client]):
+            if wait := pacing.wait(client, self._counts.get(client, 0)):
                 self._pause(pacing, client, wait)
                 return 0, 0
             most_bytes = min(most_bytes, command_pacing.TURN_BYTES)
@@ -184,19 +186,19 @@ class CommandQueue:
             self._waiting.add(client, backlog)
         if pacing is not None:
             pacing.charge_turn(client, count, signatures)
-            if self._counts[client] > command_pacing.FEW_COMMANDS:
+            if self._counts.get(client, 0) > command_pacing.FEW_COMMANDS:
                 self._pause(pacing, client, command_pacing.TURN_PAUSE)
         return size, count
 
     def _pause(self, pacing: CommandPacing, client: Client, seconds: float) -> None:
         self._waiting.suspend(client)
-        self.count -= self._counts[client]
+        self.count -= self._counts.get(client, 0)
         pacing.loop.call_later(seconds, self._resume, client)
 
     def _resume(self, client: Client) -> None:
         if self._waiting.is_suspended(client):  # The queue may have been cleared since.
             self._waiting.resume(client)
-            self.count += self._counts[client]
+            self.count += self._counts.get(client, 0)
             self._request_proposal()
 
     @staticmethod

@@ -17,10 +17,18 @@ class SignatureCount:
         """Begin without writes."""
         self._most = most
         self._last: Write | None = None
+        self._unread = b""
+        """A lone first write. Its hash is computed only if another write follows it."""
         self.used = 0
 
     def admit(self, records: bytes, end: int) -> int:
         """Return how many bytes fit, of the whole writes that `records` has before `end`."""
+        if self.used == 0 and self._most > 0 and 0 < end == writes_that_fit(records, end, 1)[0]:
+            self._unread, self.used = records[:end], 1
+            return end
+        if self._unread:
+            first, self._unread = read_run(self._unread, 0, len(self._unread)), b""
+            self._last = first[-1] if first else None
         offset = 0
         while offset < end:
             run, last = read_run(records, offset, end), self._last

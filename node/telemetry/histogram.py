@@ -74,7 +74,10 @@ class Histogram:
 
 
 def cumulative(
-    counts: list[int], total: int, scale: float, shown: range = range(BUCKETS)
+    counts: list[int],
+    total: int,
+    scale: int | float,  # noqa: PYI041 - compiled, `float` would turn the label "1" into "1.0"
+    shown: range = range(BUCKETS),
 ) -> tuple[list[tuple[str, float]], float]:
     """Return Prometheus buckets (upper limit, count up to it) and the sum, multiplied by `scale`.
 

@@ -136,22 +136,42 @@ def test_commands_share_one_entry_in_flight_under_heavy_load(
 
 
 @pytest.mark.parametrize(
-    ("writes", "commit_ms", "is_proposed"), [(1, 5, True), (5, 5, False), (5, 30, True)]
+    ("writes", "round_trip_ms", "in_flight", "later_ms", "is_proposed"),
+    [
+        (1, 1, 1, 0, True),
+        (5, 1, 1, 5, False),
+        (1, 8, 1, 0, True),
+        (1, 8, 2, 0, False),
+        (5, 8, 1, 2, False),
+        (5, 8, 1, 3, True),
+        (5, 8, 3, 3, True),
+        (100, 8, 1, 5, False),
+    ],
 )
-def test_many_signed_writes_are_a_heavy_load_unless_nodes_are_distant(
-    tmp_path: Path, writes: int, commit_ms: int, *, is_proposed: bool
+def test_many_signed_writes_wait_for_a_near_commit_or_for_a_third_of_a_distant_one(
+    tmp_path: Path,
+    writes: int,
+    round_trip_ms: int,
+    in_flight: int,
+    later_ms: int,
+    *,
+    is_proposed: bool,
 ) -> None:
+    """The last load has 40,000 commands a second, which always share one entry in flight."""
     store, now = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH), [1]
     machine = machine_of(SigningVenue().require_signatures().venue, store)[0]
-    machine.stages.least_quorum_ns = commit_ms * 1_000_000
+    machine.stages.least_quorum_ns = 9_000_000
     proposer = Proposer(machine, lambda: now[0])
+    for _ in range(3):
+        proposer.spacing.note_round_trip(round_trip_ms * 1_000_000)
     store.close()
     proposer.take = lambda _most: ([b"w" * 192] * writes, 2 * writes)
     for _ in range(200):
         now[0] += 5_000_000
         proposer.take_group(1_000)
 
-    proposer.waiting, proposer.in_flight = lambda: 100, lambda: 1
+    now[0] += later_ms * 1_000_000
+    proposer.waiting, proposer.in_flight = lambda: 100, lambda: in_flight
 
     assert proposer.has_group() == is_proposed
 

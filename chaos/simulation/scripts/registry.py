@@ -4,6 +4,7 @@ from typing import Final
 
 from quorumbook.chaos.simulation.scripts.attested_apart import AttestedApart
 from quorumbook.chaos.simulation.scripts.deposed_leader import DeposedLeader
+from quorumbook.chaos.simulation.scripts.distant_nodes import DistantNodes
 from quorumbook.chaos.simulation.scripts.figure_8 import Figure8
 from quorumbook.chaos.simulation.scripts.lost_request import LostRequest
 from quorumbook.chaos.simulation.scripts.new_fees import NewFees
@@ -30,4 +31,5 @@ SCRIPTS: Final[dict[str, type[Script]]] = {
     "slow-links": SlowLinks,
     "slow-majority": SlowMajority,
     "slow-majority-of-five": SlowMajorityOfFive,
+    "distant-nodes": DistantNodes,
 }

@@ -90,7 +90,7 @@ class PositionFile:
 
 
 def _encode(position: SyncedPosition) -> bytes:
-    fields = _FIELDS.pack(_MAGIC, *position)
+    fields = _FIELDS.pack(_MAGIC, position.segment, position.offset, position.term, position.vote)
     return fields + _CRC.pack(google_crc32c.value(fields))
 
 

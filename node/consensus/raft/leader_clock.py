@@ -40,6 +40,8 @@ class LeaderClock:
         self._monotonic_ns = monotonic_ns
         self._quorum = nodes // 2 + 1
         self._heard: dict[int, tuple[int, int]] = {}
+        self._readings: list[tuple[int, int]] = []
+        """The values of `_heard`. The list is replaced as a whole, as the HTTP thread reads it."""
         self._stamp = (0, monotonic_ns())
         """The last timestamp issued or received, and when.
 
@@ -53,6 +55,7 @@ class LeaderClock:
         """Follow a majority of these nodes from now on, and forget the clocks of others."""
         self._quorum = len(voters) // 2 + 1
         self._heard = {peer: heard for peer, heard in self._heard.items() if peer in voters}
+        self._readings = list(self._heard.values())
 
     def wall_ns(self) -> int:
         """Return this node's wall clock, as sent to peers."""
@@ -62,6 +65,7 @@ class LeaderClock:
         """Store what a peer's wall clock shows now."""
         now = self._monotonic_ns()
         self._heard[peer] = (wall_ns - now, now)
+        self._readings = list(self._heard.values())
 
     def update_from_leader(self, stamp_ns: int) -> None:
         """Copy the leader's timestamp."""
@@ -111,9 +115,9 @@ class LeaderClock:
 
     def _clocks(self, now: int) -> list[int]:
         clocks = [self._wall_ns()]
-        # Copied in one step, because the HTTP thread calls this.
-        heard = tuple(self._heard.values())
-        clocks.extend(offset + now for offset, at in heard if now - at <= FRESH_NS)
+        for offset, at in self._readings:
+            if now - at <= FRESH_NS:
+                clocks.append(offset + now)
         clocks.sort()
         return clocks
 

@@ -51,7 +51,10 @@ def count(build: Build = THIS) -> Counts:
 def main(arguments: list[str]) -> int:
     """Count and compare, or store what was counted."""
     if commit := os.environ.get("BUILD"):
-        counts = count(Build.of(commit))
+        build = Build.of(commit)
+        if not (build.folder / ".venv" / ".test").exists():  # The count imports its tests' code.
+            subprocess.run(["make", "-C", build.folder, "build"], stdout=sys.stderr, check=True)
+        counts = count(build)
         print_lines(*(f"{name}: {one:,} instructions an order" for name, one in counts.items()))
         return 0
     return compare(_HERE / "instructions.json", count, "an order", stores="--store" in arguments)

@@ -7,6 +7,7 @@ It runs with the build that is measured, so it uses only what release 0.7 has. I
 folder, which gets callgrind's files.
 """
 
+import asyncio
 import json
 import os
 import select
@@ -31,6 +32,8 @@ ORDERS: Final = 40
 _TIMING: Final = (
     "\n[timing]\nheartbeat_ms = 1000\nelection_min_ms = 5000\nelection_max_ms = 10000\n"
 )
+_DISK_REST_SECONDS: Final = 11
+"""After a slow write, such as one under valgrind, a node syncs in a thread for ten seconds."""
 _CALLGRIND: Final = "valgrind -q --tool=callgrind --instr-atstart=no --compress-strings=no"
 
 
@@ -77,10 +80,8 @@ async def send_orders(nodes: list[int], client: Client) -> None:
 async def measure(stage: Stage, processes: dict[int, int], folder: Path) -> dict[str, int]:
     """Return the instructions of an order in the leader. `processes` has each node's ID."""
     (client,) = await stage.clients(AsyncExitStack(), 1)  # A logout would wait for the slow clock.
-    address = client.session.leader
-    assert address is not None
-    leader = next(one.number for one in stage.deployment.members if one.client_port == address.port)
-    nodes = [processes.pop(leader), *processes.values()]
+    nodes = list(processes.values())
+    await asyncio.sleep(_DISK_REST_SECONDS)
     slow_down_clocks()
     tell_callgrind(nodes, "instrumentation", "on")
     print("counting", file=sys.stderr)
@@ -88,7 +89,12 @@ async def measure(stage: Stage, processes: dict[int, int], folder: Path) -> dict
     tell_callgrind(nodes, "zero")
     await send_orders(nodes, client)
     tell_callgrind(nodes, "dump")
-    return {"leader": without_verification(folder / f"{nodes[0]}.out.1") // ORDERS}
+    address = client.session.leader  # On a busy machine, it may have changed since the login.
+    assert address is not None
+    leader = next(one.number for one in stage.deployment.members if one.client_port == address.port)
+    dump = folder / f"{processes[leader]}.out.1"
+    assert "Flush___run" not in dump.read_text(), "the leader has synced in a thread: count again"
+    return {"leader": without_verification(dump) // ORDERS}
 
 
 def slow_down_clocks() -> None:

@@ -1,5 +1,6 @@
 """Nodes load the compiled consensus library only if it matches the sources."""
 
+import ast
 import shutil
 import subprocess
 import sys
@@ -9,32 +10,51 @@ from pathlib import Path
 import pytest
 
 from quorumbook.node import _compiled
-from quorumbook.node._compiled import COMPILED, CONSENSUS, library_name
+from quorumbook.node._compiled import COMPILED, OTHER_FILES, library_name
 from quorumbook.node.consensus.replica import Replica
 
-SOURCES = Path(_compiled.__file__).parent / "consensus"
+SOURCES = Path(_compiled.__file__).parent
 PROGRAM = """
 from importlib import import_module
-from quorumbook.node._compiled import COMPILED, CONSENSUS, use_compiled_consensus
+from quorumbook.node._compiled import COMPILED, use_compiled_consensus
 assert use_compiled_consensus()
 for name in COMPILED:
-    module = import_module(f"{CONSENSUS}.{name}")
-    assert module.__name__ == f"{CONSENSUS}.{name}"
-print(type(import_module(f"{CONSENSUS}.replica").Replica.schedule_pass).__name__)
+    assert import_module(name).__name__ == name
+print(type(import_module("quorumbook.node.consensus.replica").Replica.schedule_pass).__name__)
+print(type(import_module("quorumbook.node.proposer").Proposer.has_group).__name__)
+print(import_module("quorumbook.node.telemetry.histogram").cumulative([0] * 48, 0, 1)[0][1][0])
 """
 
 
 def test_every_module_listed_as_compiled_exists() -> None:
     """With a wrong name in the list, the module would silently run uncompiled."""
     for name in COMPILED:
-        assert find_spec(f"{CONSENSUS}.{name}") is not None
+        assert find_spec(name) is not None
 
 
-def test_changed_source_changes_the_library_name(tmp_path: Path) -> None:
-    copied = Path(shutil.copytree(SOURCES, tmp_path / "consensus"))
+def test_constants_that_are_compiled_in_come_from_files_that_make_watches() -> None:
+    """Otherwise nodes would keep a constant's old value after it has changed."""
+    folders = ("consensus", "domain", "engine", "protocol")
+    watched = (*COMPILED, *(f"quorumbook.node.{folder}." for folder in folders))
+    unwatched = [
+        f"{statement.module}.{imported.name}"
+        for name in OTHER_FILES
+        for statement in ast.parse((SOURCES / name).read_text(encoding="utf-8")).body
+        if isinstance(statement, ast.ImportFrom) and str(statement.module).startswith("quorumbook")
+        for imported in statement.names
+        if imported.name.isupper() and not str(statement.module).startswith(watched)
+    ]
+
+    assert unwatched == []
+
+
+@pytest.mark.parametrize("changed", ["consensus/raft/timing.py", "gateway/command_queue.py"])
+def test_changed_source_changes_the_library_name(tmp_path: Path, changed: str) -> None:
+    built = shutil.ignore_patterns("*.so", "__pycache__")
+    copied = Path(shutil.copytree(SOURCES, tmp_path / "node", ignore=built))
     assert library_name(copied) == library_name(SOURCES)
 
-    with (copied / "raft" / "timing.py").open("a", encoding="utf-8") as source:
+    with (copied / changed).open("a", encoding="utf-8") as source:
         source.write("# changed\n")
 
     assert library_name(copied) != library_name(SOURCES)
@@ -51,5 +71,5 @@ def test_nodes_load_the_compiled_library_and_tests_load_the_sources() -> None:
         [sys.executable, "-c", PROGRAM], check=True, capture_output=True, text=True
     )
 
-    assert found.stdout == "method_descriptor\n"
+    assert found.stdout == "method_descriptor\n" * 2 + "1\n"
     assert type(Replica.schedule_pass).__name__ == "function"
