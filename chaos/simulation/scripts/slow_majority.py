@@ -98,7 +98,7 @@ class SlowMajority(Script):
                 elif replica.ready and replica.commit_index >= proposed[replica.term]:
                     term = replica.term
                     self.wait(_STAYING_SECONDS)
-                    if replica.ready and replica.term == term:
+                    if host in cluster.leading and replica.term == term:
                         return
                     self.say(f"node {host.number} has lost the leadership again")
             self.wait(_LOOK_SECONDS)

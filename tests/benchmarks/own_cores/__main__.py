@@ -124,8 +124,8 @@ def main() -> None:
             name = f"{round_trip_ms} ms, {rate} a second"
             print(name, file=sys.stderr)
             with theirs.running(round_trip_ms), ours.running(round_trip_ms):
-                rounds = (partial(one.measure, name, int(rate)) for one in (theirs, ours))
-                ratios += ratios_of(take_turns(*rounds, int(os.environ.get("ROUNDS") or 10)))
+                old, new = (partial(one.measure, name, int(rate)) for one in (theirs, ours))
+                ratios += ratios_of(take_turns(old, new, int(os.environ.get("ROUNDS") or 10)))
     print_ratios(ratios, other.name, THIS.name)
 
 

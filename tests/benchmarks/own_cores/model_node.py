@@ -88,7 +88,7 @@ def verify_elsewhere(seconds: float) -> None:
         if seconds:
             time.sleep(seconds)
 
-    signature_cases.misjudged_cases = list  # type: ignore[assignment]
+    signature_cases.misjudged_cases = list
     signatures.crypto_sign_open = accept  # type: ignore[assignment,attr-defined]
 
 
