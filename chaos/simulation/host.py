@@ -329,17 +329,22 @@ class Host:
 
     def kill(self) -> None:
         """End the process, possibly during a flush: the kernel keeps what was written."""
-        running = self._thread.running if self._thread is not None else None
+        running = self._take_running_flush()
         self._end_process(silent=False)
         self._stop_inside(running)
         self.disk.kill()
 
     def lose_power(self) -> None:
         """End the process, possibly during a flush; data that was not synced is lost."""
-        running = self._thread.running if self._thread is not None else None
+        running = self._take_running_flush()
         self._end_process(silent=True)
         self._stop_inside(running)
         self.disk.lose_power()
+
+    def _take_running_flush(self) -> Flush | None:
+        """Return it only once: the next process may end before it has a thread of its own."""
+        thread, self._thread = self._thread, None
+        return None if thread is None else thread.running
 
     def _stop_inside(self, flush: Flush | None) -> None:
         """Let a running flush get as far as it may have got."""
