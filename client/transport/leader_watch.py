@@ -121,7 +121,7 @@ class LeaderWatch:
             was_pinged = self._silent_looks >= _LOOKS_TO_PING
             self._busy_looks = 0 if was_pinged else self._busy_looks + had_events
             self._heard_at, self._silent_looks = connection.heard_at, 0
-            self._is_overdue = False
+            self._is_overdue, self._patience = False, _USELESS_SECONDS
         else:
             self._silent_looks += 1
         expects_events = self.node_leads and (had_events or self._busy_looks >= _BUSY_LOOKS)
