@@ -1,6 +1,7 @@
 """Loses machines of the reference exchange, and brings them back as the manual says."""
 
 import shutil
+from collections.abc import Callable
 from contextlib import closing
 from dataclasses import replace
 
@@ -19,6 +20,8 @@ from quorumbook.config.sealed_files import read_unsealed
 from tests.support.reference.exchange import ReferenceExchange
 from tests.support.reference.public_file import SERVER
 
+Loss = Callable[[ReferenceExchange], object]
+
 
 def lose_and_restore(exchange: ReferenceExchange) -> None:
     """Keep only the chain, the bucket and the safes. All earlier commands survive."""
@@ -26,14 +29,18 @@ def lose_and_restore(exchange: ReferenceExchange) -> None:
     exchange.await_ready()
 
 
-def lose_all_and_resume(exchange: ReferenceExchange) -> None:
+def _drop_database(exchange: ReferenceExchange) -> None:
+    exchange.postgresql.sql("postgres", "DROP DATABASE quorumbook WITH (FORCE)")
+
+
+def lose_all_and_resume(exchange: ReferenceExchange, lose_database: Loss = _drop_database) -> None:
     """Do the same without waiting for the programs, such as a recorder that waits for a dump."""
     _await_backup_of_all(exchange)
     for machine in exchange.machines.values():
         machine.lose_power()
     for folder in (*exchange.operators, *(one.root for one in exchange.machines.values())):
         shutil.rmtree(folder)
-    exchange.postgresql.sql("postgres", "DROP DATABASE quorumbook WITH (FORCE)")
+    lose_database(exchange)
     _restore(exchange)
     for data in exchange.operators:
         file = data / "history/address"
@@ -42,12 +49,12 @@ def lose_all_and_resume(exchange: ReferenceExchange) -> None:
     exchange.command("pause", "none")
 
 
-def lose_server(exchange: ReferenceExchange) -> None:
+def lose_server(exchange: ReferenceExchange, lose_database: Loss = _drop_database) -> None:
     """Lose the machine with the database, the recorder and the web process. The nodes go on."""
     _await_backup_of_all(exchange)
     exchange.machines[SERVER].lose_power()
     shutil.rmtree(exchange.machines[SERVER].root)
-    exchange.postgresql.sql("postgres", "DROP DATABASE quorumbook WITH (FORCE)")
+    lose_database(exchange)
 
 
 def replace_server(exchange: ReferenceExchange) -> None:

@@ -1,5 +1,6 @@
 """The reference exchange's servers, each in a folder, and its PostgreSQL."""
 
+import re
 import shutil
 import subprocess
 from pathlib import Path
@@ -38,7 +39,7 @@ class LaunchedPostgresql(PostgresqlServer):
 
     def moved(self, address: str) -> str:
         """Return a program's address of the database with this server's port."""
-        return address.replace(f":{DATABASE_PORT}/", f":{self.port}/")
+        return re.sub(rf":{DATABASE_PORT}(?=[,/])", f":{self.port}", address)
 
 
 class ReferenceMachine(LocalMachine):
