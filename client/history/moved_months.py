@@ -8,6 +8,7 @@ import time
 from collections.abc import Sequence
 from datetime import UTC, datetime
 from typing import Final
+from weakref import WeakKeyDictionary
 
 from quorumbook.client.history.database import (
     DatabaseUnavailableError,
@@ -23,9 +24,12 @@ _LOOK_SECONDS: Final = 0.02
 # A moved month is itself partitioned, by server, and its orders are a foreign table. Their names
 # end with the year and the month.
 _NEWEST_MOVED: Final = (
-    "SELECT MAX(c.relname) FROM pg_inherits i JOIN pg_class c ON c.oid = i.inhrelid "
+    "SELECT MAX(c.relname), current_setting('transaction_isolation') = 'repeatable read' "
+    "FROM pg_inherits i JOIN pg_class c ON c.oid = i.inhrelid "
     "WHERE i.inhparent = CAST('{}' AS regclass) AND c.relkind IN ('p', 'f')"
 )
+_newest_in_snapshot: Final = WeakKeyDictionary[Transaction, dict[str, str | None]]()
+"""That query reads three buffers for each month, and a reader may need it for each market."""
 
 
 class _WithoutGrace(WaitLimits):
@@ -45,7 +49,13 @@ def local_since_ns(transaction: Transaction, table: str = "history_log") -> int:
     """
     if transaction.kind != "postgresql":
         return 0
-    ((newest,),) = transaction.rows(_NEWEST_MOVED.format(table))
+    known = _newest_in_snapshot.setdefault(transaction, {})
+    if table in known:
+        newest = known[table]
+    else:
+        ((newest, has_one_snapshot),) = transaction.rows(_NEWEST_MOVED.format(table))
+        if has_one_snapshot:
+            known[table] = newest
     if newest is None:
         return 0
     year, month = map(int, newest.split("_")[-2:])
