@@ -1,9 +1,9 @@
-"""Candles of any width, made of trades or of stored candles of a minute, an hour or a day."""
+"""Candles of any width, made of trades or of stored candles of a minute up to a day."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import groupby
 from typing import Final, NamedTuple
 
@@ -24,12 +24,35 @@ from quorumbook.node.domain.terms import FIRST_PARLAY
 
 MINUTE_NS: Final = 60 * 10**9
 HOUR_NS: Final = 60 * MINUTE_NS
+PAST_WIDTHS: Final = (DAY_NS, 6 * HOUR_NS)
+"""The recorder stores a market's candles of these widths up to some past day."""
 CANDLES_MOST: Final = 1_000_000
 STORED_READ_MOST: Final = 6_000
 LOOK_UPS_MOST: Final = 2_020
 """Enough for a week in steps of five minutes."""
+LOOK_UPS_LEAST: Final = 100
+"""What each busy market gets, however many share the look-ups."""
 _BUFFERS_A_LOOK_UP: Final = 4
+_STORED: Final = "start_ns, open, high, low, close, lots, value, trades"
 _MINUTES: Final = f"FROM history_candles WHERE market = ? AND width_ns = {MINUTE_NS}"
+
+
+class Chart(NamedTuple):
+    """The intervals that are wanted of a market."""
+
+    width_ns: int
+    since_ns: int
+    until_ns: int
+
+    @property
+    def first_ns(self) -> int:
+        """When the first interval begins."""
+        return self.since_ns - self.since_ns % self.width_ns
+
+    @property
+    def end_ns(self) -> int:
+        """When the last interval ends."""
+        return self.until_ns + -self.until_ns % self.width_ns
 
 
 class Closes(NamedTuple):
@@ -51,6 +74,11 @@ class _Source(NamedTuple):
     order: str
     open: str
     close: str
+
+    @property
+    def within(self) -> str:
+        """The rows of a market from a time on. The end of the period must follow."""
+        return f"{self.rows} AND {self.time} >= ? AND {self.time} <"
 
 
 def last_price(
@@ -106,59 +134,96 @@ def _removed_ns(transaction: Transaction) -> int:
     return int((transaction.row("SELECT before_ns FROM history_removed") or (0,))[0])
 
 
-def read_candles(
-    transaction: Transaction, market: int, width_ns: int, since_ns: int, until_ns: int
-) -> list[Candle]:
-    """Return candles from the first trade on, without gaps."""
+def read_candles(transaction: Transaction, charts: Mapping[int, Chart]) -> dict[int, list[Candle]]:
+    """Return the candles of each market from its first trade on, without gaps."""
     transaction.use_indexes()
-    first = since_ns - since_ns % width_ns
-    candles: list[Candle] = []
-    price = last_price(transaction, market, first - 1) or 0
-    start = first
-    for candle in _traded(transaction, market, width_ns, first, until_ns):
-        if price and start < candle.start_ns:
-            _fill_gap(candles, start, candle.start_ns, width_ns, price)
-        candles.append(candle)
-        price, start = candle.close, candle.start_ns + width_ns
-    if price:
-        # An interval is known when it has begun.
-        _fill_gap(candles, start, min(until_ns, _known_until(transaction) + 1), width_ns, price)
-    return candles
+    known_ns, found = _known_until(transaction), {}
+    for market, traded in _traded(transaction, charts).items():
+        width_ns, start = charts[market].width_ns, charts[market].first_ns
+        candles: list[Candle] = []
+        price = _price_before(transaction, market, start)
+        for candle in traded:
+            if price and start < candle.start_ns:
+                _fill_gap(candles, start, candle.start_ns, width_ns, price)
+            candles.append(candle)
+            price, start = candle.close, candle.start_ns + width_ns
+        if price:
+            # An interval is known when it has begun.
+            _fill_gap(candles, start, min(charts[market].until_ns, known_ns + 1), width_ns, price)
+        found[market] = candles
+    return found
 
 
-def read_closes(
-    transaction: Transaction, market: int, width_ns: int, since_ns: int, until_ns: int
-) -> Closes:
-    """Return the answer of `History.closes`. Of a busy market, it reads one row for each."""
+def _price_before(transaction: Transaction, market: int, at_ns: int) -> int:
+    """Return the price of the last trade before a time, or 0.
+
+    The candles have one index, whereas the trades have one for each month.
+    """
+    if market < FIRST_PARLAY:
+        query = f"SELECT start_ns, close {_MINUTES} AND start_ns < ? ORDER BY start_ns DESC LIMIT 1"
+        minute = transaction.row(query, (market, at_ns))
+        if minute is None or minute[0] + MINUTE_NS <= at_ns:
+            return int(minute[1]) if minute else 0
+    return last_price(transaction, market, at_ns - 1) or 0
+
+
+def read_closes(transaction: Transaction, charts: Mapping[int, Chart]) -> dict[int, Closes]:
+    """Return the answer of `History.many_closes`. Of a busy market, it reads one row for each."""
     transaction.use_indexes()
+    local_ns = local_since_ns(transaction)
+    counts = {one: _few_rows(transaction, one, chart, local_ns) for one, chart in charts.items()}
+    quiet = {one: count for one, count in counts.items() if count is not None}
+    found = {
+        market: Closes(
+            charts[market].width_ns,
+            candles[0].open if candles else 0,
+            {one.start_ns: one.close for one in candles},
+        )
+        for market, candles in read_candles(transaction, {m: charts[m] for m in quiet}).items()
+    }
+    if busy := charts.keys() - quiet.keys():
+        left = LOOK_UPS_MOST - sum(quiet.values()) // _BUFFERS_A_LOOK_UP
+        each = min(LOOK_UPS_MOST, max(LOOK_UPS_LEAST, left // len(busy)))
+        found |= {one: _look_up_closes(transaction, one, charts[one], each) for one in busy}
+    return {one: found[one] for one in charts}
+
+
+def _few_rows(transaction: Transaction, market: int, chart: Chart, local_ns: int) -> int | None:
+    """Return how many stored rows a chart has; None if it costs less to look up its closes."""
+    width_ns, since_ns, until_ns = chart
+    if width_ns % MINUTE_NS and chart.first_ns < local_ns:
+        return 0  # Each look-up would be a query to another server.
     source = _source_of(width_ns)
-    most = min(STORED_READ_MOST, _BUFFERS_A_LOOK_UP * (1 + (until_ns - since_ns) // width_ns))
-    within = f"{source.rows} AND {source.time} >= ? AND {source.time} <"
-    earliest = f"{within} ? ORDER BY {source.order} LIMIT 1 OFFSET ?"
-    first_ns = since_ns - since_ns % width_ns
-    is_moved = bool(width_ns % MINUTE_NS) and first_ns < local_since_ns(transaction)
-    beyond = market, since_ns, until_ns, max(most, 0)
-    if is_moved or not transaction.row(f"SELECT 1 {earliest}", beyond):  # It needs only the index.
-        candles = read_candles(transaction, market, width_ns, since_ns, until_ns)
-        closes = {one.start_ns: one.close for one in candles}
-        return Closes(width_ns, candles[0].open if candles else 0, closes)
-    until_ns = min(until_ns, _known_until(transaction) + 1)
-    units = -(-(until_ns - since_ns) // (source.unit_ns * LOOK_UPS_MOST))  # Rounds up.
-    width_ns = max(width_ns, units * source.unit_ns)
+    intervals = max(0, 1 + (until_ns - since_ns) // width_ns)
+    most = min(STORED_READ_MOST, _BUFFERS_A_LOOK_UP * intervals)
+    ((count,),) = transaction.rows(  # It needs only the index.
+        f"SELECT COUNT(*) FROM (SELECT 1 {source.within} ? ORDER BY {source.order} LIMIT ?) AS few",  # noqa: S608 - names of this program
+        (market, since_ns, until_ns, most + 1),
+    )
+    return None if count > most else int(count)
+
+
+def _look_up_closes(transaction: Transaction, market: int, chart: Chart, most: int) -> Closes:
+    """Return about `most` closes or fewer, of wider intervals if necessary."""
+    source, since_ns = _source_of(chart.width_ns), chart.since_ns
+    until_ns = min(chart.until_ns, _known_until(transaction) + 1)
+    units = -(-(until_ns - since_ns) // (source.unit_ns * most))  # Rounds up.
+    width_ns = max(chart.width_ns, units * source.unit_ns)
     starts = range(since_ns - since_ns % width_ns, until_ns, width_ns)
     last = f"ORDER BY {source.order.replace(',', ' DESC,')} DESC LIMIT 1"
     traded = {
         start_ns: close
         for places, some in in_lists(starts, "(CAST(? AS BIGINT))")
         for start_ns, close in transaction.rows(
-            f"SELECT v.column1, (SELECT {source.close} {within} v.column1 + ? {last}) "  # noqa: S608 - names of this program
+            f"SELECT v.column1, (SELECT {source.close} {source.within} v.column1 + ? {last}) "  # noqa: S608 - names of this program
             f"FROM (VALUES {places}) AS v",
-            (market, first_ns, width_ns, *some),
+            (market, chart.first_ns, width_ns, *some),
         )
     }
-    before = last_price(transaction, market, first_ns - 1)
+    before = _price_before(transaction, market, chart.first_ns)
     ((opening,),) = transaction.rows(
-        f"SELECT {source.open} {earliest}", (market, first_ns, FOREVER_NS, 0)
+        f"SELECT {source.open} {source.within} ? ORDER BY {source.order} LIMIT 1",
+        (market, chart.first_ns, FOREVER_NS),
     )
     closes = {one: price for one in starts if (price := traded[one] or before)}
     return Closes(width_ns, opening if traded[starts[0]] else before or opening, closes)
@@ -233,20 +298,44 @@ def _fill_gap(candles: list[Candle], start: int, end: int, width_ns: int, price:
     ]
 
 
-def _traded(
-    transaction: Transaction, market: int, width_ns: int, since_ns: int, until_ns: int
-) -> list[Candle]:
+def _traded(transaction: Transaction, charts: Mapping[int, Chart]) -> dict[int, list[Candle]]:
     """Return the intervals with trades."""
-    last_ns = until_ns - 1 - (until_ns - 1) % width_ns + width_ns
-    if width_ns % MINUTE_NS:
-        return joined(_trades(transaction, market, since_ns, last_ns), width_ns)
-    rows: list[Row] = []
-    if width_ns % DAY_NS == 0:
-        # The recorder stores a market's days up to some day. Later ones have only their hours.
-        rows = stored(transaction, market, DAY_NS, since_ns, last_ns)
-        since_ns = rows[-1][0] + DAY_NS if rows else since_ns
-    source = MINUTE_NS if width_ns % HOUR_NS else HOUR_NS
-    return joined([*rows, *stored(transaction, market, source, since_ns, last_ns)], width_ns)
+    rows: dict[int, list[Row]] = {market: [] for market in charts}
+    left = {market: (chart.first_ns, chart.end_ns) for market, chart in charts.items()}
+    for unit_ns in (*PAST_WIDTHS, HOUR_NS, MINUTE_NS):
+        periods = {one: left.pop(one) for one in [*left] if charts[one].width_ns % unit_ns == 0}
+        for market, found in _stored_of(transaction, unit_ns, periods).items():
+            rows[market] += found
+            if unit_ns in PAST_WIDTHS:  # Narrower candles have the rest.
+                since_ns, end_ns = periods[market]
+                left[market] = found[-1][0] + unit_ns if found else since_ns, end_ns
+    for market, period in left.items():
+        rows[market] = _trades(transaction, market, *period)
+    return {market: joined(rows[market], chart.width_ns) for market, chart in charts.items()}
+
+
+def _stored_of(
+    transaction: Transaction, width_ns: int, periods: Mapping[int, tuple[int, int]]
+) -> dict[int, list[Row]]:
+    """Return the stored candles of a width in each market's period, the oldest first.
+
+    PostgreSQL keeps rows in the order of time, so markets that trade together share their pages.
+    """
+    if len(periods) < 2 or transaction.kind != "postgresql":
+        return {one: stored(transaction, one, width_ns, *period) for one, period in periods.items()}
+    alike: dict[tuple[int, int], list[str]] = {}
+    for market, period in periods.items():
+        alike.setdefault(period, []).append(f"{market:d}")
+    wanted = " OR ".join(
+        f"(market IN ({', '.join(markets)}) AND width_ns = {width_ns:d} "
+        f"AND start_ns >= {min(since_ns, FOREVER_NS):d} AND start_ns < {min(end_ns, FOREVER_NS):d})"
+        for (since_ns, end_ns), markets in alike.items()
+    )
+    query = f"SELECT market, {_STORED} FROM history_candles WHERE {wanted}"  # noqa: S608 - numbers
+    found: dict[int, list[Row]] = {market: [] for market in periods}
+    for row in sorted(transaction.scattered_rows(query)):
+        found[row[0]].append(row[1:])
+    return found
 
 
 def stored(
@@ -259,7 +348,7 @@ def stored(
 ) -> list[Row]:
     """Return the stored candles of a width that begin in a period, the oldest first."""
     return transaction.rows(
-        "SELECT start_ns, open, high, low, close, lots, value, trades FROM history_candles "
+        f"SELECT {_STORED} FROM history_candles "  # noqa: S608 - names of this program
         "WHERE market = ? AND width_ns = ? AND start_ns >= ? AND start_ns < ? "
         "ORDER BY start_ns LIMIT ?",
         (market, width_ns, since_ns, until_ns, most),

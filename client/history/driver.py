@@ -154,6 +154,13 @@ class Transaction(ABC):
         whole past. PostgreSQL chooses it for a prepared statement, and for a new month.
         """
 
+    def scattered_rows(self, statement: str) -> list[Row]:
+        """Return a query's rows in any order, and read each page of its table only once.
+
+        Later queries run as after `use_indexes`.
+        """
+        return self.rows(statement)
+
     @abstractmethod
     def has_table(self, name: str) -> bool:
         """Return whether a table exists."""

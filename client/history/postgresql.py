@@ -57,6 +57,7 @@ _USE_INDEXES: Final = "; ".join(
     f"SET LOCAL {name} = off"
     for name in ("enable_sort", "enable_seqscan", "enable_bitmapscan", "jit")
 )
+_USE_BITMAPS: Final = f"{_USE_INDEXES}; SET LOCAL enable_bitmapscan = on"
 _Done = TypeVar("_Done")
 _LOCKS: Final = 0x51424B  # Keeps our locks apart from those of other programs in the database.
 _ANY_TEXT: Final = ("UTF8", "SQL_ASCII")
@@ -204,6 +205,13 @@ class PostgresqlTransaction(Transaction):
     def use_indexes(self) -> None:
         """Make the later queries walk an index in its order, whatever the statistics say."""
         self._connection.execute(_USE_INDEXES, prepare=False)
+
+    def scattered_rows(self, statement: str) -> list[Row]:
+        """Return a query's rows by a bitmap scan. Later queries run as after `use_indexes`."""
+        self._connection.execute(f"{_USE_BITMAPS}; SET LOCAL enable_indexscan = off", prepare=False)
+        found: list[Row] = self._connection.execute(statement, prepare=False).fetchall()
+        self._connection.execute(f"{_USE_INDEXES}; SET LOCAL enable_indexscan = on", prepare=False)
+        return found
 
     def has_table(self, name: str) -> bool:
         """Return whether a table exists."""

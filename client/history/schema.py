@@ -86,7 +86,7 @@ TABLES: Final = {
         ordinal BIGINT NOT NULL, state BIGINT NOT NULL, price BIGINT NOT NULL,
         PRIMARY KEY (market, stamp_ns, log_index, ordinal)""",
     "history_trades": _integers(TRADE_COLUMNS),
-    # Candles of a minute, an hour and a past day; others are made of these or of trades.
+    # Candles of a minute, an hour, and a past day and its quarters. Others are computed.
     "history_candles": """
         market BIGINT NOT NULL, width_ns BIGINT NOT NULL, start_ns BIGINT NOT NULL,
         open BIGINT NOT NULL, high BIGINT NOT NULL, low BIGINT NOT NULL, close BIGINT NOT NULL,

@@ -1,4 +1,4 @@
-"""Stores a candle for each past day of a market, so that a long chart reads few rows.
+"""Stores candles for each past day of a market and its quarters, so that long charts read few rows.
 
 A market's first trade on a day adds its earlier days that are missing. So this needs no
 migration, and an older recorder may write meanwhile: readers take the hours after the last day.
@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Final
 
-from quorumbook.client.history.candles import HOUR_NS, joined, stored
+from quorumbook.client.history.candles import HOUR_NS, PAST_WIDTHS, joined, stored
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.revenue import DAY_NS
 
@@ -33,20 +33,22 @@ class DayCandles:
         for day_ns, market in sorted({(at - at % DAY_NS, market) for market, at in traded}):
             if day_ns != self._day_ns:
                 self._day_ns, self._complete = day_ns, set()
-            if market not in self._complete and _add_days(transaction, market, day_ns):
-                self._complete.add(market)
+            if market not in self._complete:
+                are_all = [_add(transaction, market, width, day_ns) for width in PAST_WIDTHS]
+                if all(are_all):
+                    self._complete.add(market)
 
 
-def _add_days(transaction: Transaction, market: int, before_ns: int) -> bool:
-    """Add some of the days that are missing before a time, and return whether that was all."""
+def _add(transaction: Transaction, market: int, width_ns: int, before_ns: int) -> bool:
+    """Add some of the candles that are missing before a time, and return whether that was all."""
     last = transaction.row(
         "SELECT start_ns FROM history_candles WHERE market = ? AND width_ns = ? "
         "ORDER BY start_ns DESC LIMIT 1",
-        (market, DAY_NS),
+        (market, width_ns),
     )
-    since_ns = last[0] + DAY_NS if last else 0
+    since_ns = last[0] + width_ns if last else 0
     hours = stored(transaction, market, HOUR_NS, since_ns, before_ns, HOURS_AT_ONCE)
-    days, is_all = joined(hours, DAY_NS), len(hours) < HOURS_AT_ONCE
-    if rows := [(market, DAY_NS, *one) for one in (days if is_all else days[:-1])]:
+    wide, is_all = joined(hours, width_ns), len(hours) < HOURS_AT_ONCE
+    if rows := [(market, width_ns, *one) for one in (wide if is_all else wide[:-1])]:
         transaction.insert("history_candles", CANDLE_COLUMNS, rows)
     return is_all

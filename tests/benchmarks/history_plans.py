@@ -10,7 +10,7 @@ from __future__ import annotations
 import subprocess
 import tempfile
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from functools import partial
@@ -20,8 +20,8 @@ from typing import Final
 import click
 
 from quorumbook.client.history import History, all_items
+from quorumbook.client.history.candles import Chart
 from quorumbook.client.history.database import Database, open_database
-from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.cluster.history.other_servers import move_before
 from quorumbook.cluster.history.partitions import Month
 from quorumbook.cluster.history.retention import remove_before
@@ -30,6 +30,7 @@ from quorumbook.cluster.markets.maker.report import read_report
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.polymarket import data_activity, history_routes
 from quorumbook.cluster.web.polymarket.identifiers import Token
+from quorumbook.cluster.web.routes import past_operations
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.engine.venue import Venue
 from tests.support.history.exchange import ME, Exchange
@@ -42,7 +43,7 @@ BUFFERS_MOST: Final = 10_000
 DELAY_SECONDS_MOST: Final = 3.0
 ROWS_A_FILL: Final = 8
 """About: four orders, two entries, a trade, and a share of the candles and payouts."""
-COMMANDS: Final = ("find_order", "maker report", "all positions")
+COMMANDS: Final = ("find_order", "maker report", "history positions", "history profit")
 """The beginnings of questions that no route asks."""
 OPTIONS: Final = [*COUNTING, "-c", "shared_buffers=1GB", "-c", "max_wal_size=8GB"]
 Work = Callable[[Database], object]
@@ -71,7 +72,8 @@ def most_buffers(server: PostgresqlServer, address: str, past: MadeUpPast) -> in
     """Print what each question costs, and return the most buffers of a web request."""
     most = 0
     with closing(open_database(address)) as database:
-        for name, ask in (questions(database, past) | longest_questions(database)).items():
+        asked = questions(database, past) | longest_questions(database) | charts(database, past)
+        for name, ask in asked.items():
             ask()  # A new connection reads the catalog.
             began = time.perf_counter()
             ask()
@@ -84,7 +86,7 @@ def most_buffers(server: PostgresqlServer, address: str, past: MadeUpPast) -> in
 
 def longest_questions(database: Database) -> dict[str, Question]:
     """Return those that routes put together from several queries, or that grow with the days."""
-    history, end = History(database), END_NS // 10**9
+    history = History(database)
 
     def search(market: int) -> None:
         nothing = data_activity.Search(100, None, 0, 0, lambda _: False)
@@ -92,21 +94,62 @@ def longest_questions(database: Database) -> dict[str, Question]:
         with suppress(Problem):
             nothing.take(map(data_activity._of_entry, entries), of_markets=bool(market))
 
-    def prices(seconds: int) -> None:
-        token = Token(LASTING, is_yes=True)
-        history_routes._read(history, token, (end - seconds, end), 60, is_over=False)
-
-    days = {"since_ns": END_NS - 500 * DAY_NS, "until_ns": END_NS}
     return {
         "profits of all time": partial(history.profits, MAKER),
-        "candles of 500 days": partial(history.candles, LASTING, DAY_NS, **days),
-        "Polymarket's prices of a week": partial(prices, 7 * 86_400),
-        "Polymarket's prices of all time": partial(prices, end),
         "Polymarket's activity, searched in vain": partial(search, 0),
         "Polymarket's activity in a market, searched in vain": partial(search, LASTING),
         "maker report": partial(read_report, database, MAKER.to_bytes(20), 30),
-        "all positions": partial(history.positions, MAKER),
+        "history positions": partial(history.positions, MAKER, with_closed=False),
+        "history profit": partial(history.positions, MAKER),
     }
+
+
+def charts(database: Database, past: MadeUpPast) -> dict[str, Question]:
+    """Return the longest charts of one market, and charts of as many as a request may name."""
+    history, end = History(database), END_NS // 10**9
+    newest = past.last_market - 3 * past.markets_a_day
+    most, day = past_operations.MARKETS_MAX, 86_400
+
+    def candles(markets: Sequence[int], interval: str, count: int) -> Question:
+        width_ns = past_operations._WIDTHS[interval] * 10**6
+        chart = Chart(width_ns, max(0, END_NS - count * width_ns), END_NS)
+        return partial(history.many_candles, dict.fromkeys(markets, chart))
+
+    def prices(markets: Sequence[int], seconds: int) -> Question:
+        periods = {
+            one: history_routes._Period(end - seconds, end, seconds == end) for one in markets
+        }
+        tokens = [Token(one, is_yes=True) for one in markets]
+        return partial(history_routes._read, history, tokens, periods, 60)
+
+    def recent(count: int) -> list[int]:
+        return [LASTING, *range(newest, newest - count + 1, -1)]
+
+    def of_the_year(count: int) -> list[int]:
+        return [*range(LASTING, newest, (newest - LASTING) // count)][:count]
+
+    found = {
+        f"{count:,} candles of {interval} in {name}": candles(markets, interval, count)
+        for name, markets, count in (
+            ("one market", [LASTING], past_operations.CANDLES_MAX),
+            (f"{most} recent markets", recent(most), past_operations.CANDLES_DEFAULT),
+            (f"{most} recent markets", recent(most), past_operations.CANDLES_MAX),
+            (f"{most} markets of the year", of_the_year(most), past_operations.CANDLES_DEFAULT),
+            (f"{most} markets of the year", of_the_year(most), past_operations.CANDLES_MAX),
+        )
+        for interval in past_operations._WIDTHS
+    }
+    for name, some in (("recent markets", recent), ("markets of the year", of_the_year)):
+        sparklines = partial(past_operations._sparklines, history, some(most), END_NS)
+        found[f"sparklines of {most} {name}"] = sparklines
+    for name, markets in (
+        ("one market", [LASTING]),
+        ("20 recent markets", recent(20)),
+        ("20 markets of the year", of_the_year(20)),
+    ):
+        for period, seconds in (("a day", day), ("a week", 7 * day), ("all time", end)):
+            found[f"Polymarket's prices of {period} in {name}"] = prices(markets, seconds)
+    return found
 
 
 def upkeep(server: PostgresqlServer, name: str, first_ns: int) -> dict[str, Work]:

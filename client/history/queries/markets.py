@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.history.books import levels_at
 from quorumbook.client.history.candles import (
+    Chart,
     Closes,
     read_candles,
     read_closes,
@@ -40,15 +41,24 @@ class MarketQueries(Reader):
         Intervals begin at multiples of `width_ns` since 1970. One without a trade has the last
         price before it. They end now, or where the recorder has stopped.
         """
-        if width_ns < 1:
-            raise ArgumentError("width_ns", width_ns, "above 0")
+        return self.many_candles({market: Chart(width_ns, since_ns, until_ns)})[market]
+
+    def many_candles(self, charts: Mapping[int, Chart]) -> dict[int, list[Candle]]:
+        """Return the candles of several markets, which costs less than a query for each."""
+        _check_widths(charts)
         with self._reading() as transaction:
-            return read_candles(transaction, market, width_ns, since_ns, until_ns)
+            return read_candles(transaction, charts)
 
     def first_trade_ns(self, market: int) -> int | None:
         """Return when a market first traded, or the minute if that trade was moved or removed."""
         with self._reading() as transaction:
             return read_first_trade_ns(transaction, market)
+
+    def first_trades_ns(self, markets: Iterable[int]) -> dict[int, int]:
+        """Return the same for those of some markets that have traded."""
+        with self._reading() as transaction:
+            found = {market: read_first_trade_ns(transaction, market) for market in markets}
+        return {market: at_ns for market, at_ns in found.items() if at_ns is not None}
 
     def last_trade(self, market: int, until_ns: int = FOREVER_NS) -> tuple[int, int] | None:
         """Return the time, as in `first_trade_ns`, and the price of a market's last trade."""
@@ -61,10 +71,16 @@ class MarketQueries(Reader):
         If the period has over 6,000 stored candles or trades, the answer's `width_ns` may be
         longer than this one, so that it has at most about 2,000 prices.
         """
-        if width_ns < 1:
-            raise ArgumentError("width_ns", width_ns, "above 0")
+        return self.many_closes({market: Chart(width_ns, since_ns, until_ns)})[market]
+
+    def many_closes(self, charts: Mapping[int, Chart]) -> dict[int, Closes]:
+        """Return the closes of several markets. The busy ones share those 2,000 prices.
+
+        Each may have at least 100, and gets fewer the more rows the quiet markets need.
+        """
+        _check_widths(charts)
         with self._reading() as transaction:
-            return read_closes(transaction, market, width_ns, since_ns, until_ns)
+            return read_closes(transaction, charts)
 
     def markets(
         self, *, event: int = 0, since_ns: int = 0, until_ns: int = FOREVER_NS, totals: bool = True
@@ -105,3 +121,9 @@ class MarketQueries(Reader):
         bids = sorted(((price, lots) for (side, price), lots in levels.items() if side == BID))
         asks = sorted(((price, lots) for (side, price), lots in levels.items() if side == ASK))
         return BookRecord(market, index, bids[::-1], asks)
+
+
+def _check_widths(charts: Mapping[int, Chart]) -> None:
+    for chart in charts.values():
+        if chart.width_ns < 1:
+            raise ArgumentError("width_ns", chart.width_ns, "above 0")

@@ -1,12 +1,14 @@
 """Past prices of tokens."""
 
 import time
+from collections.abc import Mapping, Sequence
 from typing import Annotated, Any, Final, Literal, NamedTuple
 
 import msgspec
 from msgspec import Meta
 
 from quorumbook.client.history import History
+from quorumbook.client.history.candles import Chart, Closes
 from quorumbook.cluster.web.http.problems import invalid
 from quorumbook.cluster.web.polymarket.cursors import data_page, read_number
 from quorumbook.cluster.web.polymarket.identifiers import Token, read_token
@@ -80,6 +82,15 @@ class _Prices(NamedTuple):
     """Seconds between two points."""
 
 
+class _Period(NamedTuple):
+    """In seconds, with its end."""
+
+    start: int
+    end: int
+    is_over: bool = False
+    """Whether the prices end with the last trade."""
+
+
 @operations.get("/polymarket/prices-history")
 async def get_history(call: Call, query: HistoryQuery) -> PriceHistory:
     """Get past prices of a token: the last one of each interval, from the first trade on.
@@ -88,17 +99,21 @@ async def get_history(call: Call, query: HistoryQuery) -> PriceHistory:
     `fidelity` if there would be over 5,000 prices, or over 2,000 of a busy market.
     """
     period = (query.interval, query.start_ts, query.end_ts)
-    found = await _prices(call.services, query.market, period, query.fidelity * _MINUTE)
+    (found,) = await _prices(call.services, [query.market], period, query.fidelity * _MINUTE)
     call.response_headers.append((_FIDELITY, b"%d" % (found.step // _MINUTE)))
     return PriceHistory(found.points)
 
 
 @operations.post("/polymarket/batch-prices-history", Access.PUBLIC, Weight.READ)
 async def get_histories(call: Call, body: BatchBody) -> dict[str, dict[str, list[Point]]]:
-    """Get the same for several tokens. `Quorumbook-Fidelity` has the highest of them."""
+    """Get the same for several tokens. `Quorumbook-Fidelity` has the highest of them.
+
+    Busy markets share the 2,000 prices.
+    """
     call.use(Quota.READS, len(body.markets))
     period, step = (body.interval, body.start_ts, body.end_ts), body.fidelity * _MINUTE
-    found = {one: await _prices(call.services, one, period, step) for one in body.markets}
+    lines = await _prices(call.services, body.markets, period, step)
+    found = dict(zip(body.markets, lines, strict=True))
     step = max((one.step for one in found.values()), default=step)
     call.response_headers.append((_FIDELITY, b"%d" % (step // _MINUTE)))
     return {"history": {one: prices.points for one, prices in found.items()}}
@@ -113,7 +128,7 @@ async def list_prices(call: Call, query: DataQuery) -> dict[str, Any]:
     if query.as_of is not None:
         start = end = min(query.as_of, time.time())
     period = (query.interval, start, end)
-    points, step = await _prices(call.services, query.token_id, period, query.bucket_seconds)
+    ((points, step),) = await _prices(call.services, [query.token_id], period, query.bucket_seconds)
     after = read_number(query.cursor)
     points = [one for one in points if one.t > after]
     shown = points[: query.limit]
@@ -124,43 +139,58 @@ async def list_prices(call: Call, query: DataQuery) -> dict[str, Any]:
 
 
 async def _prices(
-    services: Services, name: str, period: tuple[str, float | None, float | None], step: int
-) -> _Prices:
-    """Return the prices of a token in an interval, or between a start and an end."""
-    token, now = read_token(services.key, name), int(time.time())
-    is_over = state_of(services, await known_market(services, token.market)) in OVER
-    interval, start, until = period
+    services: Services,
+    names: Sequence[str],
+    period: tuple[str, float | None, float | None],
+    step: int,
+) -> list[_Prices]:
+    """Return the prices of each token in an interval, or between a start and an end."""
+    (interval, start, until), now = period, int(time.time())
     end = now if until is None else int(min(until, now))
     is_whole_life = start is None and interval not in _PERIODS
     begin = end - _PERIODS.get(interval, end) if start is None else int(start)
-    await services.history_lag.require_markets([token.market])
-    return await services.past.ask(
-        lambda history: _read(history, token, (begin, end), step, is_over=is_over and is_whole_life)
-    )
+    tokens, periods = [read_token(services.key, name) for name in names], {}
+    if not tokens:
+        return []
+    for token in tokens:
+        is_over = state_of(services, await known_market(services, token.market)) in OVER
+        periods[token.market] = _Period(begin, end, is_over and is_whole_life)
+    await services.history_lag.require_markets([*periods])
+    return await services.past.ask(lambda history: _read(history, tokens, periods, step))
 
 
 def _read(
-    history: History, token: Token, period: tuple[int, int], step: int, *, is_over: bool
-) -> _Prices:
-    """Return no price from before the first trade or outside the period.
+    history: History, tokens: Sequence[Token], periods: Mapping[int, _Period], step: int
+) -> list[_Prices]:
+    """Return no price from before the first trade or outside the period of a token's market."""
+    charts, last_prices = {}, {}
+    for market, first_ns in history.first_trades_ns(periods).items():
+        start, end, is_over = periods[market]
+        if max(start, first_ns // _NS) > end:
+            continue
+        if last := history.last_trade(market, (end + 1) * _NS):
+            last_prices[market] = last[1]
+        since = max(start, first_ns // (_MINUTE * _NS) * _MINUTE)
+        charts[market] = _chart(since, last[0] // _NS if is_over and last else end, step)
+    lines = history.many_closes(charts)
+    return [
+        _points(one, charts[one.market], lines[one.market], last_prices.get(one.market))
+        if one.market in lines
+        else _Prices([], step)
+        for one in tokens
+    ]
 
-    With `is_over`, the prices end with the last trade.
-    """
-    start, end = period
-    first_ns = history.first_trade_ns(token.market)
-    if first_ns is None or max(start, first_ns // _NS) > end:
-        return _Prices([], step)
-    last = history.last_trade(token.market, (end + 1) * _NS)
-    start = max(start, first_ns // (_MINUTE * _NS) * _MINUTE)
-    if is_over and last:
-        end = last[0] // _NS
+
+def _chart(start: int, end: int, step: int) -> Chart:
     # Longer than was asked for if the points would be too many.
     step = max(step, -(-(end - start) // (_MINUTE * POINTS_MAX)) * _MINUTE)
     step += -step % _MINUTE  # The history keeps minutes also for months that were moved.
-    width_ns, _, closes = history.closes(
-        token.market, step * _NS, since_ns=start * _NS, until_ns=(end + 1) * _NS
-    )
-    step, prices = width_ns // _NS, {max(start, at // _NS): one for at, one in closes.items()}
-    if last:  # The last candle may have trades from after the end.
-        prices[max(start, end - end % step)] = last[1]
+    return Chart(step * _NS, start * _NS, (end + 1) * _NS)
+
+
+def _points(token: Token, chart: Chart, line: Closes, last_price: int | None) -> _Prices:
+    start, end, step = chart.since_ns // _NS, chart.until_ns // _NS - 1, line.width_ns // _NS
+    prices = {max(start, at // _NS): one for at, one in line.by_start.items()}
+    if last_price is not None:  # The last candle may have trades from after the end.
+        prices[max(start, end - end % step)] = last_price
     return _Prices([Point(at, token.price(one) / PRICE_SCALE) for at, one in prices.items()], step)

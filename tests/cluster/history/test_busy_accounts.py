@@ -15,7 +15,7 @@ from quorumbook.client.history import (
     profits,
     record_lists,
 )
-from quorumbook.client.history.candles import HOUR_NS
+from quorumbook.client.history.candles import HOUR_NS, MINUTE_NS, Chart
 from quorumbook.client.history.database import Database, open_database
 from quorumbook.client.history.own_trading import ClosedPosition, ClosedQuery, Place
 from quorumbook.client.history.records import EntryType
@@ -147,8 +147,8 @@ def test_prices_of_a_busy_market_have_the_step_that_was_asked_for_or_name_a_long
     database: Database, monkeypatch: pytest.MonkeyPatch, step: int
 ) -> None:
     def prices(seconds: int) -> history_routes._Prices:
-        token, period = Token(1, is_yes=True), (0, 4 * 86_400)
-        return history_routes._read(History(database), token, period, seconds, is_over=False)
+        token, periods = Token(1, is_yes=True), {1: history_routes._Period(0, 4 * 86_400)}
+        return history_routes._read(History(database), [token], periods, seconds)[0]
 
     quiet = prices(step)
     assert (quiet.step, {one.p for one in quiet.points}) == (step + -step % 60, {0.5, 0.53})
@@ -177,6 +177,73 @@ def test_closes_of_a_busy_market_are_those_of_its_candles(
         assert history.closes(3, width_ns, **period) == (width_ns, found[0].open, closes)
 
 
+@pytest.mark.parametrize("seconds", [1_000, 600, 7_200, 86_400, 2 * 86_400])
+def test_candles_of_several_markets_are_those_of_each_ones_trades(
+    database: Database, seconds: int
+) -> None:
+    history, width_ns = History(database), seconds * 10**9
+    charts = {
+        market: Chart(width_ns, market % 3 * 2 * DAY_NS + HOUR_NS, 8 * DAY_NS)
+        for market in (5, 1, 99, 3, 7, 2, 4, 6)
+    }
+
+    found = history.many_candles(charts)
+
+    assert [*found] == [*charts]
+    assert found[99] == []
+    assert sum(one.trades for some in found.values() for one in some) > 5
+    for market, (_, since_ns, until_ns) in charts.items():
+        assert found[market] == history.candles(
+            market, width_ns, since_ns=since_ns, until_ns=until_ns
+        )
+        trades = history.trades(market, oldest_first=True).items
+        for candle in found[market]:
+            so_far = [one for one in trades if one.stamp_ns < candle.start_ns + width_ns]
+            assert candle.close == so_far[-1].price
+            assert candle.trades == sum(one.stamp_ns >= candle.start_ns for one in so_far)
+
+
+def test_chart_that_begins_inside_a_minute_opens_with_the_trade_before_it(
+    address: str, tmp_path: Path
+) -> None:
+    exchange = Exchange(tmp_path, step_ns=5 * 10**9)
+    for cents in range(30, 45):
+        exchange.trade(Intent.BUY_YES, 1, cents / 100)
+    with exchange.history(address) as history:
+        for before, after in pairwise(history.trades(1, oldest_first=True).items):
+            period = {"since_ns": after.stamp_ns - 10**9, "until_ns": after.stamp_ns + 1}
+            closes = [one.close for one in history.candles(1, 10**9, **period)]
+            assert closes == [before.price, after.price]
+
+
+def test_busy_markets_share_the_look_ups_and_quiet_ones_keep_their_step(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    history, chart = History(database), Chart(MINUTE_NS, 0, 180 * HOUR_NS)
+    whole = history.many_closes(dict.fromkeys(range(1, 8), chart))
+    monkeypatch.setattr(candles, "STORED_READ_MOST", 2)  # Only market 7 has no third trade.
+    monkeypatch.setattr(candles, "LOOK_UPS_MOST", 180)
+    monkeypatch.setattr(candles, "LOOK_UPS_LEAST", 45)
+
+    for busy, hours in ((1, 1), (2, 2), (6, 4)):
+        *lines, quiet = history.many_closes(dict.fromkeys([*range(1, busy + 1), 7], chart)).items()
+        assert quiet == (7, whole[7])
+        for market, line in lines:
+            assert line.width_ns == hours * HOUR_NS
+            assert line.by_start == {
+                at: whole[market].by_start[at + line.width_ns - MINUTE_NS] for at in line.by_start
+            }
+
+
+def test_batch_of_prices_answers_for_each_token_in_its_place(database: Database) -> None:
+    tokens = [Token(2, is_yes=False), Token(99, is_yes=True), Token(2, is_yes=True)]
+    periods = dict.fromkeys((2, 99), history_routes._Period(0, 8 * 86_400))
+
+    found = history_routes._read(History(database), tokens, periods, 600)
+
+    assert [{one.p for one in line.points} for line in found] == [{0.5, 0.52}, set(), {0.5, 0.48}]
+
+
 def test_candles_of_days_are_the_same_from_stored_days_and_after_an_older_recorder(
     address: str, tmp_path: Path
 ) -> None:
@@ -195,6 +262,27 @@ def test_candles_of_days_are_the_same_from_stored_days_and_after_an_older_record
                     assert transaction.row(f"SELECT COUNT(*) {days}") == (len(expected) - 1,)
                     transaction.execute(f"DELETE {days} AND start_ns >= ?", (turn * DAY_NS,))
                 assert history.candles(1, DAY_NS, **period) == expected
+
+
+def test_candles_of_six_hours_are_the_same_however_many_are_stored(
+    address: str, tmp_path: Path
+) -> None:
+    exchange, width_ns = Exchange(tmp_path, step_ns=HOUR_NS), 6 * HOUR_NS
+    for turn in range(30):
+        exchange.trade(Intent.BUY_YES, 1, (30 + turn * 7 % 20) / 100)
+    quarters = f"FROM history_candles WHERE width_ns = {width_ns}"
+    with exchange.history(address) as history, closing(open_database(address)) as database:
+        last_ns = history.trades(1).items[0].stamp_ns
+        period = {"since_ns": 0, "until_ns": last_ns + 1}
+        hours = [one for one in history.candles(1, HOUR_NS, **period) if one.trades]
+        expected = candles.joined(hours, width_ns)
+        past = [one.start_ns for one in expected if one.start_ns // DAY_NS < last_ns // DAY_NS]
+        with database.transaction() as transaction:
+            assert transaction.row(f"SELECT COUNT(*) {quarters}") == (len(past),) != (0,)
+        for missing_from_ns in (last_ns, past[-3], 0):
+            with database.transaction() as transaction:
+                transaction.execute(f"DELETE {quarters} AND start_ns >= ?", (missing_from_ns,))
+            assert history.candles(1, width_ns, **period) == expected
 
 
 def test_each_trade_adds_only_some_of_many_missing_days(

@@ -8,6 +8,7 @@ from typing import Final
 import pytest
 
 from quorumbook.client.history import History
+from quorumbook.client.history.candles import HOUR_NS, Chart
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.revenue import DAY_NS
 from tests.support.history.made_up_past import END_NS, LASTING, MAKER, MadeUpPast
@@ -104,9 +105,38 @@ def test_profit_of_all_time_reads_a_few_buffers_for_each_day(
 
 
 @pytest.mark.slow
-def test_chart_of_days_reads_a_buffer_for_each_day(server: PostgresqlServer) -> None:
+@pytest.mark.parametrize("a_day", [1, 4])
+def test_chart_of_days_or_their_quarters_reads_a_buffer_for_each(
+    server: PostgresqlServer, a_day: int
+) -> None:
     with History.open(server.address(f"days_{LONG.days}")) as history:
-        chart = partial(history.candles, LASTING, DAY_NS, since_ns=0, until_ns=END_NS)
+        chart = partial(history.candles, LASTING, DAY_NS // a_day, since_ns=0, until_ns=END_NS)
 
         assert sum(one.trades for one in chart()) == LONG.fills // 10
-        assert buffers(server, chart) < LONG.days + 100
+        assert buffers(server, chart) < a_day * LONG.days + 100
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("query", ["many_candles", "many_closes"])
+def test_charts_of_many_markets_read_each_page_once(server: PostgresqlServer, query: str) -> None:
+    markets = range(LONG.last_market - 60, LONG.last_market - 10)
+    charts = dict.fromkeys(markets, Chart(HOUR_NS, END_NS - 500 * HOUR_NS, END_NS))
+    with History.open(server.address(f"days_{LONG.days}")) as history:
+        rows = sum(
+            bool(one.trades) for some in history.many_candles(charts).values() for one in some
+        )
+        ask = partial(getattr(history, query), charts)
+        ask()
+
+        assert rows > 30 * len(markets)
+        assert buffers(server, ask) < rows / 2
+
+
+@pytest.mark.slow
+def test_reader_looks_for_moved_months_once_and_not_for_each_market(
+    server: PostgresqlServer,
+) -> None:
+    markets = range(LONG.last_market - 70, LONG.last_market - 20)
+    with History.open(server.address(f"days_{LONG.days}")) as history:
+        assert len(history.first_trades_ns(markets)) == len(markets)
+        assert buffers(server, lambda: history.first_trades_ns(markets)) < 10 * len(markets)

@@ -127,8 +127,8 @@ class MadeUpPast(NamedTuple):
             "history_candles",
             f"""SELECT market, width, stamp_ns - stamp_ns % width, MIN(price), MAX(price),
             MIN(price), MAX(price), SUM(lots), SUM(price * lots), COUNT(*) FROM history_trades,
-            (VALUES ({MINUTE_NS}), ({HOUR_NS}), ({DAY_NS})) AS widths (width)
-            WHERE width < {DAY_NS} OR stamp_ns < {END_NS - DAY_NS} GROUP BY 1, 2, 3 ORDER BY 3""",
+            (VALUES ({MINUTE_NS}), ({HOUR_NS}), ({6 * HOUR_NS}), ({DAY_NS})) AS widths (width)
+            WHERE width <= {HOUR_NS} OR stamp_ns < {END_NS - DAY_NS} GROUP BY 1, 2, 3 ORDER BY 3""",
         )
         is_open = f"n = 1 AND i > {last - _OPEN_ORDERS}"
         yield (

@@ -6,7 +6,7 @@ from functools import partial
 from typing import Any, Final
 
 from quorumbook.client.history import History, all_items
-from quorumbook.client.history.candles import HOUR_NS, MINUTE_NS
+from quorumbook.client.history.candles import HOUR_NS, MINUTE_NS, Chart
 from quorumbook.client.history.database import Database, Transaction, open_database
 from quorumbook.client.history.own_trading import ClosedQuery, Place, placing_times
 from quorumbook.client.history.paging import cursor_of
@@ -126,7 +126,10 @@ def questions(database: Database, past: MadeUpPast) -> dict[str, Question]:
         of("last_key of fills", FillRecord),
         of("candles of 500 hours", LASTING, **hours),
         of("candles of seconds", LASTING, 10**10, since_ns=END_NS - 12 * HOUR_NS, until_ns=END_NS),
+        of("many_candles of 500 hours", dict.fromkeys(markets, Chart(**hours))),
+        of("many_closes of 500 hours", dict.fromkeys(markets, Chart(**hours))),
         of("first_trade_ns of a market", LASTING),
+        of("first_trades_ns of some markets", markets),
         of("last_trade of a market that is over", old),
         of("closes of all time", LASTING, MINUTE_NS, since_ns=past.begin_ns, until_ns=END_NS),
         of("closes of seconds", LASTING, 3_599 * 10**9, since_ns=past.begin_ns, until_ns=END_NS),
