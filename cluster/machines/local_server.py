@@ -86,11 +86,8 @@ class LocalServer:
         self, program: str, *words: str, given: str = "", variables: Mapping[str, str] | None = None
     ) -> str:
         """Run one of PostgreSQL's programs as its user. Its messages go to our standard error."""
-        owner = self._owner()
-        user = [f"--reuid={owner.st_uid}", f"--regid={owner.st_gid}", "--clear-groups"]
         path = f"/usr/lib/postgresql/{self.version}/bin/{program}"
-        start = ["setpriv", *user] if owner.st_uid != os.geteuid() else []
-        return _run([*start, path, *words], given, variables, name=program)
+        return _run([path, *words], given, variables, name=program, owner=self._owner())
 
     def read(self, file: Path) -> bytes:
         """Read one of the server's files. Its user could plant a link to root's secrets."""
@@ -148,12 +145,27 @@ def find_server(root: Path) -> LocalServer | None:
 
 
 def _run(
-    words: list[str], given: str = "", variables: Mapping[str, str] | None = None, name: str = ""
+    words: list[str],
+    given: str = "",
+    variables: Mapping[str, str] | None = None,
+    name: str = "",
+    owner: os.stat_result | None = None,
 ) -> str:
     # Without the person's variables: they have the passphrase, and may point psql elsewhere.
     environment = {"PATH": os.environ.get("PATH", os.defpath), **(variables or {})}
+    # Not with setpriv, which makes a system call that the unit of `machine sync` forbids.
+    other = owner if owner and owner.st_uid != os.geteuid() else None
     done = subprocess.run(
-        words, input=given, stdout=subprocess.PIPE, text=True, env=environment, cwd="/", check=False
+        words,
+        input=given,
+        stdout=subprocess.PIPE,
+        text=True,
+        env=environment,
+        cwd="/",
+        check=False,
+        user=other.st_uid if other else None,
+        group=other.st_gid if other else None,
+        extra_groups=[] if other else None,
     )
     if done.returncode:
         raise DeploymentError(f"`{name or ' '.join(words)}` has failed with code {done.returncode}")
