@@ -17,7 +17,7 @@ from quorumbook.cluster.commands.options.launch_options import (
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 
 
-@click.command("approve", short_help="check and sign another operator's launch or restore")
+@click.command("approve", short_help="check and sign another operator's launch or change")
 @click.argument("invitation", required=False)
 @safe_option
 @fingerprint_option
@@ -32,7 +32,7 @@ def command(
     allow_older_settings: bool = False,
     data: Path,
 ) -> Result:
-    """Check a launch, a restore or a new machine, sign it, and vote for its keys.
+    """Check a launch, a restore, a new machine or a change, sign it, and vote for its keys.
 
     It shows the public file, and asks for the fingerprint that the servers' administrators tell
     you. It checks the vault through your own providers, in QUORUMBOOK_RPC. You may stop it at any

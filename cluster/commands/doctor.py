@@ -61,6 +61,7 @@ def _findings(root: Path) -> Iterator[Finding]:
     yield machine_checks.check_clock()
     yield from check_chain(root)
     yield from findings_here(root)
+    yield from _unfinished_change(root)
     deployment = open_deployment(root) if holds_cluster(root) else None
     if deployment is None or deployment.numbers_here():
         yield from _fitness_for_nodes(root, deployment)
@@ -89,6 +90,15 @@ def _findings(root: Path) -> Iterator[Finding]:
         vault = bound_vault(root)
         is_development = bool(vault and vault.usdc)
         yield from check_protection(deployment, is_development=is_development, statuses=statuses)
+
+
+def _unfinished_change(root: Path) -> Iterator[Finding]:
+    """Yield an error in the folder of an operator who has led a change that is not finished."""
+    if (root / "unfinished.json").exists():  # As in the next module, which is slow to import.
+        from quorumbook.cluster.launch.unfinished import read_unfinished
+
+        found = f"is unfinished: {', '.join(read_unfinished(root).names)}"
+        yield Finding("change", "error", found, "repeat `quorumbook launch FILE --change`")
 
 
 def _web_addresses(deployment: Deployment) -> Iterator[Finding]:

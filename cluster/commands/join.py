@@ -16,7 +16,7 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 
 
-@click.command("join", short_help="set up this server, by an invitation")
+@click.command("join", short_help="set up or change this server, by an invitation")
 @click.argument("invitation", required=False)
 @safe_option
 @click.option("--new-keys", is_flag=True, help="After a loss: make the keys that no safe has.")

@@ -8,6 +8,7 @@
 4. With a quorum's signatures, each machine writes its own settings, and starts its node.
 5. Operators vote for the keys, check the result, and sign again. Then the other programs start.
 
-A restore and the replacement of a machine take the same steps. `applying` changes the file later,
-and `upkeep` has the jobs that each server then runs by itself.
+A restore, the replacement of a machine and a change of servers or people (`changes`, `updating`)
+take the same steps. `applying` changes the file's settings, and `upkeep` has the jobs that each
+server runs by itself.
 """

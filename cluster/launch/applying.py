@@ -13,7 +13,8 @@ from msgspec import to_builtins
 from quorumbook.client import Client
 from quorumbook.cluster.deploy.settings_text import dotted
 from quorumbook.cluster.launch import operator_folder, review, signed_settings, undoing
-from quorumbook.cluster.launch.adding import additions
+from quorumbook.cluster.launch.changes import additions, planning
+from quorumbook.cluster.launch.changes.wishes import MISSED
 from quorumbook.cluster.launch.checking import offers_legs
 from quorumbook.cluster.launch.limit_votes import cast_votes, votes_for_change
 from quorumbook.cluster.launch.people import Operator
@@ -53,8 +54,9 @@ _FIXED: Final = "`apply` cannot change this: see docs/exchange/changing-settings
 _REASONS: Final = {
     "vault.deposits": "`apply` cannot change this, because each settler needs suitable providers "
     "and a restart. See docs/exchange/changing-settings.md#fast-or-final-deposits",
-    **dict.fromkeys(additions.KEYS, f"`launch --add` adds programs. {additions.MISSED}"),
+    **dict.fromkeys(additions.KEYS, f"`launch --add` adds programs. {MISSED}"),
 }
+_OF_A_CHANGE: Final = f"`launch --change` changes servers and people. {MISSED}"
 
 
 def apply(
@@ -87,6 +89,10 @@ def machines_behind(file: ExchangeFile, version: int) -> list[str]:
         elif failed := [one for one in _SET_UP if one in statuses[host].failed]:
             found.append(f"{host} cannot set up the {' and the '.join(failed)}")
     return found
+
+
+def _why_fixed(name: str) -> str:
+    return _OF_A_CHANGE if name.partition(".")[0] in planning.CHANGEABLE else _FIXED
 
 
 def _change_text(change: SignedSettings, names: list[str]) -> str:
@@ -274,7 +280,7 @@ class _Applying:
         wanted, allowed = (dotted(to_builtins(one)) for one in (file, self._effect(settings)[0]))
         names = (wanted.keys() | allowed.keys()) - {"release"}
         mistakes = [
-            (name, _REASONS.get(name, _FIXED))
+            (name, _REASONS.get(name) or _why_fixed(name))
             for name in names
             if wanted.get(name) != allowed.get(name)
         ]

@@ -11,7 +11,7 @@ from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Propos
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.proposing import ask_for_bucket_key
 from quorumbook.cluster.launch.quoting import short_errors, shortened
-from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
+from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe
 from quorumbook.cluster.launch.settings import markets_of, needs_of
 from quorumbook.cluster.launch.signed_settings import version_of
 from quorumbook.cluster.launch.upkeep.catching_up import with_newest
@@ -51,6 +51,8 @@ def _approve(invitation: str, operator: Operator) -> Waits[Agreement]:
     with locked(operator.data):
         agreement = yield from _take_part(guest, first, operator)
     yield from guest.letter("the programs to start", lambda one: one.is_done)
+    with locked(operator.data):
+        operator_folder.end_change(operator.data, agreement)
     return agreement
 
 
@@ -77,16 +79,17 @@ def _take_part(guest: Guest, first: Letter, operator: Operator) -> Waits[Agreeme
         secrets = messages.unseal(letter.secrets, Secrets, key)
         if not secrets.backup_key:
             raise RefusedError("the letter lacks the key with which you could restore the exchange")
+        operator_folder.end_previous_change(data, agreement.proposal)
         operator_folder.write_folder(data, agreement, secrets)
         operator_folder.write_operator_safe(data, operator.person)
         progress.has_folder = True
         replace(saved, messages.encode(progress))
-    if "checked" not in progress.signed:
+    if "checked" not in progress.signed and not _is_newcomer(guest, agreement.proposal):
         letter = yield from guest.letter("all machines to install", lambda one: one.are_installed)
         if "checked" in letter.signatures and not agreement.proposal.is_new:
             return agreement  # The others have voted, and the keys may have changed again since.
         yield from until_done("the exchange", Voting(operator, agreement, is_first=False).step)
-        progress.signed.append("checked")
+        progress.signed += ["checked", "published"] if agreement.proposal.change else ["checked"]
         yield from answer()
     return agreement
 
@@ -96,11 +99,9 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
     proposed = first.agreement
     data, person, proposal = operator.data, operator.person, proposed.proposal
     person.check_release(proposal.file.release)
-    if proposal.only_hosts:
-        old = operator_folder.current_files(data)
-    else:
-        operator_folder.require_no_exchange(data)
+    old = _earlier_files(guest, first, operator, old)
     last_seen, is_late = old, old is not None and _is_finished(first, old)
+    only_follows = proposal.change is not None and (old is None or is_late)
     known = version_of(old.applied) if old else 0
     if old is not None and is_late:
         old = _as_of(old, proposal)
@@ -109,9 +110,13 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
             ask_for_bucket_key(old.file.backups, operator)
         # The leader may name a copy of the bucket that lacks the last change.
         old = with_newest(old, [old.file.backups, proposal.file.backups], operator)
-    review.check_proposal(proposed, old)
+    if not only_follows:
+        review.check_proposal(proposed, old)
+    elif old is not None:
+        _require_later(proposed, old)
     needs, vault = needs_of(proposal, data), VaultWork(proposal.file, person)
     person.passphrase()
+    operator_folder.offer_authorities(data, proposal)
     for line in review.describe(proposal, old if is_late and proposal.only_hosts else last_seen):
         person.tell(line)
     if markets := markets_of(proposal, data / "proposed"):
@@ -135,16 +140,51 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
         awaited = f"{proposal.first_operator} to deploy the vault"
         proposed = (yield from guest.letter(awaited, lambda one: one.agreement.vault)).agreement
     agreement = Agreement(proposal, listed.machines, proposed.vault, proposed.vault_block)
-    if proposal.only_hosts and old is not None:
+    reaches_nodes = not only_follows and not _is_newcomer(guest, proposal)
+    if proposal.only_hosts and old is not None and reaches_nodes:
         review.check_other_machines(agreement, old.agreement, data)
     yield from retried("the chain", lambda: vault.check(agreement))
     return agreement
 
 
+def _earlier_files(
+    guest: Guest, first: Letter, operator: Operator, safe: Safe | None
+) -> Safe | None:
+    """Return the files against which a proposal is checked: the folder's, or the safe's."""
+    proposal = first.agreement.proposal
+    if _is_newcomer(guest, proposal):  # The nodes do not know that key yet.
+        own = operator_folder.own_files(operator.data)
+        if AGREEMENT in own.files:  # From an interrupted attempt.
+            return own
+        operator_folder.require_no_exchange(operator.data)
+        return None
+    if not proposal.only_hosts:
+        operator_folder.require_no_exchange(operator.data)
+        return safe
+    if proposal.change and _is_finished(first, own := operator_folder.own_files(operator.data)):
+        return own  # They may not reach the nodes any more.
+    return operator_folder.current_files(operator.data)
+
+
+def _is_newcomer(guest: Guest, proposal: Proposal) -> bool:
+    """Return whether it admits this operator, whose signature only shows that the key works."""
+    return proposal.change is not None and guest.name in proposal.change.newcomers
+
+
+def _require_later(proposed: Agreement, old: Safe) -> None:
+    """Check a change that a quorum has finished. It may follow others that this operator missed."""
+    old.require_exchange(proposed)
+    before, proposal = old.agreement.proposal, proposed.proposal
+    is_later = proposal.serial > before.serial and proposal.restore_number >= before.restore_number
+    if not is_later and proposal != before:
+        raise RefusedError("your files are newer than this invitation, so nothing was changed")
+
+
 def _is_finished(letter: Letter, old: Safe) -> bool:
     """Return whether a quorum has completed the procedure while this operator was away."""
-    quorum = letter.agreement.proposal.quorum
-    operators = set(old.file.operators.values()) - old.quorum.revoked - quorum.revoked
+    proposal = letter.agreement.proposal
+    quorum, known = proposal.quorum, set(old.file.operators.values()) - old.quorum.revoked
+    operators = known & proposal.deciders
     signers = letter.agreement.signed_by("checked", letter.signatures.get("checked", {}), operators)
     return len(signers) >= max(old.quorum.size, quorum.size)
 

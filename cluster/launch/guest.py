@@ -48,7 +48,7 @@ class Guest:
     ) -> Waits[Letter]:
         """Wait until a quorum of these operators has signed what people have compared."""
         quorum = compared.proposal.quorum
-        operators = set(operators) - quorum.revoked
+        operators = set(operators) & compared.proposal.deciders
 
         def has_quorum(letter: Letter) -> bool:
             found, signatures = letter.agreement, letter.signatures.get(purpose, {})

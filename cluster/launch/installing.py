@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 def replicas_of(agreement: Agreement) -> bytes:
     """Return the content of replicas.txt."""
-    numbers = range(1, len(agreement.signers) + 1)
+    numbers = (node.number for node in agreement.proposal.nodes)
     keys = [bytes.fromhex(agreement.keys[f"settler-{number}"]) for number in numbers]
     return replica_keys.encode_replica_keys(keys, agreement.proposal.restore_number)
 
@@ -81,15 +81,24 @@ class Installation:
         replace(node / FOLDER / CLIENTS, secrets.client_certificate)
         if secrets.spare_certificates:  # Those in a safe may have expired.
             spare_certificates.renew(node, secrets.spare_certificates)
-        if proposal.replaced:
+        if proposal.replaced == self.host or self._was_replaced_earlier():
             # The lost node may have voted. This one votes only when it has caught up.
             (node / "fresh").rename(node / "recovering")
+        if proposal.only_hosts:
             replace(node / replica_keys.FILE, replicas_of(self.agreement))
         elif proposal.restore:
             from quorumbook.cluster.launch.restored_data import restore_node
 
             folder, quorum = self.machine.progress, proposal.quorum
             restore_node(self._backups(), proposal.restore, node, folder, self.person, quorum)
+
+    def _was_replaced_earlier(self) -> bool:
+        """Return whether this node's replacement began in a change that was interrupted."""
+        proposal = self.agreement.proposal
+        if not proposal.change or not proposal.change.resumes:
+            return False
+        newest = max(proposal.nodes, key=lambda one: one.number)
+        return not proposal.change.old_node or newest.host != self.host
 
     def fill_database(self, *, has_history: bool, dump_key: bytes = b"") -> None:
         """Let the web processes in, and restore the tables of an exchange that has run."""
@@ -114,7 +123,7 @@ class Installation:
             )
 
             has_history &= not is_loading
-            if proposal.replaced and proposal.restore_number and has_history:
+            if proposal.only_hosts and proposal.restore_number and has_history:
                 # Before any table is made, so that a dump can still be loaded.
                 require_history_after(proposal.restore_number, machine.database())
             places = machine.database(), machine.progress
@@ -129,10 +138,13 @@ class Installation:
         """Return the backups' address, the key that reads them, and the bucket's variables."""
         proposal = self.agreement.proposal
         # Replicas confirm only the log. The database's tables have only this key's signature.
-        approved = proposal.restore.point.backup_key if proposal.restore else proposal.backup_key
+        address, approved = proposal.store, proposal.backup_key
+        if proposal.restore:
+            address, approved = proposal.restore.store, proposal.restore.point.backup_key
+        elif proposal.change and (old := proposal.change.old_backups):
+            address, approved = old.store, old.key
         if parse_key(self.secrets.old_backup_key, "the letter").public.hex() != approved:
             raise RefusedError("the first operator has sent another backup key than was approved")
-        address = (proposal.restore or proposal).store
         variables = bucket_variables(address, self.secrets)
         if self.secrets.bucket_authorities:
             file = self.machine.progress / "bucket-authorities.pem"

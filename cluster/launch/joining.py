@@ -1,13 +1,19 @@
 """`quorumbook join`: a server makes its keys, and installs itself when the operators agree."""
 
-from quorumbook.cluster.launch.adding.extending import Extending
 from quorumbook.cluster.launch.guest import Guest
 from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import Agreement
+from quorumbook.cluster.launch.messages import Agreement, Proposal
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.screen import Screen
-from quorumbook.cluster.launch.server_steps import Joining, Options
-from quorumbook.cluster.launch.waiting import FixedTextError, Waits, reworded
+from quorumbook.cluster.launch.server_steps import (
+    Joining,
+    Options,
+    is_half_installed,
+    saved_progress,
+)
+from quorumbook.cluster.launch.updating import checking
+from quorumbook.cluster.launch.updating.steps import Updating
+from quorumbook.cluster.launch.waiting import Waits, reworded
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.secret_files import make_folder
 
@@ -29,12 +35,23 @@ def _join(
 ) -> Waits[Agreement]:
     guest = Guest(invitation)
     letter = yield from guest.letter()
-    addition, procedure, folder = letter.agreement.proposal.addition, Joining, machine.progress
-    if addition and person.safe:
-        raise FixedTextError("this invitation adds programs: leave --safe out")
-    if addition and guest.name not in addition.new_servers:
+    procedure, folder = Joining, machine.progress
+    if _runs_already(machine, guest, letter.agreement.proposal):
         # With another lock, the machine goes on fetching settings while people take their time.
         make_folder(machine.progress)
-        procedure, folder = Extending, machine.progress / "addition"
+        procedure, folder = Updating, machine.progress / "change"
     with locked(folder):
-        return (yield from procedure(guest, letter, machine, person, options, screen=screen).run())
+        steps = procedure(guest, letter, machine, person, options, screen=screen, folder=folder)
+        return (yield from steps.run())
+
+
+def _runs_already(machine: Machine, guest: Guest, proposal: Proposal) -> bool:
+    """Return whether a server has the exchange's files from before this invitation."""
+    if not proposal.change or guest.name == proposal.replaced:
+        return False
+    if saved := saved_progress(machine, guest):
+        return saved.is_update
+    if guest.name not in proposal.change.new_servers:
+        return True
+    has_files = checking.has_joined(machine) or bool(checking.node_numbers(machine))
+    return has_files and not is_half_installed(machine)

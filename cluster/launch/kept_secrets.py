@@ -80,14 +80,21 @@ def with_owner_password(kept: Kept, person: Person) -> Kept:
     return structs.replace(kept, owner_password=password)
 
 
+def passwords_in_use(machine: Machine) -> dict[str, str]:
+    """Return a machine's passwords of the database, also if somebody has replaced them by hand."""
+    variables = "".join(file.read_text() for file in machine.settings.glob("*.env"))
+    return read_kept(machine).passwords | passwords_in(variables)
+
+
+def passwords_in(text: str) -> dict[str, str]:
+    """Return by role the passwords of the database's addresses in a text."""
+    return dict(_LOGIN.findall(text))
+
+
 def files_for_safe(machine: Machine, needs: "Needs", person: Person) -> dict[str, bytes]:
     """Return the secrets as they are now, also if somebody has replaced them by hand."""
     kept = read_kept(machine)
-    variables = "".join(file.read_text() for file in machine.settings.glob("*.env"))
-    shared = Secrets(
-        passwords=kept.passwords | dict(_LOGIN.findall(variables)),
-        spare_certificates=read_spares(machine.data),
-    )
+    shared = Secrets(passwords_in_use(machine), spare_certificates=read_spares(machine.data))
     with machine.as_programs_user():
         if needs.runs("backup") and (key := backup_key.key_in(machine.data)):
             shared = structs.replace(shared, backup_key=key.line)
@@ -119,8 +126,8 @@ def shared_in(safe: Safe | None, proposal: Proposal, needs: "Needs") -> Secrets:
     if missing := [what for what, is_missing in lacks.items() if is_missing]:
         raise FixedTextError(
             f"this machine needs {' and '.join(missing)}, as they are today. Give --safe its "
-            "newest file. Without one, the operator who led the last launch or restore must lead, "
-            "or the others restore the exchange"
+            "newest file. Without one, the operator who has made the shared secrets must lead, or "
+            "another one adds --change --new-secrets"
         )
     return found
 

@@ -1,8 +1,8 @@
-"""`quorumbook launch`: the first operator leads a launch, restore, replacement or addition."""
+"""`quorumbook launch`: the first operator leads a launch, a restore, a replacement or a change."""
 
 import secrets
 from dataclasses import replace as changed
-from functools import partial
+from functools import cached_property, partial
 from pathlib import Path
 from typing import Final
 
@@ -12,19 +12,25 @@ from msgspec import structs
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.launch import (
     checking,
+    finishing,
     messages,
     operator_folder,
     proposing,
     restored_data,
     review,
 )
+from quorumbook.cluster.launch.change_proposals import Request, with_change
+from quorumbook.cluster.launch.changes import members, rotating
+from quorumbook.cluster.launch.changes.planning import NoChangeError
 from quorumbook.cluster.launch.installing import replicas_of
 from quorumbook.cluster.launch.invitations import invitations_in
 from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
 from quorumbook.cluster.launch.letters import Letters, Progress, saved_progress
-from quorumbook.cluster.launch.messages import Agreement, MachineKeys, Purpose, Stage
+from quorumbook.cluster.launch.messages import Agreement, MachineKeys, Purpose, Rotation, Stage
 from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.settings import needs_of
+from quorumbook.cluster.launch.safes import PUBLIC_FILE
+from quorumbook.cluster.launch.settings import NO_NEEDS, needs_of
+from quorumbook.cluster.launch.upkeep import publications
 from quorumbook.cluster.launch.upkeep.catching_up import with_newest
 from quorumbook.cluster.launch.vault import GAS_WEI, VaultWork
 from quorumbook.cluster.launch.voting import Voting
@@ -34,11 +40,10 @@ from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.public_file.exchange_file import merged_text, parse_exchange, with_settings
 from quorumbook.cluster.public_file.named_files import read_named_files
-from quorumbook.cluster.settlement.signers.key_signers import make_key, read_key
 from quorumbook.config.text_files import read_text
 from quorumbook.contracts.deploy import local_account
 
-GAS_KEY: Final = "gas.key"
+GAS_KEY: Final = operator_folder.GAS_KEY
 EXPLORER: Final = "explorer"
 """The first operator's folder with what explorers need to verify the vault."""
 
@@ -52,59 +57,80 @@ def launch(
     to_index: int | None = None,
     adds: bool = False,
 ) -> Waits[Agreement]:
-    """Go on until the exchange runs. With the person's safe, restore it.
+    """Go on until the exchange runs. With the person's safe, restore it. See `lead`."""
+    return lead(file, operator, Request(replace, anew, to_index, adds))
 
-    `replace` is the host of one lost machine. `anew` ends the earlier invitations. A restore
-    ends at `to_index`, if that is given. `adds` gives a running exchange the file's new programs.
-    Raises DeploymentError, OSError.
-    """
+
+def lead(file: Path, operator: Operator, request: Request) -> Waits[Agreement]:
+    """Go on until the exchange runs as the file says. Raises DeploymentError, OSError."""
     with locked(operator.data):
-        leading = _Leading(file, operator, replace, anew=anew, to_index=to_index, adds=adds)
+        leading = _Leading(file, operator, request)
         try:
             return (yield from leading.run())
         finally:
             operator_folder.seal_invitations(operator.data)
 
 
+def lead_or_go_on(
+    file: Path, operator: Operator, request: Request, *, goes_on: bool
+) -> Waits[Agreement]:
+    """Do the same. If an unfinished change `goes_on`, the file need not change anything."""
+    try:
+        return (yield from lead(file, operator, request))
+    except NoChangeError:
+        if not goes_on:
+            raise
+    return operator_folder.own_files(operator.data).agreement
+
+
+def plan_of(file: Path, operator: Operator, request: Request) -> list[str]:
+    """Return what `lead` would show first, and invite nobody. Raises the same."""
+    with locked(operator.data):
+        return _Leading(file, operator, request).described()
+
+
 class _Leading:
-    def __init__(
-        self,
-        path: Path,
-        operator: Operator,
-        host: str,
-        *,
-        anew: bool,
-        to_index: int | None,
-        adds: bool,
-    ) -> None:
+    def __init__(self, path: Path, operator: Operator, request: Request) -> None:
         """Check all that can be checked before anybody is invited."""
         self._operator, self._data, self._person = operator, operator.data, operator.person
-        self._to_index, self._adds = to_index, adds
+        self._request, host = request, request.replace
         text = read_text(path)
         self._file = file = parse_exchange(text, str(path))
         self._person.check_release(file.release)
         self._old = operator_folder.old_safe(operator)
         self._name, self._key = operator_folder.own_key(self._data, file)
-        if host or adds:
+        if request.is_for_running_exchange:
             self._old = operator_folder.current_files(self._data)
-            if host and host not in (hosts := self._old.agreement.machines):
-                raise RefusedError(f"the exchange has no machine {host}, only {', '.join(hosts)}")
+            last = self._old.agreement
+            if host and host not in {
+                *last.machines,
+                *last.proposal.only_hosts,
+                last.proposal.replaced,
+            }:
+                hosts = ", ".join(last.machines)
+                raise RefusedError(f"the exchange has no machine {host}, only {hosts}")
+            if request.changes and path.resolve() == (self._data / PUBLIC_FILE).resolve():
+                raise RefusedError(f"{path} records what is in use. Edit a copy, and name that")
         proposing.bucket_access(file.backups, operator)
         self._last_seen = self._old
-        text, self._files = self._checked_settings(path, text, host)
+        text, self._files = self._checked_settings(path, text)
         self._vault = VaultWork(file, self._person)
         markets = proposing.markets_beside(path, file, self._old)
-        saved = None if anew else self._saved(text, markets, host)
-        agreement = saved.agreement if saved else self._propose(text, markets, host)
-        self._proposal = agreement.proposal
+        self._others = {name: key for name, key in file.operators.items() if name != self._name}
+        saved = None if request.anew else self._saved(text, markets)
+        self._progress = saved or self._propose(text, markets)
+        self._proposal = self._progress.agreement.proposal
         self._needs = needs_of(self._proposal, self._data)
         self._hosts = self._proposal.only_hosts or list(self._needs)
-        self._others = {name: key for name, key in file.operators.items() if name != self._name}
-        invited = {name: secrets.token_bytes(32) for name in (*self._hosts, *self._others)}
-        self._progress = saved or Progress(agreement, invited, dict(self._others))
-        self._letters = Letters(self._progress, operator, self._key)
+        self._staying = [one for one in self._hosts if one in self._needs]
+        for name in (*self._hosts, *self._others):
+            self._progress.invited.setdefault(name, secrets.token_bytes(32))
 
-    def _checked_settings(self, path: Path, text: str, host: str) -> tuple[str, dict[str, bytes]]:
+    @cached_property
+    def _letters(self) -> Letters:
+        return Letters(self._progress, self._operator, self._key)
+
+    def _checked_settings(self, path: Path, text: str) -> tuple[str, dict[str, bytes]]:
         """Return the text and the named files to propose. What was applied counts over `path`."""
         if self._old is None:
             files = read_named_files(path.parent, self._file, {})
@@ -113,7 +139,7 @@ class _Leading:
             buckets = [self._old.file.backups, self._file.backups]
             self._old = old = with_newest(self._old, buckets, self._operator)
             files = read_named_files(path.parent, self._file, old.settings.files_by_path)
-            if host or self._adds or old.applied:
+            if self._request.is_for_running_exchange or old.applied:
                 current = merged_text(text, old.settings.text), old.settings.files
                 if current != (text, files):
                     self._person.warn(
@@ -126,18 +152,20 @@ class _Leading:
             self._person.warn(warning)
         return text, files
 
-    def _saved(self, text: str, markets: dict[str, bytes], host: str) -> Progress | None:
+    def _saved(self, text: str, markets: dict[str, bytes]) -> Progress | None:
         saved = saved_progress(self._data)
         if saved is None:
             return None
         was = saved.agreement.proposal
-        to_index = was.restore.to_index if was.restore else None
         has_same_file = (was.settings.files, was.text) == (self._files, text)
         if saved.is_done and not was.is_new:  # Settings may have been applied since.
             has_same_file = with_settings(self._file, was.file) == was.file
-        options = (markets, host, not self._old, self._to_index, self._adds)
-        earlier = (was.markets, was.replaced, was.is_new, to_index, bool(was.addition))
-        if has_same_file and earlier == options:
+        has_same_file &= (was.markets, was.is_new) == (markets, not self._old)
+        # Another operator may have led a change since, which this file would undo.
+        is_outdated = (
+            saved.is_done and self._old and self._old.agreement.proposal.serial > was.serial
+        )
+        if has_same_file and self._request.is_met_by(was) and not is_outdated:
             if was.restore and self._old:  # It may be the safe of this restore, for the next.
                 if self._old.agreement.proposal.store == was.store:
                     operator_folder.require_no_exchange(self._data)
@@ -151,51 +179,58 @@ class _Leading:
             )
         return None
 
-    def _propose(self, text: str, markets: dict[str, bytes], host: str) -> Agreement:
-        if not host and not self._adds:
+    def _propose(self, text: str, markets: dict[str, bytes]) -> Progress:
+        request, old = self._request, self._old
+        runs, new_secrets = request.is_for_running_exchange, dict[str, bytes]()
+        if not runs:
             operator_folder.require_no_exchange(self._data)
-        if self._old is None:
+        if old is None:
             self._vault.check_terms()
+        options = (old, request.replace, request.to_index)
         agreement = proposing.propose(
-            text,
-            markets,
-            self._name,
-            self._operator,
-            self._old,
-            host,
-            self._to_index,
-            adds=self._adds,
+            text, markets, self._name, self._operator, *options, runs=runs
         )
-        if not agreement.proposal.applied:
-            proposal = structs.replace(agreement.proposal, files=self._files)
-            agreement = structs.replace(agreement, proposal=proposal)
-        review.check_proposal(agreement, self._old)
+        proposal = agreement.proposal
+        if not proposal.applied:
+            proposal = structs.replace(proposal, files=self._files)
+        if runs and old:
+            proposal, new_secrets = with_change(proposal, old, self._operator, request)
+        agreement = structs.replace(agreement, proposal=proposal)
+        review.check_proposal(agreement, old)
         # Only decoding checks the patterns, and the others would refuse it without a reason.
-        return messages.decode(messages.encode(agreement), Agreement, "the proposal")
+        agreement = messages.decode(messages.encode(agreement), Agreement, "the proposal")
+        return Progress(agreement, {}, dict(self._others), new_secrets=new_secrets)
+
+    def described(self) -> list[str]:
+        return review.describe(self._proposal, self._last_seen) + review.main_terms(self._proposal)
 
     def run(self) -> Waits[Agreement]:
         progress, tell = self._progress, self._person.tell
         self._letters.write()
         file = self._letters.invite()
         if progress.is_done:
-            again = " To replace the machine once more, add --anew." * bool(self._proposal.replaced)
+            is_repeatable = bool(self._proposal.replaced or self._request.new_secrets)
+            again = " To do it once more, add --anew." * is_repeatable
             tell(f"This was done before.{again} An operator who was away can still approve:")
             for name, invitation in invitations_in(self._data).items():
                 if name in self._others:
                     tell(f"{name}: {invitation}")
             return progress.agreement
         self._person.passphrase()
-        described = review.describe(self._proposal, self._last_seen)
-        for line in described + review.main_terms(self._proposal):
+        operator_folder.offer_authorities(self._data, self._proposal)
+        for line in self.described():
             tell(line)
         tell(f"Send each person their line of {file}, over an encrypted channel.")
         tell("That file is readable only while this command runs: open it in another terminal.")
         if self._proposal.is_new and not progress.agreement.vault and (lack := self._missing_gas()):
             tell(f"The launch needs {lack}. Send it on chain {self._file.vault.chain_id}.")
+        if self._proposal.change and self._proposal.change.may_rotate:
+            tell(f"With a new signer, {self._payer().address} will need that ETH.")
         for awaited in self._steps():
             yield from retried("the bucket", self._letters.write)
             yield awaited
             yield from retried("the bucket", self._letters.read)
+        operator_folder.end_change(self._data, progress.agreement)
         progress.is_done = True
         yield from retried("the bucket", self._letters.write)
         return progress.agreement
@@ -221,44 +256,83 @@ class _Leading:
                 write = partial(self._vault.write_explorer_input, progress.agreement)
                 yield from retried("the chain", partial(write, self._data / EXPLORER))
             signatures = yield from self._await_operators("approved", "to run `quorumbook approve`")
+            progress.rotation = yield from retried("the chain", self._rotation)
             self._share_secrets()
             progress.signatures["approved"] = signatures
-        if not self._proposal.addition:  # There, a lost server must not hold up the others.
+        if not progress.are_installed:
             yield from self._await_machines(Stage.INSTALLED, "to install, with `quorumbook join`")
-        progress.are_installed = True
+            finishing.note_rotation(self._data, progress)
+            progress.are_installed = True
         if not progress.is_checked:
-            if self._proposal.is_new:
-                wallets = [progress.agreement.keys[name] for name in self._gas_wallets()]
-                yield from retried("the chain", lambda: self._vault.pay_gas(wallets, self._payer()))
-            voting = Voting(self._operator, progress.agreement, is_first=True)
-            yield from until_done("the exchange", voting.step)
+            yield from self._vote()
             progress.is_checked = True
         if "checked" not in progress.signatures:
             what = "to check the exchange, with `quorumbook approve`"
             progress.signatures["checked"] = yield from self._await_operators("checked", what)
         yield from self._await_machines(Stage.STARTED, "to start, with `quorumbook join`")
+        if change := self._proposal.change:
+            signatures = yield from self._await_operators(
+                "published", "to run `quorumbook approve`"
+            )
+            publish = partial(publications.publish, self._proposal, signatures, self._person)
+            yield from retried("the bucket", publish)
         yield from until_done("the nodes", self._unconfirmed_nodes)
-        if not self._proposal.only_hosts:
+        if not self._proposal.only_hosts or (change and change.renews):
             yield from until_done("the bucket", self._missing_backup)
 
+    def _vote(self) -> Waits[None]:
+        progress, proposal = self._progress, self._proposal
+        if proposal.is_new:
+            wallets = [progress.agreement.keys[name] for name in self._gas_wallets()]
+            yield from retried("the chain", lambda: self._vault.pay_gas(wallets, self._payer()))
+        answers = progress.answers
+        while proposal.change and (late := [h for h in self._hosts if not answers[h].has_switched]):
+            yield f"{', '.join(late)} to go on, with `quorumbook join`"
+        voting = Voting(self._operator, progress.agreement, is_first=True)
+
+        def step() -> str:
+            votes = voting.step()  # First, so that a leaver's key does not wait for the node.
+            return members.move_node(self._data, proposal) or votes
+
+        yield from until_done("the exchange", step)
+
+    def _rotation(self) -> Rotation | None:
+        """Return the rotation that a change needs. Raises DeploymentError."""
+        agreement, change = self._progress.agreement, self._proposal.change
+        if change and change.may_rotate and self._vault.unknown_signers(agreement):
+            return rotating.prepare(self._vault.urls, agreement)
+        return None
+
     def _await_machines(self, stage: Stage, what: str) -> Waits[None]:
+        """Wait for the invited servers. One that leaves stops only when the others have started."""
         answers = self._progress.answers
-        while late := [h for h in self._hosts if h not in answers or answers[h].stage < stage]:
+        hosts = self._staying if stage is Stage.STARTED else self._hosts
+        while late := [h for h in hosts if h not in answers or answers[h].stage < stage]:
             yield f"{', '.join(late)} {what}"
 
     def _await_operators(self, purpose: Purpose, what: str) -> Waits[dict[str, bytes]]:
-        """Return enough signatures. A launch needs all, which shows that each key works."""
+        """Return enough signatures. Each new operator must approve, to show that the key works."""
         agreement, answers = self._progress.agreement, self._progress.answers
-        needs_all, quorum = self._proposal.is_new, self._proposal.quorum
+        needs_all, quorum, change = (
+            self._proposal.is_new,
+            self._proposal.quorum,
+            self._proposal.change,
+        )
+        newcomers = change.newcomers if change and purpose == "approved" else []
+        deciders = self._proposal.deciders
         found = {messages.public_of(self._key): agreement.sign(purpose, self._key)}
         while True:
             for name in self._others.keys() & answers.keys():
                 found[self._others[name]] = answers[name].signatures.get(purpose, b"")
-            valid = agreement.signed_by(purpose, found, found.keys() - quorum.revoked)
-            late = [name for name, key in self._others.items() if key not in valid]
-            if not late or (len(valid) >= quorum.size and not needs_all):
+            signers = agreement.signed_by(purpose, found, found.keys())
+            valid = signers & deciders
+            late = [name for name, key in self._others.items() if key in deciders - valid]
+            if len(valid) < quorum.size or (late and needs_all):
+                yield f"{(' and ' if needs_all else ' or ').join(late)} {what}"
+            elif late := [name for name in newcomers if self._others[name] not in signers]:
+                yield f"{' and '.join(late)} {what}"
+            else:
                 return {key: found[key] for key in valid}
-            yield f"{(' and ' if needs_all else ' or ').join(late)} {what}"
             if needs_all and purpose == "checked":
                 voting = Voting(self._operator, agreement, is_first=True)
                 yield from retried("the exchange", voting.second_late_limit)
@@ -266,8 +340,8 @@ class _Leading:
     def _list_keys(self) -> None:
         progress = self._progress
         old = self._old.agreement if self._old and self._proposal.only_hosts else None
-        machines = dict(old.machines) if old else {}
-        for host in self._hosts:
+        machines = {h: one for h, one in old.machines.items() if h in self._needs} if old else {}
+        for host in self._staying:
             machines[host] = MachineKeys(progress.identities[host], progress.answers[host].keys)
         agreement = structs.replace(progress.agreement, machines=machines)
         check_keys(agreement, self._needs)
@@ -276,12 +350,7 @@ class _Leading:
         progress.agreement = agreement
 
     def _payer(self) -> LocalAccount:
-        """Return a wallet that holds only gas, so that nobody exports the key of their own."""
-        file = self._data / GAS_KEY
-        if not file.exists():
-            make_key(file)
-            operator_folder.seal_secrets(self._data)
-        return local_account(read_key(file))
+        return local_account(operator_folder.gas_key(self._data))
 
     def _gas_wallets(self) -> list[str]:
         keys = (key for needs in self._needs.values() for key in needs.keys)
@@ -300,15 +369,19 @@ class _Leading:
 
     def _share_secrets(self) -> None:
         progress, data = self._progress, self._data
+        operator_folder.end_previous_change(data, self._proposal)
+        operator_folder.adopt_secrets(data, self._proposal, progress.new_secrets)
         own = proposing.operators_secrets(data, is_first=True)
         operator_folder.write_folder(data, progress.agreement, own)
+        finishing.note_tasks(data, self._proposal, self._needs)
         operator_folder.write_operator_safe(data, self._person)
         shares = dict.fromkeys(self._others, proposing.operators_secrets(data, is_first=False))
         for host in self._hosts:
-            needs = self._needs[host]
+            needs = self._needs.get(host, NO_NEEDS)
             shares[host] = proposing.machines_secrets(self._operator, self._proposal, host, needs)
         for name, share in shares.items():
             progress.sealed[name] = messages.seal(share, progress.identities[name])
+        progress.new_secrets = {}
 
     def _unconfirmed_nodes(self) -> str:
         deployment = open_deployment(self._data)

@@ -11,7 +11,7 @@ from quorumbook.cluster.backups.files import MissingFileError
 from quorumbook.cluster.backups.store import open_files
 from quorumbook.cluster.launch import invitations, messages
 from quorumbook.cluster.launch.invitations import Invitation
-from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Purpose
+from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Purpose, Rotation
 from quorumbook.cluster.launch.operator_folder import PROGRESS, write_secret
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.waiting import RefusedError
@@ -36,6 +36,9 @@ class Progress(Struct):
     are_installed: bool = False
     is_checked: bool = False
     is_done: bool = False
+    new_secrets: dict[str, bytes] = {}
+    """The files that the operator's folder gets once a change is approved."""
+    rotation: Rotation | None = None
 
 
 def saved_progress(data: Path) -> Progress | None:
@@ -87,6 +90,7 @@ class Letters:
         self.save()
         progress = self._progress
         first_web = progress.answers.get(progress.agreement.proposal.file.hosts.web[0], Answer())
+        answers = progress.answers.items()
         for name, invitation in self._invitations.items():
             letter = Letter(
                 progress.agreement,
@@ -96,6 +100,8 @@ class Letters:
                 first_web.web_keys.get(name, b""),
                 progress.are_installed,
                 progress.is_done,
+                {giver: one.handed[name] for giver, one in answers if name in one.handed},
+                progress.rotation,
             )
             if (digest := messages.digest_of(letter)) != self._written.get(name):
                 content = invitation.wrap(letter, self._key)

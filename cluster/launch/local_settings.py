@@ -78,7 +78,9 @@ def _in_programs(machine: Machine, usual: Path) -> _Found:
         except (ValueError, TextFileError):
             yield file, _WHOLE
             continue
-        yield file, sorted(name for name in own | wanted if own.get(name) != wanted.get(name))
+        # A node takes the members from its log, so its file keeps those of its first start.
+        names = (own | wanted).keys() - ({"joins", "members"} if file.stem == "node" else set())
+        yield file, sorted(name for name in names if own.get(name) != wanted.get(name))
 
 
 def _in_units(machine: Machine, usual: Path) -> _Found:

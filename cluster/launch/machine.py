@@ -138,6 +138,14 @@ class Machine:
         """Start units, now and after each boot. Some may run already."""
         _run(["systemctl", "enable", "--now", *units])
 
+    def begin(self, unit: str) -> None:
+        """Start a job that a timer would, and do not wait for its end."""
+        _run(["systemctl", "start", "--no-block", unit])
+
+    def stop(self, units: Sequence[str]) -> None:
+        """Stop units, now and after each boot. Some may be stopped already."""
+        _run(["systemctl", "disable", "--now", *units])
+
     def restart(self, units: Sequence[str], *, if_running: bool = False) -> None:
         """Restart units. `if_running` leaves out those that somebody has stopped."""
         _run(["systemctl", "try-restart" if if_running else "restart", *units])

@@ -23,6 +23,7 @@ from quorumbook.cluster.releases import quorum
 
 WEB_KEYS: Final = frozenset({"web", SERVER_KEY, DATABASE_LOGIN})
 """All web machines have the same."""
+PROGRAMS_WALLETS: Final = frozenset({"claimer-wallet", "maker-wallet", "payer-wallet"})
 _RENEWED: Final = re.compile(r"(settler|stopper)-\d+")
 """These keys end with their machine, so no safe has them."""
 _SIGNER_UNIT: Final = "unix:/run/quorumbook-signer/socket"
@@ -36,15 +37,7 @@ def choose_keys(
     proposal = proposed.proposal
     kept = dict.fromkeys(kinds_of(needs, with_copies=bool(proposal.replaced)), b"")
     if safe is not None:
-        if proposal.is_new:
-            raise FixedTextError("this invitation is for a new exchange: leave --safe out")
-        safe.require_exchange(proposed)
-        safe.require_quorum(proposed)
-        if version_of(proposal.applied) < version_of(safe.applied):
-            raise FixedTextError(
-                f"{safe.origin} has newer settings than the proposal. Tell the operators. Its "
-                f"{signed_settings.FILE} belongs into their folders: see `quorumbook safe --help`"
-            )
+        check_safe(safe, proposed)
         names = set(kept)
         if (owner := safe.read(HOST).decode()) != host and proposal.replaced:
             names &= WEB_KEYS  # Its owner still runs, and uses its other keys.
@@ -57,7 +50,7 @@ def choose_keys(
                 f"the proposal lacks the programs with these keys: {', '.join(sorted(lost))}. An "
                 "operator who has taken part in adding them must lead"
             )
-        kept |= {name: safe.files.get(_file_of(name), b"") for name in names}
+        kept |= {name: safe.files.get(file_in_safe(name), b"") for name in names}
     missing = [name for name in kept if not kept[name] and not _RENEWED.fullmatch(name)]
     if proposal.replaced and WEB_KEYS.intersection(missing):
         raise FixedTextError(
@@ -65,7 +58,7 @@ def choose_keys(
             "web machine. `quorumbook safe write` makes one on a machine that runs. If there is "
             "none, restore the exchange: docs/on-call/lost-machines.md"
         )
-    if safe is None and not (proposal.is_new or proposal.addition or allows_new):
+    if safe is None and not (proposal.is_new or allows_new):
         raise FixedTextError(
             "this invitation needs the lost machine's file: add --safe FILE. If there is none, "
             "add --new-keys"
@@ -78,17 +71,30 @@ def choose_keys(
     return {name: bytes.fromhex(text.decode()) or new_secret() for name, text in kept.items()}
 
 
+def check_safe(safe: Safe, proposed: Agreement) -> None:
+    """Raise RefusedError if a safe is another exchange's, or newer than a proposal."""
+    if proposed.proposal.is_new:
+        raise FixedTextError("this invitation is for a new exchange: leave --safe out")
+    safe.require_exchange(proposed)
+    safe.require_quorum(proposed)
+    if version_of(proposed.proposal.applied) < version_of(safe.applied):
+        raise FixedTextError(
+            f"{safe.origin} has newer settings than the proposal. Tell the operators. Its "
+            f"{signed_settings.FILE} belongs into their folders: see `quorumbook safe --help`"
+        )
+
+
 def warn_of_lost_wallets(safe: Safe, needs: Needs, person: Person) -> None:
     """Name the wallets in a safe that a restored machine will not have."""
-    for name in ("claimer-wallet", "maker-wallet", "payer-wallet"):
-        if _file_of(name) in safe.files and name not in kinds_of(needs, with_copies=True):
+    for name in sorted(PROGRAMS_WALLETS):
+        if file_in_safe(name) in safe.files and name not in kinds_of(needs, with_copies=True):
             person.warn(
                 f"this machine will not get {name}, which may hold money. Ask the operators if "
                 f"their file is outdated, and KEEP {safe.origin}: the next one lacks that key"
             )
 
 
-def _file_of(name: str) -> str:
+def file_in_safe(name: str) -> str:
     """Return a key's name in the safe. A restored node may have another number."""
     return f"keys/{_GAS.sub('settler-wallet', name)}.key"
 
@@ -108,7 +114,7 @@ def write_machine_safe(machine: Machine, person: Person) -> Path:
     for name, kind in kinds_of(needs, with_copies=True).items():
         if not _RENEWED.fullmatch(name):
             secret = bytes(read_key(machine.signer_key if name == SIGNER else places[name]))
-            files[_file_of(name)] = key_text(secret)
+            files[file_in_safe(name)] = key_text(secret)
             if public_part(kind, secret) != approved[name]:
                 person.warn(f"the key {name} has changed since `join`. Keep the older file too")
     files |= kept_secrets.files_for_safe(machine, needs, person)

@@ -13,9 +13,19 @@ from nacl.public import SealedBox
 from nacl.signing import SigningKey, VerifyKey
 
 from quorumbook.cluster.backups.restore_point import RestorePoint
+from quorumbook.cluster.launch.plans import (
+    Change,
+    Members,
+    Name,
+    Node,
+    Part,
+    Place,
+    PublicKey,
+    Serial,
+)
 from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings
 from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
+from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID, PORTS_PER_NODE
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile, parse_exchange
 from quorumbook.cluster.releases.quorum import Quorum
 
@@ -25,18 +35,14 @@ SIGNER: Final = "signer"
 _FINGERPRINT_BYTES: Final = 20
 """The first operator may search for two lists with one fingerprint. That takes 2**80 tries."""
 Hex = Annotated[str, Meta(pattern=r"\A[0-9a-f]{32,128}\Z")]
-PublicKey = Annotated[str, Meta(pattern=r"\A[0-9a-f]{64}\Z")]
-_Name = Annotated[str, Meta(pattern=r"\A[A-Za-z0-9_.:-]{0,253}\Z")]
-_Part = Annotated[str, Meta(pattern=r"\A[a-z-]{1,16}(@[0-9]{1,2})?\Z")]
-_Path = Annotated[str, Meta(pattern=r"\A(?!.*\s\s)[^\x00-\x1f\x7f-\x9f]{1,300}\Z")]
 _Url = Annotated[str, Meta(pattern=r"\A(https?://[A-Za-z0-9_.:/\[\]-]{1,300})?\Z")]
-Purpose = Literal["approved", "checked"]
+Purpose = Literal["approved", "checked", "published"]
 
 
 class Restore(Struct, frozen=True, omit_defaults=True):
     """The backups that a restore reads."""
 
-    store: _Path
+    store: Place
     replicas: bytes
     """replicas.txt of the lost exchange. Its keys must confirm the point."""
     point: RestorePoint
@@ -51,17 +57,27 @@ class Restore(Struct, frozen=True, omit_defaults=True):
 
 
 class Addition(Struct, frozen=True):
-    """The programs that a running exchange adds. Each operator computes it again."""
+    """What `launch --add` of releases up to 0.7.0 has left in an agreement."""
 
-    programs: dict[_Name, list[_Part]]
-    """For each server that takes part. One without new programs only updates its settings."""
-    new_servers: list[_Name]
+    programs: dict[Name, list[Part]]
+    new_servers: list[Name]
     changes_markets: bool
 
+
+class Publication(Struct, frozen=True):
+    """The public file after a change, for the servers that have taken no part in it."""
+
+    cluster_id: str
+    restore_number: int
+    serial: Serial
+    text: Annotated[str, Meta(max_length=1 << 16)]
+    hosts: list[Name]
+    """The servers that have taken part."""
+
     @property
-    def parts(self) -> list[str]:
-        """The new programs of all servers."""
-        return sorted(part for parts in self.programs.values() for part in parts)
+    def statement(self) -> bytes:
+        """What operators sign."""
+        return b"quorumbook launch 1 published\n" + digest_of(self)
 
 
 class Proposal(Struct, frozen=True):
@@ -71,14 +87,14 @@ class Proposal(Struct, frozen=True):
     """
 
     id: Annotated[str, Meta(pattern=r"\A[0-9a-f-]{8,40}\Z")]
-    first_operator: _Name
+    first_operator: Name
     text: Annotated[str, Meta(max_length=1 << 16)]
     """The public file. `file` limits each of its values."""
-    markets: dict[_Path, bytes]
+    markets: dict[Place, bytes]
     """The markets file and the pictures of its series, by name."""
     genesis: bytes
     authorities: bytes
-    store: _Path
+    store: Place
     """Where backups go."""
     backup_key: PublicKey
     backup_key_hash: bytes = b""
@@ -87,8 +103,8 @@ class Proposal(Struct, frozen=True):
     restore_number: int = 0
     """See `node.confirmation.restores`."""
     restore: Restore | None = None
-    replaced: _Name = ""
-    """The one host that joins, if the exchange runs."""
+    replaced: Name = ""
+    """The host of a lost machine, if the exchange runs."""
     quorum: Quorum = Quorum()
     """Machines store it. They demand more signatures if their safe or the backups say so."""
     files: dict[str, bytes] = {}
@@ -97,23 +113,67 @@ class Proposal(Struct, frozen=True):
     """The last change that operators have applied. `text` has the same settings."""
     secrets_from_safe: bool = False
     """The leading operator lacks the shared secrets, so the new machine's safe must have them."""
+    # The next fields are left out of the JSON if unset, so that older proposals keep their hashes.
     added: Addition | msgspec.UnsetType = msgspec.UNSET
-    """Left out of the JSON if unset, so that proposals of earlier releases keep their hashes."""
+    planned: Change | msgspec.UnsetType = msgspec.UNSET
+    changed_members: Members | msgspec.UnsetType = msgspec.UNSET
+    former_holders: dict[Name, list[Name]] | msgspec.UnsetType = msgspec.UNSET
+    changed_at: Serial | msgspec.UnsetType = msgspec.UNSET
+
+    def __post_init__(self) -> None:
+        """Refuse a change that could pass for another procedure."""
+        if self.change and (self.restore or not self.change.hosts):
+            raise ValueError("a change needs servers that take part, and is no restore")
 
     @property
-    def addition(self) -> Addition | None:
-        """The programs that it adds, if that is its purpose."""
-        return None if self.added is msgspec.UNSET else self.added
+    def change(self) -> Change | None:
+        """Its plan, if it changes the servers or the people of a running exchange."""
+        return self.planned or None
+
+    @property
+    def members(self) -> Members | None:
+        """The nodes, unless they have the numbers and ports with which the cluster was created."""
+        return self.changed_members or None
+
+    @property
+    def holders(self) -> dict[str, list[str]]:
+        """See `changes.holders`."""
+        return self.former_holders or {}
+
+    @property
+    def serial(self) -> int:
+        """When the last change of servers or people was proposed; 0 if there was none."""
+        return self.changed_at or 0
+
+    @property
+    def nodes(self) -> list[Node]:
+        """The nodes, in the order of the public file."""
+        if self.members:
+            return self.members.nodes
+        file = self.file
+        numbered = enumerate(file.hosts.nodes, 1)
+        return [Node(n, host, file.base_port + PORTS_PER_NODE * n) for n, host in numbered]
 
     @property
     def only_hosts(self) -> list[str]:
         """The servers that take part while the exchange runs; none for a launch or a restore."""
-        return list(self.addition.programs) if self.addition else [*filter(None, [self.replaced])]
+        if self.change:
+            return self.change.hosts
+        return list(self.added.programs) if self.added else [*filter(None, [self.replaced])]
 
-    def __post_init__(self) -> None:
-        """Refuse an addition that could pass for another procedure."""
-        if self.addition and (self.replaced or self.restore or not self.addition.parts):
-            raise ValueError("an addition must add programs, and do nothing else")
+    @property
+    def deciders(self) -> set[str]:
+        """The operators' keys whose signatures count. Nobody approves their own admission."""
+        newcomers = self.change.newcomers if self.change else ()
+        keys = {key for name, key in self.file.operators.items() if name not in newcomers}
+        return keys - self.quorum.revoked
+
+    @property
+    def publication(self) -> Publication:
+        """What the other servers learn of it."""
+        return Publication(
+            self.cluster_id, self.restore_number, self.serial, self.text, self.only_hosts
+        )
 
     @property
     def settings(self) -> Settings:
@@ -140,8 +200,8 @@ class Proposal(Struct, frozen=True):
     @property
     def title(self) -> str:
         """Its name for people."""
-        if self.addition:
-            return f"the addition of {', '.join(self.addition.parts)}"
+        if self.change or self.added:
+            return "the change"
         if self.replaced:
             return f"the replacement of {self.replaced}"
         return "the launch" if self.is_new else "the restore"
@@ -197,6 +257,8 @@ class Agreement(Struct, frozen=True):
         return {one for one in operators if is_signed(text, signatures.get(one, b""), one)}
 
     def _statement(self, purpose: Purpose) -> bytes:
+        if purpose == "published":
+            return self.proposal.publication.statement
         return f"quorumbook launch 1 {purpose}\n".encode() + digest_of(self)
 
 
@@ -233,6 +295,19 @@ class Answer(Struct, frozen=True):
     web_keys: dict[str, bytes] = {}
     """From the first web machine: its keys, sealed for each other one."""
     signatures: dict[Purpose, bytes] = {}
+    handed: dict[str, bytes] = {}
+    """In a change: the keys that this server hands over, sealed for each host that needs them."""
+    rotation: str = ""
+    """Its signer's signature of the letter's rotation."""
+    has_switched: bool = False
+    """Whether it uses the new certificates, and has stopped the programs whose wallets move."""
+
+
+class Rotation(Struct, frozen=True):
+    """All that the leader may choose of a rotation. The new signers are those of the agreement."""
+
+    number: Serial
+    deadline: Serial
 
 
 class Letter(Struct, frozen=True):
@@ -250,6 +325,9 @@ class Letter(Struct, frozen=True):
     web_keys: bytes = b""
     are_installed: bool = False
     is_done: bool = False
+    handed: dict[str, bytes] = {}
+    """What other servers have sealed for this one, by their hosts."""
+    rotation: Rotation | None = None
 
 
 def encode(value: object) -> bytes:

@@ -1,5 +1,6 @@
 """An operator's folder: what `create` leaves there, the public file, and the last agreement."""
 
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
@@ -7,37 +8,50 @@ from nacl.signing import SigningKey
 
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.restore_point import write_point
-from quorumbook.cluster.launch import invitations, safes, signed_settings
+from quorumbook.cluster.launch import invitations, safes, signed_settings, unfinished
+from quorumbook.cluster.launch.changes import rotating
+from quorumbook.cluster.launch.changes.plan_text import BOTH_AUTHORITIES
 from quorumbook.cluster.launch.installing import replicas_of
 from quorumbook.cluster.launch.key_lists import OLD_KEYS
-from quorumbook.cluster.launch.messages import Agreement, Secrets, encode, public_of
+from quorumbook.cluster.launch.messages import Agreement, Proposal, Secrets, encode, public_of
 from quorumbook.cluster.launch.people import Operator, Person
-from quorumbook.cluster.launch.review import missing_prefix
-from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe
-from quorumbook.cluster.launch.settings import Local, scratch_in, write_folders
+from quorumbook.cluster.launch.safes import AGREEMENT, AUTHORITIES, PUBLIC_FILE, Safe
+from quorumbook.cluster.launch.settings import Local, member_files, scratch_in, write_folders
+from quorumbook.cluster.launch.stores import key_of, missing_prefix
 from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import holds_cluster, read_key
+from quorumbook.cluster.local.deployment import BASE_PORT, holds_cluster, read_key
 from quorumbook.cluster.local.own_key import chosen_file
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.machines.kept_keys import KeptKeys
 from quorumbook.cluster.machines.signing_record import record_signing
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.releases import quorum
+from quorumbook.cluster.settlement.signers import key_signers
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.config.locked_files import locked_public_key
 from quorumbook.config.sealed_files import read_unsealed, seal
 from quorumbook.config.text_files import read_text
 from quorumbook.node.confirmation import replica_keys
+from quorumbook.node.membership.members_file import MEMBERS_FILE
 
 KEY: Final = "operator.key"
 PROGRESS: Final = "launch.json"
 """How far the last `launch` has come. It contains the secrets of the invitations."""
-_WRITTEN: Final = ("node-*/**/*", "history/address", "roles.toml", replica_keys.FILE)
-_KEPT: Final = (*_WRITTEN, "*.key", "*.toml", "keys/*", "authority/*", "restored.json", AGREEMENT)
-_SECRETS: Final = (
-    *("authority/authority.pem", "authority/next.pem", "authority/*.key", "authority/*.json"),
-    *("*backup*.key", "gas.key", "history/address", PROGRESS),
+GAS_KEY: Final = "gas.key"
+LOGIN: Final = "history/address"
+_WRITTEN: Final = ("node-*/**/*", LOGIN, "roles.toml", replica_keys.FILE, MEMBERS_FILE, BASE_PORT)
+_KEPT: Final = (
+    *(*_WRITTEN, "*.key", "*.toml", "keys/*", "authority/*", "restored.json", AGREEMENT),
+    *("backups-*/*", unfinished.FILE, rotating.FILE, safes.FINISHED),
 )
+_SHARED: Final = (
+    "authority/authority.pem",
+    "authority/next.pem",
+    "authority/*.key",
+    "authority/*.json",
+)
+"""Only the operator who has made them has these secrets."""
+_SECRETS: Final = (*_SHARED, "*backup*.key", "backups-*/*.key", GAS_KEY, LOGIN, PROGRESS)
 
 
 def own_files(data: Path) -> Safe:
@@ -124,17 +138,94 @@ def keep_first_settings(data: Path, old: Safe | None) -> None:
         replace(data / safes.FIRST_SETTINGS, encode(settings))
 
 
+def gas_key(data: Path) -> bytes:
+    """Return the key of a wallet that holds only gas, so that nobody exports their own wallet's."""
+    if not (file := data / GAS_KEY).exists():
+        key_signers.make_key(file)
+        seal_secrets(data)
+    return key_signers.read_key(file)
+
+
+def folder_of_old_backups(data: Path, store: str) -> Path:
+    """Return the folder with the keys of backups that a change has ended."""
+    return data / f"backups-{store.rpartition('/')[2]}"
+
+
+def retire_secrets(data: Path, proposal: Proposal) -> bool:
+    """Return whether an approved change has other shared secrets, and if so delete the old ones.
+
+    The old backup key stays, with the replicas' keys that confirm its backups.
+    """
+    own = own_files(data)
+    if key_of(own).public.hex() == proposal.backup_key:
+        return False
+    folder = folder_of_old_backups(data, own.agreement.proposal.store)
+    if not (folder / backup_key.FILE).exists():
+        safes.write_files(folder, {replica_keys.FILE: own.read(replica_keys.FILE)})
+        write_secret(data, folder / backup_key.FILE, own.read(backup_key.FILE))
+    replace(data / AUTHORITIES, safes.with_authority(own.read(AUTHORITIES), proposal.authorities))
+    for file in [file for pattern in _SHARED for file in data.glob(pattern)]:
+        file.unlink()
+    return True
+
+
+def adopt_secrets(data: Path, proposal: Proposal, files: Mapping[str, bytes]) -> None:
+    """Give the leader's folder the secrets that it has made for an approved change."""
+    if files and retire_secrets(data, proposal):
+        # The backup key comes last, because it shows that this step is done.
+        for name in sorted(files.keys() - {AUTHORITIES}, key=lambda one: one == backup_key.FILE):
+            write_secret(data, data / name, files[name])
+
+
+def offer_authorities(data: Path, proposal: Proposal) -> None:
+    """Write the file with which bots trust the nodes before and after a change."""
+    if proposal.change and proposal.change.renews and (data / AUTHORITIES).exists():
+        both = safes.with_authority((data / AUTHORITIES).read_bytes(), proposal.authorities)
+        replace(data / BOTH_AUTHORITIES, both)
+
+
+def end_change(data: Path, agreement: Agreement) -> None:
+    """Keep only the authority and the nodes of a finished change, unless another has followed."""
+    if agreement.proposal.change and own_files(data).agreement == agreement:
+        replace(data / AUTHORITIES, agreement.proposal.authorities)
+        safes.write_members(data, member_files(agreement.proposal))
+        replace(data / safes.FINISHED, b"%d" % agreement.proposal.serial)
+
+
+def end_previous_change(data: Path, proposal: Proposal) -> None:
+    """Do that for an operator whose command was stopped early, before another proposal follows."""
+    own = own_files(data)
+    if AGREEMENT not in own.files or (proposal.change and proposal.change.resumes):
+        return
+    if own.may_be_interrupted and own.agreement.proposal != proposal:
+        end_change(data, own.agreement)
+
+
+def _files_of_change(data: Path, root: Path, proposal: Proposal, key: bytes) -> dict[str, bytes]:
+    """Return what a change gives an operator who has a folder. `root` is a new operator's."""
+    before, hosts = own_files(data).agreement.proposal, proposal.file.hosts
+    files = safes.files_in(root, "roles.toml", replica_keys.FILE)
+    has_new_key = retire_secrets(data, proposal)
+    has_moved = before.file.hosts.databases != hosts.databases
+    if has_moved or before.backup_key != proposal.backup_key:
+        files |= safes.files_in(root, LOGIN)
+    if proposal.change and not proposal.change.old_node:  # Otherwise that node may still lead.
+        safes.write_members(data, member_files(proposal))
+    return files | ({backup_key.FILE: key} if has_new_key else {})
+
+
 def write_folder(data: Path, agreement: Agreement, secrets: Secrets) -> None:
     """Write what commands need to reach the exchange, and what its restore needs."""
-    proposal = agreement.proposal
+    proposal, key = agreement.proposal, f"{secrets.backup_key}\n".encode()
     with scratch_in(data) as scratch:
         root = write_folders(scratch, agreement, secrets, Local()).deployment.root
         record_signing(root, KeptKeys(replicas=replicas_of(agreement)))
-        if proposal.only_hosts:
-            files = safes.files_in(root, "roles.toml", replica_keys.FILE)
+        if not proposal.only_hosts or not (data / AGREEMENT).exists():
+            files = safes.files_in(root, *_WRITTEN, AUTHORITIES) | {backup_key.FILE: key}
+        elif proposal.change:
+            files = _files_of_change(data, root, proposal, key)
         else:
-            files = safes.files_in(root, *_WRITTEN, "authority/authorities.pem")
-            files[backup_key.FILE] = f"{secrets.backup_key}\n".encode()
+            files = safes.files_in(root, "roles.toml", replica_keys.FILE)
     if proposal.restore:  # With it, each vote to end the halt checks the vault.
         write_point(data, proposal.restore.point)
     files |= {PUBLIC_FILE: proposal.text.encode(), AGREEMENT: encode(agreement)}
@@ -145,7 +236,9 @@ def write_folder(data: Path, agreement: Agreement, secrets: Secrets) -> None:
         files |= Safe(files, data).with_applied(known).files  # This operator approves late.
     make_folder(data / "keys")
     safes.write_files(data, files)
-    quorum.store_quorum(data, proposal.quorum)
+    # An operator who approves late may know of later votes.
+    stored = quorum.stored_quorum(data) if proposal.only_hosts else quorum.Quorum()
+    quorum.store_quorum(data, stored.combined(proposal.quorum))
 
 
 def write_operator_safe(data: Path, person: Person) -> Path:

@@ -17,7 +17,7 @@ class Person:
     safes: Path
     """The folder that gets a new file for the safe."""
     safe: Path | None = None
-    """The file of the lost machine."""
+    """The file of the lost or former machine."""
     check_release: Callable[[str], None] = lambda _: None
     """Raises DeploymentError unless this program is the release with that hash."""
     ask_for: Callable[[str, str], None] = lambda _name, _meaning: None

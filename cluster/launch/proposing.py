@@ -10,13 +10,16 @@ from msgspec import structs
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.files import StoreError, is_address
 from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE, S3Settings
-from quorumbook.cluster.launch import restored_data
-from quorumbook.cluster.launch.adding import additions
+from quorumbook.cluster.launch import kept_secrets, restored_data
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Secrets, decode, encode
-from quorumbook.cluster.launch.operator_folder import seal_secrets
+from quorumbook.cluster.launch.operator_folder import (
+    LOGIN,
+    folder_of_old_backups,
+    seal_secrets,
+    write_secret,
+)
 from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.review import missing_prefix, old_store, store_of
-from quorumbook.cluster.launch.safes import Safe, write_files
+from quorumbook.cluster.launch.safes import AUTHORITIES, Safe, write_files
 from quorumbook.cluster.launch.settings import (
     Needs,
     bucket_url,
@@ -24,6 +27,7 @@ from quorumbook.cluster.launch.settings import (
     hash_of_key,
     scratch_in,
 )
+from quorumbook.cluster.launch.stores import key_of, missing_prefix, old_store, store_of
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local import deployment
 from quorumbook.cluster.local.certificates import Certificates
@@ -40,7 +44,6 @@ from quorumbook.node.tls.files import CLIENTS, PEERS
 
 _PASSWORDS: Final = "authority/passwords.json"
 _CLUSTER_KEY: Final = "authority/cluster.key"
-_AUTHORITIES: Final = "authority/authorities.pem"
 _OLD_BACKUP_KEY: Final = "old-backup.key"
 _BUCKET_QUESTIONS: Final = {
     "AWS_ACCESS_KEY_ID": "the id of the bucket's key",
@@ -74,17 +77,18 @@ def propose(
     host: str,
     to_index: int | None = None,
     *,
-    adds: bool = False,
+    runs: bool = False,
 ) -> Agreement:
-    """Propose a launch; with `old` a restore; with `host` too, that machine's replacement.
+    """Propose a launch, or with `old` a restore.
 
-    With `old` and `adds`, propose the programs that the file has in addition.
+    If the exchange `runs`, propose the file for it, and the replacement of `host` if one is named.
     """
     data, file = operator.data, parse_exchange(text, "the public file")
-    if runs := bool(host) or adds:
+    if runs:
         _check_running(data, host)
+        _add_standby_password(data, file)
     else:
-        _make_secrets(data, file)
+        make_secrets(data, file)
     seal_secrets(data)
     own_id = f"{time.strftime('%Y%m%d', time.gmtime())}-{secrets.token_hex(4)}"
     key = backup_key.read_key(data / backup_key.FILE)
@@ -94,7 +98,7 @@ def propose(
         text=text,
         markets=markets,
         genesis=genesis_of(file, secrets.token_bytes(deployment.CLUSTER_ID_SIZE), name).encode(),
-        authorities=(data / _AUTHORITIES).read_bytes(),
+        authorities=old.authorities if old and runs else (data / AUTHORITIES).read_bytes(),
         store=store_of(file.backups, own_id),
         backup_key=key.public.hex(),
         backup_key_hash=hash_of_key(key),
@@ -113,27 +117,24 @@ def propose(
         replaced=host,
         quorum=quorum,
         applied=old.applied,
+        former_holders=before.proposal.former_holders,
         secrets_from_safe=not (data / _PASSWORDS).exists(),
     )
-    if adds:
-        additions.require_only_programs(old.file, file)
-        proposal = _with_addition(proposal, before.proposal)
+    if runs:
+        members, changed_at = before.proposal.changed_members, before.proposal.changed_at
+        proposal = structs.replace(proposal, changed_members=members, changed_at=changed_at)
     return Agreement(proposal, {}, file.vault.address or before.vault, before.vault_block)
 
 
-def _with_addition(proposal: Proposal, before: Proposal) -> Proposal:
-    added = additions.addition_between(before, proposal)
-    for host in added.programs.keys() - {*proposal.file.hosts.databases}:
-        needed = {*additions.logins_for(added, host)} - database_roles.OPTIONAL_ROLES
-        if proposal.secrets_from_safe and needed:
-            raise RefusedError(
-                f"{host} needs a password of the database. Only the operator who led the last "
-                "launch or restore has it, and must lead"
-            )
-    return structs.replace(proposal, added=added)
+def _add_standby_password(data: Path, file: ExchangeFile) -> None:
+    """Make the one password that launches up to 0.7.0 have not made."""
+    passwords = _passwords(data, [*database_roles.LOGINS])
+    if passwords and file.hosts.standby and database_roles.STANDBY not in passwords:
+        passwords |= database_roles.new_passwords((database_roles.STANDBY,))
+        write_secret(data, data / _PASSWORDS, encode(passwords))
 
 
-def _make_secrets(data: Path, file: ExchangeFile) -> None:
+def make_secrets(data: Path, file: ExchangeFile) -> None:
     """Make those that are missing. None has left this folder yet."""
     if not (data / "authority").exists():
         with scratch_in(data) as scratch:
@@ -154,7 +155,7 @@ def _find_point(
 ) -> tuple[Restore, Quorum]:
     person, replicas = operator.person, old.read(replica_keys.FILE)
     address = old_store(file.backups, old)
-    key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin).for_reading()
+    key = key_of(old).for_reading()
     backup_key.write_key(operator.data / _OLD_BACKUP_KEY, key)
     seal_secrets(operator.data)
     store = restored_data.open_backups(address, key.line, person.environment)
@@ -178,8 +179,6 @@ def _find_point(
 def _check_running(data: Path, host: str) -> None:
     cluster = deployment.open_deployment(data)
     running = [one for one in poll_status(cluster).values() if one]
-    if cluster.members_version or any(one.members.version for one in running):
-        raise RefusedError("the members have changed since the launch: see `quorumbook members`")
     if any(cluster.member(one.node).host == host for one in running):
         raise RefusedError(f"the node on {host} still runs. Switch that machine off permanently")
     if not any(one.leader for one in running):
@@ -209,38 +208,49 @@ def operators_secrets(data: Path, *, is_first: bool) -> Secrets:
     """Return an operator's. With them, each can restore the exchange."""
     key, role = backup_key.read_key(data / backup_key.FILE), database_roles.OPERATOR
     line = (key if is_first else key.for_reading()).line
-    return Secrets(passwords=_passwords(data, [role]), backup_key=line)
+    own = read_unsealed(data / LOGIN).decode() if (data / LOGIN).exists() else ""
+    passwords = _passwords(data, [role]) or kept_secrets.passwords_in(own)
+    return Secrets(passwords=passwords, backup_key=line)
 
 
 def machines_secrets(operator: Operator, proposal: Proposal, host: str, needs: Needs) -> Secrets:
     """Return those that one machine needs."""
-    data, found = operator.data, Secrets()
-    if proposal.addition:
-        return Secrets(_passwords(data, additions.logins_for(proposal.addition, host)))
+    data, found, change = operator.data, Secrets(), proposal.change
+    is_empty = change is None or host in change.new_servers
+    gets_all = is_empty or (change is not None and change.renews)
     key = backup_key.read_key(data / backup_key.FILE)
-    reads = needs.has_database and not proposal.is_new
+    reads = needs.has_database and is_empty and not proposal.is_new
     reads = reads or (needs.runs("node") and proposal.restore is not None)
-    dumps = needs.has_database and bool(proposal.file.hosts.standby)
-    if reads or dumps or needs.runs("backup") or needs.runs("backup-trial"):
-        old = backup_key.read_key(data / _OLD_BACKUP_KEY) if proposal.restore else key
+    writes = "env/backup.env" in needs.settings
+    if change and not gets_all:  # It keeps the bucket's key if it has one.
+        added = change.added.get(host, ())
+        writes &= change.changes_databases or any(one.startswith("backup") for one in added)
+    if reads or writes:
         found = structs.replace(
             bucket_access(proposal.store, operator),
             backup_key=(key if needs.runs("backup") else key.for_reading()).line,
-            old_backup_key=old.for_reading().line if reads else "",
+            old_backup_key=_old_backup_key(data, proposal).for_reading().line if reads else "",
         )
     if proposal.secrets_from_safe:
         return found
-    members = deployment.open_deployment(data).members
-    for member in (one for one in members if one.host == host):
-        issued = Certificates(data, members).files_for(member)
+    certificates = Certificates(data, deployment.open_deployment(data).members)
+    for member in (one.member for one in proposal.nodes if one.host == host and gets_all):
+        issued = certificates.files_for(member)
         found = structs.replace(
             found,
             cluster_key=read_unsealed(data / _CLUSTER_KEY),
             peer_certificate=issued[PEERS],
             client_certificate=issued[CLIENTS],
-            spare_certificates=Certificates(data, members).spares_for(member),
+            spare_certificates=certificates.spares_for(member),
         )
     return structs.replace(found, passwords=_passwords(data, needs.passwords))
+
+
+def _old_backup_key(data: Path, proposal: Proposal) -> backup_key.BackupKey:
+    """Return the key of the backups from which a new machine takes its data."""
+    if proposal.change and (old := proposal.change.old_backups):
+        return backup_key.read_key(folder_of_old_backups(data, old.store) / backup_key.FILE)
+    return backup_key.read_key(data / (_OLD_BACKUP_KEY if proposal.restore else backup_key.FILE))
 
 
 def _passwords(data: Path, roles: list[str]) -> dict[str, str]:

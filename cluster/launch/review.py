@@ -8,14 +8,16 @@ from typing import Final
 
 from msgspec import structs, to_builtins
 
-from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.launch.adding import additions
+from quorumbook.cluster.launch.changes import additions, checks, people, plan_text
+from quorumbook.cluster.launch.changes.members import check_members
+from quorumbook.cluster.launch.changes.wishes import MISSED, PAGE
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore
 from quorumbook.cluster.launch.quoting import quoted
 from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
 from quorumbook.cluster.launch.settings import MARKETS, genesis_of, hash_of_key
 from quorumbook.cluster.launch.signed_settings import version_of
+from quorumbook.cluster.launch.stores import key_of, missing_prefix, old_store, store_of
 from quorumbook.cluster.launch.voting import active_keys
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
@@ -52,6 +54,8 @@ def check_proposal(proposed: Agreement, old: Safe | None) -> None:
     file = proposal.file
     if file.kind != "real":
         raise RefusedError('only kind = "real" is launched this way: see `quorumbook create`')
+    if proposal.added or (not proposal.only_hosts and (proposal.members or proposal.serial)):
+        raise RefusedError("the proposal has fields that its procedure does not use")
     if not proposal.only_hosts and proposal.store != store_of(file.backups, proposal.id):
         raise RefusedError("the backups would go to another place than the file names")
     mistakes = list(mistakes_in_files(file, proposal.settings.files))
@@ -65,16 +69,23 @@ def check_proposal(proposed: Agreement, old: Safe | None) -> None:
     old.require_exchange(proposed)
     old.require_quorum(proposed)
     _check_applied(proposal, old)
-    if file.operators != old.file.operators:
+    if file.operators != old.file.operators and not proposal.change:
         raise RefusedError(
-            f"[operators] differs from {PUBLIC_FILE} in {old.origin}. If an operator's key was "
-            "replaced, correct your copy: see `quorumbook safe --help`"
+            f"[operators] differs from {PUBLIC_FILE} in {old.origin}. Only `launch --change` "
+            "changes them. If an operator's key was replaced by hand, correct your copy: see "
+            "`quorumbook safe --help`"
         )
     vault = file.vault.address or old.agreement.vault
     if (proposed.vault, file.vault.chain_id) != (vault, old.file.vault.chain_id):
         raise RefusedError(f"the exchange has the vault {vault} on chain {old.file.vault.chain_id}")
     if proposed.vault_block != old.agreement.vault_block:
         raise RefusedError(f"the exchange began in block {old.agreement.vault_block}")
+    if (
+        not proposal.change
+        and not proposal.restore
+        and proposal.holders != old.agreement.proposal.holders
+    ):
+        raise RefusedError(f"the proposal forgets who has had a key. {MISSED}")
     if proposal.only_hosts:
         _check_running(proposal, old.with_applied(proposal.applied))
     elif proposal.restore:
@@ -109,28 +120,6 @@ def _check_applied(proposal: Proposal, old: Safe) -> None:
         raise RefusedError("the proposed file has other settings than were applied")
 
 
-def store_of(backups: str, proposal_id: str) -> str:
-    """Return where an exchange's backups go. A restored one needs a new place."""
-    return f"{backups.rstrip('/')}/{proposal_id}"
-
-
-def old_store(backups: str, old: Safe) -> str:
-    """Return what a restore reads. The file may name a copy in another bucket."""
-    return store_of(backups, old.agreement.proposal.store.rpartition("/")[2])
-
-
-def missing_prefix(backups: str, old: Safe) -> str:
-    """Return what to do if the backup key was replaced and `backups` was not; else ""."""
-    before = old.agreement.proposal
-    key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin)
-    if key.public.hex() == before.backup_key or old_store(backups, old) != before.store:
-        return ""
-    return (
-        f"the backup key was replaced, and cannot read {before.store}. The new backups must be in "
-        f"{old_store('PREFIX', old)}, and {PUBLIC_FILE} must have that PREFIX as `backups`"
-    )
-
-
 def _check_launch(proposal: Proposal, old: Safe | None) -> None:
     if old is not None:
         raise RefusedError("this invitation is for a new exchange: leave --safe out")
@@ -149,7 +138,7 @@ def _check_launch(proposal: Proposal, old: Safe | None) -> None:
 
 
 def _check_restore(proposal: Proposal, restore: Restore, old: Safe) -> None:
-    key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin)
+    key = key_of(old)
     own = (old.read(replica_keys.FILE), key.public.hex())
     if (restore.replicas, restore.point.backup_key) != own:
         raise RefusedError(
@@ -167,53 +156,66 @@ def _check_restore(proposal: Proposal, restore: Restore, old: Safe) -> None:
 
 
 def _check_running(proposal: Proposal, old: Safe) -> None:
-    """Check a replacement or an addition."""
+    """Check a replacement or a change."""
     before = old.agreement.proposal
     if proposal.settings.files != old.settings.files:
         raise RefusedError("the proposal has other terms, blocked wallets or pictures")
-    if proposal.quorum != old.quorum:
+    if proposal.quorum != people.quorum_after(old.file, proposal.file, old.quorum):
         raise RefusedError("the proposal has another quorum of operators than the exchange")
-    if proposal.addition:
-        additions.require_only_programs(old.file, proposal.file)
-        if proposal.addition != additions.addition_between(before, proposal):
-            raise RefusedError(
-                f"the file adds other programs than are proposed. {additions.MISSED}"
-            )
-        if mistakes := list(set(errors_of(proposal.file)) - set(errors_of(old.file))):
-            raise RefusedError(". ".join(located(proposal.text, "the proposed file", mistakes)))
+    if advice := missing_prefix(old.file.backups, old):
+        raise RefusedError(advice)
+    if proposal.change:
+        checks.check_plan(proposal, old)
     elif structs.replace(proposal.file, release=old.file.release) != old.file:
         raise RefusedError(
             f"only `release` may differ from {old.origin / PUBLIC_FILE}: the new machine takes "
-            f"the old one's address and programs. {additions.MISSED}"
+            f"the old one's address and programs. Otherwise add --change. {MISSED}"
         )
-    if advice := missing_prefix(old.file.backups, old):
-        raise RefusedError(advice)
-    store = old_store(old.file.backups, old)
-    own = (None, before.restore_number, store, old.read("authority/authorities.pem"))
-    if (proposal.restore, proposal.restore_number, proposal.store, proposal.authorities) != own:
+    elif (proposal.members, proposal.serial) != (before.members, before.serial):
+        raise RefusedError(f"the proposal follows another change than your last. {MISSED}")
+    own = (None, before.restore_number, before.bucket_url)
+    if (proposal.restore, proposal.restore_number, proposal.bucket_url) != own:
+        raise RefusedError(
+            f"the last restore or the server of S3 differ from those in {old.origin}"
+        )
+    if checks.has_fresh_secrets(proposal, old):
+        return
+    if (proposal.store, proposal.authorities) != (
+        old_store(old.file.backups, old),
+        old.authorities,
+    ):
         raise RefusedError(f"the backups or the authority differ from those in {old.origin}")
-    key = backup_key.parse_key(old.read(backup_key.FILE).decode(), old.origin)
-    if (proposal.backup_key_hash, proposal.bucket_url) != (hash_of_key(key), before.bucket_url):
-        raise RefusedError(f"the backup key or the server of S3 differ from those in {old.origin}")
+    key = key_of(old)
+    if (proposal.backup_key, proposal.backup_key_hash) != (key.public.hex(), hash_of_key(key)):
+        raise RefusedError(f"the backup key differs from that in {old.origin}")
 
 
 def check_other_machines(proposed: Agreement, old: Agreement, data: Path) -> None:
-    """Refuse a replacement or an addition that changes the keys of a machine which stays."""
-    active, replaced = active_keys(data), proposed.proposal.replaced
-    for host in old.machines.keys() - {replaced}:
+    """Refuse a replacement or a change that gives a machine which stays other keys than it has."""
+    proposal, active = proposed.proposal, active_keys(data)
+    change, renewed = proposal.change, {proposal.replaced}
+    if change:
+        check_members(proposal, data)
+        checks.check_new_keys(proposed)
+        renewed.update(change.hosts if change.resumes else (*change.new_servers, *change.exposed))
+    ended = change.ended_keys if change else ()
+    for host in old.machines.keys() & proposed.machines.keys() - renewed:
         before, now = old.machines[host].keys, proposed.machines[host].keys
-        if before.keys() - now.keys():
+        takes_part = host in proposal.only_hosts  # Then its administrator vouches for the keys.
+        if before.keys() - now.keys() and not takes_part:
             raise RefusedError(f"the proposal lacks programs of {host}. Lead this step yourself")
+        changed = [one for one in before if now.get(one, before[one]) != before[one]]
+        changed = [one for one in changed if before[one] not in ended]
         # This operator may have missed an earlier replacement, which has revoked the old keys.
-        changed = [name for name in before if before[name] != now[name]]
-        is_renewed = any(now[name] in active for name in changed)
+        is_renewed = takes_part or any(now[name] in active for name in changed)
         if changed and (not is_renewed or any(before[name] in active for name in changed)):
             raise RefusedError(f"the proposal also changes keys of {host}: {', '.join(changed)}")
-    for number, host in enumerate(proposed.proposal.file.hosts.nodes, 1):
-        if host != replaced and active.get(proposed.keys[f"settler-{number}"]) is not Role.REPLICA:
+    for node in proposal.nodes:
+        is_replica = active.get(proposed.keys[f"settler-{node.number}"]) is Role.REPLICA
+        if node.host not in renewed and not is_replica:
             raise RefusedError(
-                f"the proposal does not have the replica key that {host} uses. If that key was "
-                "changed by hand, see docs/on-call/lost-machines.md"
+                f"the proposal does not have the replica key that {node.host} uses. If that key "
+                f"was changed by hand, see {PAGE}"
             )
 
 
@@ -227,20 +229,17 @@ def describe(proposal: Proposal, old: Safe | None) -> list[str]:
     files = changed_files(old.settings.files if old else {}, proposal.settings.files)
     lines += files
     if old is None:
-        values = _values({name: one for name, one in file.items() if name not in _TERMS})
+        later = _TERMS if proposal.is_new else ()  # `main_terms` shows those of a launch.
+        values = _values({name: one for name, one in file.items() if name not in later})
     else:
         values = changed_values(old.file, proposal.file)
         markets = _changed_markets(old.agreement.proposal, proposal)
         is_changed = markets or values or files
         lines += markets if is_changed else ["The file and its markets are unchanged."]
     title = f"{proposal.first_operator} proposes {proposal.title} of {proposal.file.url}."
-    if proposal.addition:
-        title = f"{proposal.first_operator} proposes to add programs to {proposal.file.url}."
-        for host, parts in proposal.addition.programs.items():
-            server = "The NEW server" if host in proposal.addition.new_servers else "The server"
-            values.append(f"{server} {host} gets {', '.join(parts) or 'only new settings'}.")
     values += [f"The bucket is at {proposal.bucket_url}."] * bool(proposal.bucket_url)
-    return lines + quoted([title, *values]) + (_ending(old.file, proposal.file) if old else [])
+    lines += quoted([title, *values]) + (_ending(old.file, proposal.file) if old else [])
+    return lines + (plan_text.plan_lines(proposal) if proposal.change else [])
 
 
 def _ending(before: ExchangeFile, after: ExchangeFile) -> list[str]:
@@ -291,17 +290,13 @@ def main_terms(proposal: Proposal) -> list[str]:
         )
     else:
         quorum, operators = proposal.quorum, proposal.file.operators
-        valid = [name for name, key in operators.items() if key not in quorum.revoked]
+        valid = [name for name, key in operators.items() if key in proposal.deciders]
         lines.append(f"{quorum.size} of these operators must agree: {', '.join(valid)}.")
-        if revoked := [name for name in operators if name not in valid]:
+        if revoked := [name for name, key in operators.items() if key in quorum.revoked]:
             lines.append(f"REVOKED PERMANENTLY: {', '.join(revoked)}. Sign only if you know that.")
         lines += _age_of_settings(proposal)
-    if proposal.addition:  # `check_proposal` has computed the same names.
-        lines.append(f"These programs are added: {', '.join(proposal.addition.parts)}.")
-        if proposal.addition.changes_markets:
-            lines.append("THE MARKETS FILE CHANGES. Its sources decide results: read all of it.")
-        if any(part.startswith("resolver") for part in proposal.addition.parts):
-            lines.append("RESOLVERS DECIDE RESULTS. Check who controls each of their servers.")
+    if proposal.change:  # `check_proposal` has computed the same plan.
+        lines += plan_text.main_terms(proposal)
     if proposal.file.vault.deposits == "fast":
         lines.append(f"Deposits are fast: {RISK}.")
     if proposal.restore and proposal.restore.to_index is not None:

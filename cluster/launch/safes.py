@@ -14,14 +14,19 @@ from quorumbook.cluster.launch.messages import Agreement, decode, encode
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings
 from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError
+from quorumbook.cluster.local.deployment import BASE_PORT
 from quorumbook.cluster.local.passphrases import lock, unlock
 from quorumbook.cluster.local.secret_files import create, make_folder, replace
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile, merged_text, parse_exchange
 from quorumbook.cluster.releases import quorum as quorums
 from quorumbook.config.sealed_files import read_unsealed
+from quorumbook.node.membership.members_file import MEMBERS_FILE
 
 PUBLIC_FILE: Final = "exchange.toml"
 AGREEMENT: Final = "agreement.json"
+AUTHORITIES: Final = "authority/authorities.pem"
+FINISHED: Final = "finished-change"
+"""In an operator's folder: the serial number of the last change that has ended on all servers."""
 FIRST_SETTINGS: Final = "first-settings.json"
 
 
@@ -74,6 +79,19 @@ class Safe:
             return proposal.settings
         content = self.files.get(FIRST_SETTINGS)
         return decode(content, Settings, self.origin) if content else None
+
+    @property
+    def may_be_interrupted(self) -> bool:
+        """Whether its agreement is a change whose end an operator has not seen."""
+        proposal = self.agreement.proposal
+        return bool(proposal.change) and self.files.get(FINISHED) != b"%d" % proposal.serial
+
+    @property
+    def authorities(self) -> bytes:
+        """Those that an operator trusts, without the one that the last change has replaced."""
+        proposal, own = self.agreement.proposal, self.read(AUTHORITIES)
+        is_replaced = proposal.change and proposal.change.renews and proposal.authorities in own
+        return proposal.authorities if is_replaced else own
 
     @property
     def cluster_id(self) -> str:
@@ -147,3 +165,21 @@ def write_files(folder: Path, files: Mapping[str, bytes]) -> None:
         for parent in reversed(path.parents):
             make_folder(folder / parent)
         replace(folder / path, content)
+
+
+def write_members(folder: Path, generated: Mapping[str, bytes]) -> None:
+    """Give a folder the generated list of the nodes. A newer list of the same nodes stays."""
+    file, content = folder / MEMBERS_FILE, generated.get(MEMBERS_FILE)
+    if content is None:
+        file.unlink(missing_ok=True)
+    elif not file.exists() or _members_in(file.read_bytes()) != _members_in(content):
+        write_files(folder, {BASE_PORT: generated[BASE_PORT], MEMBERS_FILE: content})
+
+
+def _members_in(listed: bytes) -> bytes:
+    return listed.partition(b"[[members]]")[2]
+
+
+def with_authority(trusted: bytes, authority: bytes) -> bytes:
+    """Return a file of certificate authorities with one more."""
+    return trusted if authority in trusted else trusted + authority

@@ -1,25 +1,38 @@
 """The steps of `quorumbook join` on an empty server, and the progress that it saves."""
 
+from collections.abc import Iterator, Mapping
 from functools import partial
-from typing import Final, NamedTuple
+from pathlib import Path
+from typing import ClassVar, Final, NamedTuple
 
 from msgspec import Struct, structs
 from nacl.signing import SigningKey
 
 from quorumbook.cluster.launch import kept_secrets, local_settings, machine_keys, messages
+from quorumbook.cluster.launch.changes import keys as changed_keys
+from quorumbook.cluster.launch.changes import rotating
 from quorumbook.cluster.launch.databases.joining import DatabaseJoining
+from quorumbook.cluster.launch.databases.logins import renew_logins
 from quorumbook.cluster.launch.guest import ALL_KEYS, Guest
 from quorumbook.cluster.launch.installing import Installation
 from quorumbook.cluster.launch.key_lists import ANEW, check_keys, kinds_of
 from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
-from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Secrets, Stage
+from quorumbook.cluster.launch.messages import (
+    SIGNER,
+    Agreement,
+    Answer,
+    Letter,
+    Rotation,
+    Secrets,
+    Stage,
+)
 from quorumbook.cluster.launch.people import Person
 from quorumbook.cluster.launch.providers import checked_providers
 from quorumbook.cluster.launch.safes import Safe, open_safe
 from quorumbook.cluster.launch.screen import Screen, own_errors
-from quorumbook.cluster.launch.settings import Local, markets_of, needs_of, scratch_in
+from quorumbook.cluster.launch.settings import NO_NEEDS, Local, markets_of, needs_of, scratch_in
 from quorumbook.cluster.launch.upkeep import configuring
-from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError, Waits
+from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError, Waits, retried
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.folders import DATABASE_CLIENT
 from quorumbook.cluster.machines.own_keys import new_secret, public_part
@@ -54,6 +67,34 @@ class Progress(Struct):
     agreement: Agreement | None = None
     """The one whose fingerprint was shown."""
     is_installing: bool = False
+    rotation: Rotation | None = None
+    """The one that it has signed."""
+    is_update: bool = False
+    """Whether the server ran already. Only then do the next fields have values."""
+    before: Agreement | None = None
+    old_host: str = ""
+    old_dump_key: bytes = b""
+
+
+def _last_progress(machine: Machine) -> Progress | None:
+    file = machine.progress / _FILE
+    return messages.decode(file.read_bytes(), Progress, file) if file.exists() else None
+
+
+def saved_progress(machine: Machine, guest: Guest) -> Progress | None:
+    """Return how far a server has come with an invitation. Raises RefusedError."""
+    found = _last_progress(machine)
+    if found is None or found.proposal_hash != guest.invitation.proposal_hash:
+        return None
+    if found.host != guest.name:
+        raise FixedTextError("this machine has joined with the invitation of another host")
+    return found
+
+
+def is_half_installed(machine: Machine) -> bool:
+    """Return whether a server's last `join` has ended in the middle of its installation."""
+    last = _last_progress(machine)
+    return last is not None and last.is_installing and last.answer.stage is Stage.JOINED
 
 
 def _hash_of(safe: Safe | None) -> bytes:
@@ -62,6 +103,9 @@ def _hash_of(safe: Safe | None) -> bytes:
 
 class Joining:
     """The steps of an empty server."""
+
+    _WRITES_UNTIL: ClassVar[Stage] = Stage.INSTALLED
+    """Before this stage, it needs the administrator's variables and passphrase."""
 
     def __init__(
         self,
@@ -72,56 +116,63 @@ class Joining:
         options: Options,
         *,
         screen: Screen,
+        folder: Path,
     ) -> None:
-        """Check all that can be checked before the invitation is used."""
+        """Check all that can be checked before the invitation is used. `folder` is locked."""
         self._guest, self._machine, self._person, self._options = guest, machine, person, options
         self._host, self._proposal = guest.name, letter.agreement.proposal
-        self._screen = screen
+        self._screen, self._folder = screen, folder
         with screen.failing_as("the proposed file or its markets cannot be used"):
-            self._all_needs = needs_of(self._proposal, machine.progress)
-        if self._host not in self._all_needs.keys() & (self._proposal.only_hosts or [self._host]):
+            self._all_needs = needs_of(self._proposal, folder)
+        if self._host not in (self._proposal.only_hosts or self._all_needs):
             raise FixedTextError("this invitation is for an operator: use `approve`")
-        self._needs = self._all_needs[self._host]
+        self._needs = self._all_needs.get(self._host, NO_NEEDS)
         self._database = DatabaseJoining(
             self._host, machine, self._proposal, is_lost=options.new_database
         )
         with own_errors():  # Also when repeated: only this checks the new safe's passphrase.
             safe = open_safe(person.safe, person) if person.safe else None
-        self._progress = self._saved() or self._begin(letter.agreement, safe)
+        self._progress = saved_progress(machine, guest) or self._begin(letter.agreement, safe)
         self._require_same(safe)
         if safe and self._proposal.restore:
             machine_keys.warn_of_lost_wallets(safe, self._needs, person)
         self._safe, self._kept, self._shared = safe, kept_secrets.kept_in(safe), Secrets()
         self._key = SigningKey(self._progress.identity)
         self._require_unused(letter)
-        self._local = self._check() if self._progress.answer.stage is Stage.JOINED else Local()
+        is_written = self._progress.answer.stage >= self._WRITES_UNTIL
+        self._local = Local() if is_written else self._check()
         self._save()
-
-    def _saved(self) -> Progress | None:
-        file = self._machine.progress / _FILE
-        if not file.exists():
-            return None
-        found = messages.decode(file.read_bytes(), Progress, file)
-        if found.proposal_hash != self._guest.invitation.proposal_hash:
-            return None
-        if found.host != self._host:
-            raise FixedTextError("this machine has joined with the invitation of another host")
-        return found
 
     def _save(self) -> None:
         replace(self._machine.progress / _FILE, messages.encode(self._progress))
 
     def _begin(self, proposed: Agreement, safe: Safe | None) -> Progress:
-        self._require_empty()
-        keys = machine_keys.choose_keys(
-            self._host, self._needs, proposed, safe, allows_new=self._options.allows_new_keys
-        )
+        installs_again = bool(self._proposal.change) and is_half_installed(self._machine)
+        if not installs_again:
+            self._require_empty()
+        host, needs, allows_new = self._host, self._needs, self._options.allows_new_keys
+        if not needs.parts:
+            raise FixedTextError("this invitation is for a server that leaves the exchange")
+        if change := self._proposal.change:
+            if safe:
+                machine_keys.check_safe(safe, proposed)
+            keys, publics = changed_keys.choose_keys(
+                host, needs, change, {}, safe, allows_new=allows_new
+            )
+        else:
+            keys = machine_keys.choose_keys(host, needs, proposed, safe, allows_new=allows_new)
+            kinds = kinds_of(needs, with_copies=False)
+            publics = {name: public_part(kind, keys[name]) for name, kind in kinds.items()}
         machine_keys.require_no_other_signer(self._machine, keys)
         operators = set(self._proposal.file.operators.values())
         if safe is not None:  # Otherwise one operator could add a second key of their own.
             operators &= set(safe.file.operators.values())
-        kinds = kinds_of(self._needs, with_copies=False)
-        answer = Answer({name: public_part(kind, keys[name]) for name, kind in kinds.items()})
+        progress = self._new_progress(keys, operators, Answer(publics), safe)
+        return structs.replace(progress, is_installing=installs_again)
+
+    def _new_progress(
+        self, keys: dict[str, bytes], operators: set[str], answer: Answer, safe: Safe | None
+    ) -> Progress:
         digest = self._guest.invitation.proposal_hash
         return Progress(
             digest, self._host, new_secret(), keys, sorted(operators), answer, _hash_of(safe)
@@ -185,7 +236,7 @@ class Joining:
         return Local(providers, self._options.certificate)
 
     def _check_sources(self) -> None:
-        with scratch_in(self._machine.progress) as scratch:
+        with scratch_in(self._folder) as scratch:
             markets = markets_of(self._proposal, scratch)
             assert markets is not None
             names = {name for one in markets.file.matches for name in one.variables}
@@ -199,7 +250,8 @@ class Joining:
         """Go on from the last saved step."""
         progress = self._progress
         # Nothing that the first operator has written: it could pose as the fingerprint.
-        self._person.tell(f"This machine runs {', '.join(self._needs.parts)}.")
+        for line in self._own_part():
+            self._person.tell(line)
         yield from self._answer()
         if progress.agreement is None:
             letter = yield from self._guest.letter(ALL_KEYS, self._has_all_keys)
@@ -211,18 +263,37 @@ class Joining:
         if progress.answer.stage is Stage.INSTALLED:
             yield from self._start(progress.agreement)
             yield from self._answer(stage=Stage.STARTED)
-        if self._proposal.replaced or self._proposal.restore:
-            local_settings.warn_of_lost_settings(self._safe, self._person)
+        yield from self._end(progress.agreement)
         return progress.agreement
 
+    def _own_part(self) -> Iterator[str]:
+        parts, change = ", ".join(self._needs.parts), self._proposal.change
+        yield f"This machine runs {parts}." if parts else "This machine leaves the exchange."
+        given = changed_keys.given_by(self._host, change) if change else []
+        if change and (names := [one for one in given if change.handed[one].public]):
+            yield f"It hands these keys to other servers: {', '.join(names)}. Ask whose they are."
+        if change and self._host in change.exposed:
+            yield "It gets new secrets. FIRST lock out whoever has been root here and must leave."
+        if change and change.may_rotate and self._needs.runs(SIGNER):
+            yield "Its signer agrees to the signer of a new node. Ask who is root on that node."
+
     def _start(self, agreement: Agreement) -> Waits[None]:
-        machine = self._machine
+        machine, change = self._machine, self._proposal.change
         units = machine.units + configuring.upkeep_units(machine, self._proposal.file)
         if nodes := [one for one in units if one.startswith("quorumbook-node@")]:
             machine.start(nodes)
         yield from self._guest.signed_letter("checked", agreement, self._progress.operators)
+        if change and change.renews and self._needs.runs(DATABASE_CLIENT):  # It has kept running.
+            renew_logins(machine, agreement, kept_secrets.read_kept(machine).passwords)
         if others := [one for one in units if one not in nodes]:
             machine.start(others)
+
+    def _end(self, agreement: Agreement) -> Waits[None]:
+        """Take the steps that nobody waits for."""
+        proposal = agreement.proposal
+        if proposal.replaced == self._host or proposal.restore or self._safe:
+            local_settings.warn_of_lost_settings(self._safe, self._person)
+        yield from ()
 
     def _answer(self, **changes: object) -> Waits[None]:
         self._progress.answer = structs.replace(self._progress.answer, **changes)
@@ -234,7 +305,7 @@ class Joining:
         if not letter.agreement.machines:
             return False
         own = messages.MachineKeys(messages.public_of(self._key), self._progress.answer.keys)
-        if letter.agreement.machines.get(self._host) != own:
+        if letter.agreement.machines.get(self._host) != (own if self._needs.parts else None):
             raise FixedTextError(
                 "the first operator lists other keys for this machine than it has made. Tell the "
                 "other operators at once, so that none approves"
@@ -255,7 +326,10 @@ class Joining:
             raise FixedTextError(f"the letter lacks the passwords of {', '.join(missing)}")
         if self._needs.runs("backup") and not secrets.backup_key:
             raise FixedTextError("the letter lacks the backup key")
-        keys = yield from self._share_web_keys(agreement)
+        if self._proposal.change:
+            keys = yield from self._exchange_keys(agreement, progress.keys)
+        else:
+            keys = yield from self._share_web_keys(agreement)
         self._database.require_lost()
         if progress.is_installing:
             machine.remove_unfinished()
@@ -276,8 +350,51 @@ class Joining:
                 self._database.fill(secrets.passwords, restore)
         yield from self._database.copy(self._person.tell)
         machine_keys.write_machine_safe(machine, self._person)
+        rotation = yield from self._sign_rotation(letter, keys)
         progress.keys = {}
-        yield from self._answer(stage=Stage.INSTALLED)
+        yield from self._answer(stage=Stage.INSTALLED, rotation=rotation, has_switched=True)
+
+    def _sign_rotation(self, letter: Letter, keys: Mapping[str, bytes]) -> Waits[str]:
+        """Agree to the signers that a quorum has approved, and return the signature."""
+        change = self._proposal.change
+        if not (change and change.may_rotate and letter.rotation and self._needs.runs(SIGNER)):
+            return ""
+        message = rotating.message_of(letter.agreement, letter.rotation)
+        check = partial(rotating.check, self._machine, self._local.providers, message)
+        yield from retried("the chain", check)
+        rotating.announce(self._machine, message)
+        self._progress.rotation = letter.rotation
+        return message.sign(keys[SIGNER])
+
+    def _exchange_keys(
+        self, agreement: Agreement, keys: Mapping[str, bytes]
+    ) -> Waits[dict[str, bytes]]:
+        """Hand over what the plan of a change says, and return all keys of this machine."""
+        if sealed := changed_keys.sealed_by(self._host, agreement, self._all_needs, keys):
+            yield from self._answer(handed=sealed)
+        found = dict(keys)
+        for name, kind in kinds_of(self._needs, with_copies=True).items():
+            approved = agreement.machines[self._host].keys.get(name) or agreement.keys[name]
+            if name not in found or public_part(kind, found[name]) != approved:
+                found[name] = yield from self._handed(name)
+                if public_part(kind, found[name]) != approved:
+                    raise FixedTextError(
+                        f"this machine was handed another {name} than was approved"
+                    )
+        return found
+
+    def _handed(self, name: str) -> Waits[bytes]:
+        change = self._proposal.change
+        if not change or not (handover := change.handed.get(name)):
+            raise FixedTextError(f"this machine has another {name} than the operators know")
+        giver = handover.giver
+        letter = yield from self._guest.letter(
+            "another server to hand its keys over", lambda one: giver in one.handed
+        )
+        keys = messages.unseal(letter.handed[giver], dict[str, bytes], self._key)
+        if name not in keys:
+            raise FixedTextError(f"the other server has not handed over {name}")
+        return keys[name]
 
     def _share_web_keys(self, agreement: Agreement) -> Waits[dict[str, bytes]]:
         """Return all keys of this machine. The installation compares them with the approved."""

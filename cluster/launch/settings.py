@@ -12,6 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from quorumbook.cluster.backups.backup_key import VARIABLE as BACKUP_KEY_VARIABLE
 from quorumbook.cluster.backups.backup_key import BackupKey, parse_key
 from quorumbook.cluster.backups.files import is_address
 from quorumbook.cluster.backups.s3_settings import S3Settings
@@ -19,7 +20,7 @@ from quorumbook.cluster.deploy.programs import PROGRAMS, WEB
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Secrets, digest_of
 from quorumbook.cluster.launch.safes import files_in, write_files
 from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import Plan, create_deployment, genesis_limits
+from quorumbook.cluster.local.deployment import BASE_PORT, Plan, create_deployment, genesis_limits
 from quorumbook.cluster.local.secret_files import make_folder, replace
 from quorumbook.cluster.machines.database_roles import OPTIONAL_ROLES, ROLES, STANDBY
 from quorumbook.cluster.machines.folders import DATABASE_CLIENT, Folders
@@ -33,10 +34,18 @@ from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
+from quorumbook.node.membership.member_list import Address, ListedMember, Membership
+from quorumbook.node.membership.members_file import MEMBERS_FILE, members_text
 from quorumbook.node.tls.files import AUTHORITIES
 
-_NO_PROVIDER: Final = "https://provider.invalid"
+NO_PROVIDER: Final = "https://provider.invalid"
 _NO_VAULT: Final = "0x" + "00" * 20
+NO_PASSWORD: Final = "no-password-of-"  # noqa: S105 - how each placeholder begins
+_SETTINGS: Final = (
+    *("units", "env/*.env", "markets/**/*", "caddy/Caddyfile", "prometheus/prometheus.yml"),
+    *("data/web-*/web.toml", "data/settler-*/settler.toml", "data/history/address"),
+    *(f"data/{MEMBERS_FILE}", "data/own-keys.json"),
+)
 MARKETS: Final = ("markets.toml", "markets.csv")
 _PICTURE: Final = re.compile(r".+\.(png|jpe?g|gif|webp|svg)", re.IGNORECASE)
 
@@ -56,6 +65,8 @@ class Needs(NamedTuple):
     passwords: list[str]
     """The roles in the database."""
     has_chain: bool
+    settings: Mapping[str, str]
+    """Its settings files by their paths in its folder, with placeholders for all secrets."""
 
     def missing_passwords(self, passwords: Mapping[str, str]) -> list[str]:
         """Return the roles without which it cannot run, and whose passwords are not given."""
@@ -69,6 +80,10 @@ class Needs(NamedTuple):
     def runs(self, program: str) -> bool:
         """Return whether it has a process of a program."""
         return any(part.partition("@")[0] == program for part in self.parts)
+
+
+NO_NEEDS: Final = Needs([], [], [], has_chain=False, settings={})
+"""Of a server that the public file does not name."""
 
 
 def genesis_of(file: ExchangeFile, cluster_id: bytes, first_operator: str) -> Genesis:
@@ -112,9 +127,20 @@ def needs_of(proposal: Proposal, folder: Path) -> dict[str, Needs]:
                 parts,
                 list({one.name: one for one in _own_keys(folders, host)}.values()),
                 roles,
-                _NO_PROVIDER.encode() in text,
+                NO_PROVIDER.encode() in text,
+                _settings_in(folders.folder(host)),
             )
         return needs
+
+
+def _settings_in(folder: Path) -> dict[str, str]:
+    """Return the files that are the same whenever they are written from the same proposal."""
+    found = {}
+    for name, content in files_in(folder, *_SETTINGS).items():
+        is_of_markets = name.startswith("markets/")  # They may be pictures.
+        text = digest_of(content).hex() if is_of_markets else content.decode()
+        found[name] = re.sub(rf"(?m)^{BACKUP_KEY_VARIABLE}=.*\n", "", text)
+    return found
 
 
 def _own_keys(folders: Folders, host: str) -> list[OwnKey]:
@@ -122,7 +148,7 @@ def _own_keys(folders: Folders, host: str) -> list[OwnKey]:
 
 
 def _no_password(role: str) -> str:
-    return f"no-password-of-{role}-here"
+    return f"{NO_PASSWORD}{role}-here"
 
 
 def write_folders(scratch: Path, agreement: Agreement, secrets: Secrets, local: Local) -> Folders:
@@ -130,8 +156,13 @@ def write_folders(scratch: Path, agreement: Agreement, secrets: Secrets, local: 
     proposal, root = agreement.proposal, scratch / "exchange"
     file = proposal.file
     nodes = tuple(file.hosts.nodes)
-    plan = Plan(len(nodes), file.base_port, file.profile, client_tls=True, hosts=nodes)
+    members = tuple(node.member for node in proposal.nodes)
+    plan = Plan(
+        len(nodes), file.base_port, file.profile, client_tls=True, hosts=nodes, members=members
+    )
     deployment = create_deployment(root, plan)
+    for settings in root.glob("node-*/node.toml") if proposal.members else ():
+        replace(settings, b"joins = true\n" + settings.read_bytes())
     for name, content in (("genesis.bin", proposal.genesis), (AUTHORITIES, proposal.authorities)):
         for copy in list(root.rglob(name)):
             replace(copy, content)
@@ -147,13 +178,25 @@ def write_folders(scratch: Path, agreement: Agreement, secrets: Secrets, local: 
         passwords |= dict.fromkeys(OPTIONAL_ROLES - secrets.passwords.keys(), "")
     folders = Folders(deployment, _placement(scratch, agreement, secrets, local), kept, passwords)
     folders.write_all(has_tls=True)
+    for folder in (root, *(folders.folder(host) / "data" for host in folders.parts)):
+        write_files(folder, member_files(proposal))
     return folders
+
+
+def member_files(proposal: Proposal) -> dict[str, bytes]:
+    """Return the files from which programs take the nodes' addresses, once those have changed."""
+    if not (members := proposal.members):
+        return {}
+    voters = sorted(ListedMember(one.number, Address.of(one.member)) for one in members.nodes)
+    listed = Membership(members.version, tuple(voters), voters[-1].number + 1, len(voters) + 1)
+    port = f"{proposal.file.base_port}\n"
+    return {MEMBERS_FILE: members_text(listed).encode(), BASE_PORT: port.encode()}
 
 
 def _placement(scratch: Path, agreement: Agreement, secrets: Secrets, local: Local) -> Placement:
     proposal = agreement.proposal
     file = proposal.file
-    hosts, providers = file.hosts, local.providers or (_NO_PROVIDER,)
+    hosts, providers = file.hosts, local.providers or (NO_PROVIDER,)
     vault = Vault(
         agreement.vault or _NO_VAULT, file.vault.chain_id, providers, file.vault.deposits == "fast"
     )

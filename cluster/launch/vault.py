@@ -39,12 +39,12 @@ class VaultWork:
     def __init__(self, file: ExchangeFile, person: Person) -> None:
         """Check the person's providers."""
         self._vault, self._person = file.vault, person
-        self._urls = " ".join(checked_providers(file, person))
+        self.urls: Final = " ".join(checked_providers(file, person))
 
     @contextmanager
     def _chain(self) -> Iterator[Web3]:
         try:
-            with deploy.connect(self._urls, needs_two=True, agree=True) as web3:
+            with deploy.connect(self.urls, needs_two=True, agree=True) as web3:
                 yield web3
         except (ChainError, *deploy.FAILURES) as error:
             raise DeploymentError(str(error)) from error
@@ -92,17 +92,29 @@ class VaultWork:
             terms = self._terms(web3, agreement.signers.values())
             write_explorer_input(web3, deploy.address(agreement.vault), terms, folder)
 
-    def pay_gas(self, wallets: Collection[str], payer: LocalAccount) -> None:
-        """Send ETH to the wallets that have not got it yet."""
+    def without_gas(self, wallets: Collection[str]) -> list[str]:
+        """Return the wallets that have not got their ETH yet."""
         with self._chain() as web3:
-            for wallet in map(deploy.address, wallets):
-                if web3.eth.get_balance(wallet) < GAS_WEI // 2:
-                    execute(web3, payer, [Transaction(wallet, b"", value=GAS_WEI)])
+            balance = web3.eth.get_balance
+            return [one for one in wallets if balance(deploy.address(one)) < GAS_WEI // 2]
+
+    def pay_gas(self, wallets: Collection[str], payer: LocalAccount) -> None:
+        """Send ETH to those."""
+        lacking = self.without_gas(wallets)
+        with self._chain() as web3:
+            for wallet in map(deploy.address, lacking):
+                execute(web3, payer, [Transaction(wallet, b"", value=GAS_WEI)])
+
+    def unknown_signers(self, agreement: Agreement) -> list[str]:
+        """Return the hosts whose signers the vault does not accept."""
+        with self._chain() as web3:
+            vault = VaultReader(self.urls, web3, deploy.address(agreement.vault))
+            return _signers_in(vault, agreement)[1]
 
     def check(self, agreement: Agreement) -> None:
         """Check that the machines of an agreement can settle with its vault."""
         with self._chain() as web3:
-            vault = VaultReader(self._urls, web3, deploy.address(agreement.vault))
+            vault = VaultReader(self.urls, web3, deploy.address(agreement.vault))
             if not web3.eth.get_code(vault.vault):
                 raise DeploymentError(f"the providers show no contract at {vault.vault}")
             if agreement.proposal.is_new:
@@ -132,11 +144,21 @@ class VaultWork:
             )
 
     def _check_signers(self, vault: VaultReader, agreement: Agreement) -> None:
-        terms = vault.read_history(lambda chain: chain.terms(), agreement.vault_block)
-        signers = agreement.signers
-        others = [host for host in signers if bytes.fromhex(signers[host][2:]) not in terms.signers]
+        (threshold, others), change = _signers_in(vault, agreement), agreement.proposal.change
         text = f"the vault does not know the signers of {', '.join(others)}"
-        if agreement.proposal.restore and len(signers) - len(others) < terms.threshold:
+        rotates = change is not None and change.may_rotate
+        if (agreement.proposal.restore or rotates) and len(agreement.signers) - len(
+            others
+        ) < threshold:
             raise RefusedError(f"{text}, so nothing could settle. They need their newest safes")
-        if others:
+        if others and rotates:
+            self._person.tell(f"{text.capitalize()}, so this change rotates them in.")
+        elif others:
             self._person.warn(f"{text}. Rotate the signers: docs/exchange/vault-keys.md")
+
+
+def _signers_in(vault: VaultReader, agreement: Agreement) -> tuple[int, list[str]]:
+    """Return the vault's threshold, and the hosts whose signers it does not accept."""
+    terms = vault.read_history(lambda chain: chain.terms(), agreement.vault_block)
+    signers = {host: bytes.fromhex(one[2:]) for host, one in agreement.signers.items()}
+    return terms.threshold, [host for host, one in signers.items() if one not in terms.signers]

@@ -18,7 +18,6 @@ from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.machines.roles import read_grants
 from quorumbook.cluster.releases.quorum import LEAST
-from quorumbook.cluster.releases.services import program_of
 from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.maker_votes import RATE_FACTOR, RULES, missing_votes
 from quorumbook.contracts.addresses import parse_address
@@ -58,9 +57,7 @@ class Voting:
 
     def step(self) -> str:
         """Send what is missing, and return what to wait for; "" if the exchange is as agreed."""
-        if self._proposal.addition:
-            return trade(self._data, self._add)
-        if not self._proposal.replaced:
+        if not self._proposal.only_hosts:
             # A node that misses these votes would not confirm them.
             deployment = open_deployment(self._data)
             states = poll_status(deployment).items()
@@ -181,39 +178,49 @@ class Voting:
         }
         return [text for text, differs in found.items() if differs]
 
-    async def _add(self, client: Client) -> str:
-        """Give the keys of the added programs their roles, and touch no other key."""
-        assert self._proposal.addition is not None
-        names = []
-        for part in self._proposal.addition.parts:
-            kind, number = program_of(f"quorumbook-{part}")
-            names += [kind.key.format(n=number)] if kind and kind.key else []
-        known = {one.public_key: one for one in await client.queries.keys()}
-        added = {bytes.fromhex(self._agreement.keys[name]): name for name in names}
-        for key in added.keys() & known.keys():
-            if known[key].revoked or known[key].role != self._roles[key]:
-                raise RefusedError(f"the new key {added[key]} is revoked, or has another role")
-        grants = self._grants(client, known)
-        commands = {key.hex(): grants[key.hex()] for key in added if key not in known}
-        if any(self._roles[bytes.fromhex(key)] is Role.RESOLVER for key in commands):
-            # With a key from a resolver that was set up by hand, one server could have a quorum.
-            for key, one in known.items():
-                if one.role == Role.RESOLVER and not one.revoked and key not in self._roles:
-                    return f"the votes for `quorumbook keys revoke {key.hex()}`, an older resolver"
-        if "maker" in self._proposal.addition.parts:
-            commands |= await self._for_maker(client)
-        await self._send(commands)
-        return _OTHER_VOTES if commands else ""
+    async def _change_people(self, client: Client, known: Mapping[bytes, KeyRecord]) -> str:
+        """Admit the new operators, revoke the leavers' keys, and wait for a node that moves."""
+        proposal = self._proposal
+        assert proposal.change is not None
+        new = [bytes.fromhex(self._file.operators[name]) for name in proposal.change.newcomers]
+        if any(known[key].role != Role.OPERATOR for key in known.keys() & new):
+            raise RefusedError("the key of a new operator has another role already")
+        grants: _Commands = {
+            key.hex(): partial(client.admin.grant_key, Role.OPERATOR, key)
+            for key in new
+            if key not in known
+        }
+        ended = [one for key, one in known.items() if key.hex() in proposal.quorum.revoked]
+        leaving = [one for one in ended if one.role == Role.OPERATOR and not one.revoked]
+        if commands := grants or _revocations(client, leaving):
+            await self._send(commands)
+            return _OTHER_VOTES
+        # Withdrawals need each replica key's node, so the old one's key counts until it has left.
+        members = {one.number for one in await client.queries.members()}
+        return "the node to move" * (members != {one.number for one in proposal.nodes})
 
     async def _renew(self, client: Client) -> str:
+        proposal, machines = self._proposal, self._agreement.machines
         known = {one.public_key: one for one in await client.queries.keys()}
-        commands = self._grants(client, known)
-        if host := self._proposal.replaced:  # Nobody has compared the other machines' keys.
-            own = self._agreement.machines[host].keys.values()
-            commands = {key: grant for key, grant in commands.items() if key in own}
+        if proposal.change and (awaited := await self._change_people(client, known)):
+            return awaited
+        # Nobody has compared the keys of the machines that take no part.
+        hosts = machines.keys() & (proposal.only_hosts or machines)
+        own = {name: key for host in hosts for name, key in machines[host].keys.items()}
+        for public, role in self._roles.items():
+            if public.hex() in own.values() and public in known and known[public].role != role:
+                raise RefusedError(f"the key {public.hex()} has another role already")
+        commands = {
+            key: one for key, one in self._grants(client, known).items() if key in own.values()
+        }
         old = (self._data / OLD_KEYS).read_text().split()
         extra = [one for key, one in known.items() if not one.revoked and key not in self._roles]
-        ended = [one for one in extra if one.role == Role.REPLICA or one.public_key.hex() in old]
+        has_nodes = not proposal.change or proposal.change.may_rotate
+        ended = [
+            one
+            for one in extra
+            if (has_nodes and one.role == Role.REPLICA) or one.public_key.hex() in old
+        ]
         # A machine must never have two resolvers' keys, so the old one ends first.
         resolvers = [one for one in extra if one.role == Role.RESOLVER]
         if resolvers and any(self._roles[bytes.fromhex(key)] is Role.RESOLVER for key in commands):
@@ -228,7 +235,7 @@ class Voting:
             and (await client.queries.protection()).operators < size < operators
         ):
             commands["protect"] = partial(client.admin.protect, size)  # The restore has undone it.
-        if not host or "maker-wallet" in self._agreement.machines[host].keys:
+        if "maker-wallet" in own:
             commands |= await self._for_maker(client)  # Its wallet may be new.
         if commands := commands or _revocations(client, ended):
             await self._send(commands)

@@ -84,6 +84,8 @@ class Plan:
     """The trading rules that it begins with."""
     limits: tuple[int, ...] = ()
     """All limits that it begins with; none for those of the profile."""
+    members: tuple[Member, ...] = ()
+    """The nodes' numbers and addresses; none for those that follow from `hosts`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -314,7 +316,7 @@ def create_deployment(root: Path, plan: Plan) -> Deployment:
     limit.
     """
     limits = plan.limits or genesis_limits(plan.profile)
-    members = _members(plan)
+    members = plan.members or _members(plan)
     try:
         with locked(root):
             keep_owner_of_new_cluster(root)

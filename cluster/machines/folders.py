@@ -42,6 +42,7 @@ from quorumbook.cluster.deploy.programs import (
 from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER
 from quorumbook.cluster.local.deployment import (
     CLUSTER_KEY,
+    SETTLER_PORT,
     Deployment,
     Plan,
     create_deployment,
@@ -59,6 +60,7 @@ from quorumbook.cluster.machines.units import MARKETS_FOLDER, unit_name
 from quorumbook.cluster.markets.maker_settings import maker_settings
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.service.backup_progress import expect_backups
+from quorumbook.config import Endpoint
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 
 MACHINES: Final = "machines"
@@ -177,7 +179,7 @@ class Folders:
             name = f"settler-{member.number}"
             self._add(SIGNER, member.host)
             data = self._add(SETTLER, member.host, member.number)
-            port = self._placement.address(SETTLER, member.host, member.number).port
+            port = self._address(SETTLER, member.host, member.number).port
             settings = program_settings.settler_settings(member.number, port, vault)
             self._write(data / name / "settler.toml", settings)
             self._key(member.host, f"{name}/settler.key", name, "role", SETTLER.role)
@@ -324,12 +326,20 @@ class Folders:
         if vault := self._placement.vault:
             variables |= program_settings.vault_variables(kind, vault)
         if kind.port is not None:
-            end = self._placement.address(kind, host, number)
+            end = self._address(kind, host, number)
             self._processes.append(Process(kind, number, end))
             if "{metrics}" in kind.command:
                 name = kind.folder.format(n=number) if kind.port_step else kind.name
                 self._variables(host, name, {"METRICS": end, **variables})
         return data
+
+    def _address(self, kind: ProgramKind, host: str, number: int) -> Endpoint:
+        """Return where a process serves its metrics. A node that was added may have any port."""
+        if kind is NODE:
+            return self.deployment.member(number).http
+        if kind is SETTLER:
+            return Endpoint(host, self.deployment.member(number).client_port + SETTLER_PORT)
+        return self._placement.address(kind, host, number)
 
     def _wallet(self, host: str, place: str) -> str:
         """Place a key that will hold money or gas; return its address, or "" if that is unknown."""

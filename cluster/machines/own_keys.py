@@ -120,7 +120,7 @@ def make_own_keys(data: Path, wanted: OwnKeys, copies: Path) -> dict[str, str]:
         if not (data / key.file).resolve().is_relative_to(data.resolve()):
             _give_to_owner_of_folder(data / key.file)
     if DATABASE_LOGIN in chosen:
-        _write_password(data, chosen[DATABASE_LOGIN].hex())
+        write_password(data, chosen[DATABASE_LOGIN].hex())
     return {key.name: public_part(key.kind, chosen[key.name]) for key in wanted.keys}
 
 
@@ -154,7 +154,7 @@ def _give_to_owner_of_folder(file: Path) -> None:
         os.chown(file, folder.st_uid, folder.st_gid, follow_symlinks=False)
 
 
-def _write_password(data: Path, password: str) -> None:
+def write_password(data: Path, password: str) -> None:
     """Put the password into each address that has the web's role."""
     saved = data.glob(f"{location.FOLDER}/{location.ADDRESS_FILE}")
     for file in (*data.glob("web-*/web.toml"), *saved):

@@ -65,7 +65,7 @@ def plan_of(wish: Wish, report: Report, deployment: Deployment) -> Plan:
     )
     if earlier:
         return Plan(None, earlier)
-    address = _address(place.host, place.port or _usual_port(place.host, listed, deployment))
+    address = _address(place.host, place.port or usual_port(place.host, listed, deployment))
     return Plan(MemberRequest(wish.change, listed.version, numbers, address), listed.next_number)
 
 
@@ -114,7 +114,7 @@ def _address(host: str, port: int) -> Address:
     return Address(host, port, port + 1, port + 2)
 
 
-def _usual_port(host: str, listed: Membership, deployment: Deployment) -> int:
+def usual_port(host: str, listed: Membership, deployment: Deployment) -> int:
     """Return base + 10 N for the next node N, or the next ports of that kind that are free."""
     taken = {port for one in listed.members if Place(host).fits(one) for port in one.address[1:]}
     for step in range(_SLOTS):

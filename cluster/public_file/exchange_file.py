@@ -119,6 +119,8 @@ class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
     """Whether Polymarket's API names the teams, or Up and Down."""
     operators: dict[str, str]
     """Public keys by name."""
+    administrators: dict[str, tuple[str, ...]] = {}
+    """By a person's name: the servers on which that person is root."""
     hosts: Hosts
     vault: VaultTerms
     limits: dict[str, int] = {}
@@ -133,6 +135,10 @@ class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
     def open_parlays(self) -> int:
         """How many open parlays the house may have; 0 if it is off."""
         return parlay_settings.parlay_settings(self.parlays).open_parlays if self.parlays else 0
+
+    def administrators_of(self, host: str) -> set[str]:
+        """Return who is root on a server; nobody if the file does not say."""
+        return {name for name, hosts in self.administrators.items() if host in hosts}
 
     def description(self, providers: str, vault: str) -> Description:
         """Return what it describes, with a machine's own providers and the deployed vault."""
@@ -196,7 +202,7 @@ _READERS: Final[Mapping[str, _Readers]] = {
     "parlays": parlay_settings.READERS,
 }
 _SETTINGS_TABLES: Final = ("alerts", *web_tables.READERS, "parlays")
-_TABLES: Final = ("operators", "hosts", "vault", "limits", *_SETTINGS_TABLES)
+_TABLES: Final = ("operators", "administrators", "hosts", "vault", "limits", *_SETTINGS_TABLES)
 CHANGEABLE: Final = (
     "late_limit",
     "keep_unfilled_orders_days",
@@ -246,7 +252,7 @@ def parse_exchange(text: str, origin: str) -> ExchangeFile:
     if not mistakes:
         exchange = _completed(top, tables)
         mistakes = [*_of_operators(exchange), *_of_hosts(exchange), *_of_vault(exchange)]
-        mistakes += _of_settings(exchange)
+        mistakes += [*_of_administrators(exchange), *_of_settings(exchange)]
         if not mistakes:
             return exchange
     raise mistakes_error(text, origin, mistakes)
@@ -271,6 +277,8 @@ def exchange_text(exchange: ExchangeFile) -> str:
     """Return the file of an exchange."""
     document = msgspec.to_builtins(exchange)
     hosts = document["hosts"]
+    if not exchange.administrators:
+        del document["administrators"]
     if standby := hosts.pop("standby"):
         hosts["database"] = [hosts["database"], standby]
     hosts["database"] = hosts.pop("database_url") or hosts["database"]
@@ -317,7 +325,8 @@ def _read(table: str, values: object, mistakes: list[Mistake]) -> dict[str, Any]
         mistakes.append((table, f"write it as a table: [{table}]"))
         return {}
     prefix, found = f"{table}." if table else "", {}
-    readers = _READERS.get(table) or dict.fromkeys(values, fields.public_key)
+    of_people = fields.hosts if table == "administrators" else fields.public_key
+    readers = _READERS.get(table) or dict.fromkeys(values, of_people)
     for name, value in values.items():
         if name not in readers:
             mistakes.append((prefix + name, _unknown(table, name)))
@@ -362,6 +371,7 @@ def _completed(top: dict[str, Any], tables: dict[str, dict[str, Any]]) -> Exchan
         **top,
         **settings,
         operators=tables["operators"],
+        administrators=tables["administrators"],
         hosts=Hosts(**hosts),
         vault=VaultTerms(**vault),
         limits=DEFAULT_LIMITS | tables["limits"],
@@ -379,6 +389,12 @@ def _of_operators(exchange: ExchangeFile) -> Iterator[Mistake]:
             yield f"operators.{name}", "a host has the same name"
         if names.setdefault(key, name) != name:
             yield f"operators.{name}", f"{names[key]} has the same key"
+
+
+def _of_administrators(exchange: ExchangeFile) -> Iterator[Mistake]:
+    for name in exchange.administrators:
+        if not _NAME.fullmatch(name) or name in exchange.hosts.all:
+            yield f"administrators.{name}", 'write a name in small letters, as in ana = "10.0.0.11"'
 
 
 def _of_settings(exchange: ExchangeFile) -> Iterator[Mistake]:

@@ -38,9 +38,20 @@ def errors_of(file: ExchangeFile) -> Iterator[Mistake]:
             yield f"hosts.{name}", reason
     if taken := [port for port in _OTHER_PORTS if 0 <= port - file.base_port < PORTS]:
         yield "base_port", f"the {PORTS} ports from here on include {taken[0]}, which is in use"
+    yield from errors_of_administrators(file)
     yield from errors_of_limits(file)
     if file.vault.chain_id not in DEVELOPMENT_CHAINS:
         yield from _with_real_money(file)
+
+
+def errors_of_administrators(file: ExchangeFile) -> Iterator[Mistake]:
+    """Yield the part of those that is about who is root on which server."""
+    for name, hosts in file.administrators.items():
+        if len(nodes := sorted({*hosts} & {*file.hosts.nodes})) > 1:
+            reason = f"one person must not have two nodes, as {' and '.join(nodes)} would be"
+            yield f"administrators.{name}", reason
+        if unknown := [one for one in hosts if one not in file.hosts.all]:
+            yield f"administrators.{name}", f"[hosts] does not have {', '.join(unknown)}"
 
 
 def errors_of_limits(file: ExchangeFile) -> Iterator[Mistake]:

@@ -20,7 +20,7 @@ def errors_of_parlays(file: ExchangeFile) -> Iterator[Mistake]:
         reason = (
             f"the house would run on the web server {maker}, where a thief could sell parlays to "
             "users at any price. Name another server as `maker` under [hosts]. If the maker "
-            "already runs there, only a restore of the exchange moves it"
+            "already runs there, `launch --change` moves it"
         )
         yield "parlays", reason
     most = genesis_limits(file.profile, file.limits)[Limit.POSITIONS_PER_ACCOUNT]

@@ -69,6 +69,14 @@ class LocalMachine(Machine):
                 text = unit_text(kind).replace("%i", str(number))
                 self.processes[unit] = self._process(text, self.root / f"{unit}.log")
 
+    def begin(self, unit: str) -> None:
+        """Do without the jobs of timers."""
+
+    def stop(self, units: Sequence[str]) -> None:
+        """End the units' programs."""
+        for unit in self.processes.keys() & set(units):
+            self.processes.pop(unit).kill()
+
     def restart(self, units: Sequence[str], *, if_running: bool = False) -> None:
         """Restart those that run."""
         del if_running

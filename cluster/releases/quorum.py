@@ -38,6 +38,10 @@ class Quorum(msgspec.Struct, frozen=True):
         """Return whether it is at least as strict as another one."""
         return self.size >= other.size and self.revoked >= other.revoked
 
+    def combined(self, other: "Quorum") -> "Quorum":
+        """Return the least strict one that covers both."""
+        return Quorum(max(self.size, other.size), self.revoked | other.revoked)
+
 
 def parse_quorum(content: bytes, origin: object) -> Quorum:
     """Return the quorum in a file's content. Raises DeploymentError."""

@@ -41,6 +41,7 @@ __all__ = [
     "key_fingerprint",
     "restore_backup",
     "room_for_others",
+    "seal_key",
     "sync_file",
     "verify_backup",
     "write_in_steps",
@@ -78,6 +79,14 @@ def is_running(root: Path) -> bool:
 def key_fingerprint(root: Path) -> str:
     """Return a name for the cluster key of the node at `root`; "" if it is not known."""
     return identity_checksum.key_fingerprint(DataDirectory(root))
+
+
+def seal_key(root: Path) -> None:
+    """Write the checksum of a node's new key now. The node itself waits for its next connection.
+
+    Backups name the key by that checksum, and all that begin a new store must name the same.
+    """
+    identity_checksum.seal_identity(DataDirectory(root))
 
 
 def _node_at(root: Path) -> DataDirectory:

@@ -3,7 +3,7 @@
 import os
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import closing, contextmanager
 from functools import cache
 from pathlib import Path
@@ -114,17 +114,21 @@ def follow(procedure: "Waits[Agreement]") -> "Agreement":
             time.sleep(_PAUSE_SECONDS)
 
 
-def operators_result(agreement: "Agreement") -> Result:
-    """Return what an operator must know at the end."""
-    proposal = agreement.proposal
+def operators_result(agreement: "Agreement", left: Mapping[str, str] | None = None) -> Result:
+    """Return what an operator must know at the end. Only the leader knows what is `left`."""
+    from quorumbook.cluster.launch.changes.plan_text import tasks_of
+
+    proposal, change = agreement.proposal, agreement.proposal.change
+    has_more = left is None and change is not None and bool(change.may_rotate or tasks_of(proposal))
+    rest = f" on the servers. The command of {proposal.first_operator} names what is left"
     lines = [
-        f"{proposal.title} is done",
+        f"{proposal.title} is done" + rest * has_more,
         f"vault: {agreement.vault}, deployed in block {agreement.vault_block}",
         f"backups: {proposal.store}",
     ]
     wallets = {name: one for name, one in agreement.keys.items() if name.endswith("-wallet")}
     lines += [f"{name}: {address}" for name, address in sorted(wallets.items())]
-    added = proposal.addition.parts if proposal.addition else []
+    added = change.new_programs if change else []
     funds = {"claimer": "0.01 ETH", "payer": "ETH and USDC", "maker": "a deposit"}
     lines += [f"{name}-wallet is empty, and needs {funds[name]}" for name in funds if name in added]
     if proposal.restore:
@@ -132,5 +136,8 @@ def operators_result(agreement: "Agreement") -> Result:
             "A restored exchange is halted. Repeat lost revocations, stops and disputes. Then "
             f"{proposal.quorum.size} operators run `quorumbook pause none`"
         )
+    lines += [
+        f"an earlier change is unfinished: {name}: {text}" for name, text in (left or {}).items()
+    ]
     vault = {"vault": agreement.vault, "block": agreement.vault_block}
     return Result({**vault, "backups": proposal.store, "wallets": wallets}, *lines)

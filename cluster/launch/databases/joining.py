@@ -19,11 +19,11 @@ class DatabaseJoining:
     def __init__(self, host: str, machine: Machine, proposal: Proposal, *, is_lost: bool) -> None:
         """With `is_lost`, a replaced server begins a new database, and follows no other."""
         self._machine, self._proposal, self._hosts = machine, proposal, proposal.file.hosts
-        is_replaced = bool(self._hosts.standby) and proposal.replaced in self._hosts.databases
-        if is_lost and not is_replaced:
+        is_one_of_two = bool(self._hosts.standby) and host in self._hosts.databases
+        if is_lost and not (is_one_of_two and host == proposal.replaced):
             raise FixedTextError("--new-database is only for replacing one of two database servers")
-        is_second = host == self._hosts.standby and not proposal.only_hosts
-        self.is_standby: Final = is_second or (is_replaced and not is_lost)
+        follows = not is_lost if proposal.only_hosts else host == self._hosts.standby
+        self.is_standby: Final = is_one_of_two and follows
         self._is_lost = is_lost
 
     def check(self) -> None:
@@ -47,7 +47,8 @@ class DatabaseJoining:
     def _fill_existing(self, passwords: Mapping[str, str], restore: Callable[[], None]) -> None:
         address = self._machine.database()
         unfinished = self._machine.progress / "database-unfinished"
-        if unfinished.exists() or not (self._proposal.replaced and existing.has_survived(address)):
+        may_survive = bool(self._proposal.only_hosts) and not unfinished.exists()
+        if not (may_survive and existing.has_survived(address)):
             existing.set_up(address, passwords, is_new=self._proposal.is_new)
             write_whole(unfinished, b"")  # Or half a restore would pass for a surviving database.
             restore()
@@ -73,7 +74,7 @@ class DatabaseJoining:
         while (other := pair.state_of(pair.other)) is None or other.is_standby:
             if other:
                 yield "`quorumbook database promote` on the other database server"
-            elif self._proposal.replaced:
+            elif self._proposal.replaced == pair.host:
                 yield "the other database server. If it is lost too, repeat with --new-database"
             else:
                 yield "the first database server to install itself, and to answer at port 5432"

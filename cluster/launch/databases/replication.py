@@ -1,5 +1,6 @@
 """PostgreSQL's streaming replication between two servers. Each step is for one of them."""
 
+import re
 import shutil
 import socket
 from collections.abc import Iterable
@@ -23,6 +24,7 @@ ANSWER_SECONDS: Final = 3
 ROLE: Final = role_name(STANDBY)
 """Also the name of the slot, which makes the primary keep the log that its standby lacks."""
 SETTINGS: Final = "conf.d/quorumbook-standby.conf"
+_CONNECTIONS: Final = re.compile(r"(?m)(?<=^max_connections = )\d+$")
 _DUMP_KEY: Final = "quorumbook-dump.key"
 """In the data folder, so that the standby gets it with its copy. Both can load either's dumps."""
 _ROLE_SCRIPT: Final = """\
@@ -30,11 +32,19 @@ SET client_min_messages = warning;
 SELECT 'CREATE ROLE {role}' WHERE to_regrole('{role}') IS NULL \\gexec
 ALTER ROLE {role} LOGIN REPLICATION PASSWORD '{password}';
 SELECT pg_reload_conf();
+SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+WHERE usename = '{role}' AND NOT client_addr <<= ANY ('{{{networks}}}'::inet[]);
 """
+_ALONE_SCRIPT: Final = f"""\
+SELECT pg_reload_conf();
+SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = '{ROLE}';
+SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = '{ROLE}';
+"""  # noqa: S608 - the name is a constant
 _SETTINGS: Final = """\
 # Written by Quorumbook. A standby that lacks more of the log must copy the database again.
 max_slot_wal_keep_size = {}MB
 """
+_GATE_FILE: Final = "etc/systemd/system/postgresql@.service.d/quorumbook-standby.conf"
 _GATE: Final = """\
 # Written by Quorumbook. The standby may have been promoted while this machine was off.
 [Service]
@@ -112,17 +122,34 @@ def prepare(pair: Pair) -> None:
     kept_mib = shutil.disk_usage(server.data.parent).total // 10 >> 20
     server.write(server.settings / SETTINGS, _SETTINGS.format(kept_mib))
     # Only these two machines: the first operator knows the password, and must get no copy.
+    _admit_only(server, (pair.host, pair.other))
+    gate = server.root / _GATE_FILE
+    gate.parent.mkdir(parents=True, exist_ok=True)
+    write_whole(gate, _GATE.encode(), 0o644)
+    server.reload_units()
+
+
+def is_gated(server: LocalServer) -> bool:
+    """Return whether a server starts only with the permit of its watch."""
+    return (server.root / _GATE_FILE).exists()
+
+
+def go_on_alone(server: LocalServer) -> None:
+    """Undo `prepare` on a primary whose standby leaves, and stop keeping the log for it."""
+    (server.root / _GATE_FILE).unlink(missing_ok=True)
+    server.reload_units()
+    _admit_only(server, ())
+    server.sql(_ALONE_SCRIPT)
+
+
+def _admit_only(server: LocalServer, hosts: Iterable[str]) -> None:
     rules = server.settings / "pg_hba.conf"
     lines = [one for one in server.read(rules).decode().splitlines() if f" {ROLE} " not in one]
     lines += [
         f"hostssl replication,postgres {ROLE} {network} scram-sha-256"
-        for network in _networks((pair.host, pair.other))
+        for network in _networks(hosts)
     ]
     server.write(rules, "".join(f"{one}\n" for one in lines), 0o640)
-    gate = server.root / "etc/systemd/system/postgresql@.service.d/quorumbook-standby.conf"
-    gate.parent.mkdir(parents=True, exist_ok=True)
-    write_whole(gate, _GATE.encode(), 0o644)
-    server.reload_units()
 
 
 def _networks(hosts: Iterable[str]) -> list[str]:
@@ -131,10 +158,21 @@ def _networks(hosts: Iterable[str]) -> list[str]:
 
 
 def admit_standby(pair: Pair, dump_key: bytes) -> None:
-    """Let the other server copy this one, which is the primary."""
-    server = pair.server
+    """Let the other server copy this one, which is the primary, and cut a former one off."""
+    store_dump_key(pair.server, dump_key)
+    password, networks = verifier_of(pair.password), ",".join(_networks((pair.host, pair.other)))
+    pair.server.sql(_ROLE_SCRIPT.format(role=ROLE, password=password, networks=networks))
+
+
+def use_password(pair: Pair) -> None:
+    """Let a standby follow the primary with the pair's password, which is new."""
+    login = f"host={pair.other} port={pair.server.port} user={ROLE} password={pair.password}"
+    pair.server.sql(f"ALTER SYSTEM SET primary_conninfo = '{login}';\nSELECT pg_reload_conf();")
+
+
+def store_dump_key(server: LocalServer, dump_key: bytes) -> None:
+    """Write the key that the next copy takes along."""
     server.write(server.data / _DUMP_KEY, dump_key, 0o600)
-    server.sql(_ROLE_SCRIPT.format(role=ROLE, password=verifier_of(pair.password)))
 
 
 def dump_key_of(server: LocalServer) -> bytes:
@@ -178,6 +216,7 @@ def follow(pair: Pair) -> None:
     if data.is_symlink() or data.is_mount():
         raise FixedTextError("PostgreSQL's data folder must be a plain folder inside its disk")
     server.control("stop")
+    _match_connections(pair)
     _drop_slot(pair)
     shutil.rmtree(old, ignore_errors=True)
     if data.exists():
@@ -194,6 +233,20 @@ def follow(pair: Pair) -> None:
     copy.rename(data)
     sync_folder(data.parent)
     server.control("start")
+
+
+def _match_connections(pair: Pair) -> None:
+    """Allow as many connections as the primary, which keeps those of removed web processes.
+
+    With fewer, PostgreSQL refuses to start as a standby.
+    """
+    with closing(open_database(pair.address(pair.other))) as primary, primary.transaction() as one:
+        ((wanted,),) = one.rows("SELECT current_setting('max_connections')::int")
+    file = pair.server.settings / "conf.d/quorumbook.conf"
+    if file.exists():
+        text = pair.server.read(file).decode()
+        raised = _CONNECTIONS.sub(lambda found: str(max(int(found[0]), wanted)), text)
+        pair.server.write(file, raised)
 
 
 def _drop_slot(pair: Pair) -> None:

@@ -66,12 +66,12 @@ class SettingsBucket:
         self._files, self._folder = open_files(backups, variables), f"settings/{cluster_id}"
         self._seconds_left = _SEARCH_SECONDS
 
-    def offers(self) -> list[Offer]:
+    def offers(self, folder: str = "applied") -> list[Offer]:
         """Return all changes without downloading them. Any number of the newest may be junk."""
         return [
             Offer(int(named[1]), f"{one.name} in the bucket", partial(self._download, one.name))
-            for one in self._files.below(f"{self._folder}/applied")
-            if (named := re.search(r"/applied/([0-9]{19})\.json$", one.name))
+            for one in self._files.below(f"{self._folder}/{folder}")
+            if (named := re.search(rf"/{folder}/([0-9]{{19}})\.json$", one.name))
         ]
 
     def proposed(self) -> SignedSettings | None:
@@ -87,7 +87,11 @@ class SettingsBucket:
 
     def publish(self, signed: SignedSettings) -> None:
         """Offer a change to the machines."""
-        self._files.write(f"{self._folder}/applied/{version_of(signed):019}.json", signed.content)
+        self.write("applied", version_of(signed), signed.content)
+
+    def write(self, folder: str, version: int, content: bytes) -> None:
+        """Write a file that `offers` finds in that folder."""
+        self._files.write(f"{self._folder}/{folder}/{version:019}.json", content)
 
     def _download(self, name: str) -> bytes:
         if self._seconds_left <= 0:
@@ -124,7 +128,7 @@ def _pages_of(
 ) -> dict[str, _Page]:
     def ask(host: str) -> tuple[str, _Page | None]:
         try:
-            content = _fetch(file, host, name, _STATUS_SECONDS)
+            content = download(file, host, name, _STATUS_SECONDS)
             return host, msgspec.json.decode(content, type=kind)
         except (OSError, ValueError, RecursionError, msgspec.DecodeError):
             return host, None
@@ -137,12 +141,13 @@ def machines_offers(file: ExchangeFile, own_host: str) -> list[Offer]:
     """Return what the nodes' machines have. Most of them can read the bucket."""
     statuses = statuses_of(file, (host for host in file.hosts.nodes if host != own_host))
     return [
-        Offer(status.version, host, partial(_fetch, file, host, SETTINGS, _DOWNLOAD_SECONDS))
+        Offer(status.version, host, partial(download, file, host, SETTINGS))
         for host, status in statuses.items()
     ]
 
 
-def _fetch(file: ExchangeFile, host: str, name: str, seconds: float) -> bytes:
+def download(file: ExchangeFile, host: str, name: str, seconds: float = _DOWNLOAD_SECONDS) -> bytes:
+    """Return a file of a machine's reporter. Raises OSError."""
     return fetch_internal(host, REPORTER.port_of(file.base_port), f"/{name}", seconds).content
 
 

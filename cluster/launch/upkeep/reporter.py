@@ -18,6 +18,7 @@ from quorumbook.cluster.service.metric_tables import gauges
 
 STATUS: Final = "status.json"
 SETTINGS: Final = "settings.json"
+PUBLISHED: Final = "published.json"
 DATABASE: Final = "database.json"
 DUMPED: Final = "dumped"
 """An empty file, which has the time of the last dump."""
@@ -46,6 +47,8 @@ class Status(msgspec.Struct, frozen=True):
     """Whether each of Debian's servers on this machine works."""
     site_certificate_end: float | None = None
     """On the proxy's machine: when the certificate that visitors get expires."""
+    published: int = 0
+    """The serial number of the last change of hosts that it can pass on."""
 
 
 class DatabaseStatus(msgspec.Struct, frozen=True):
@@ -78,7 +81,7 @@ class Reporter:
     def __init__(self, folder: Path) -> None:
         self._folder = folder
         self.pages: Final[dict[str, WSGIApplication]] = {
-            f"/{name}": self._send for name in (STATUS, SETTINGS, DATABASE)
+            f"/{name}": self._send for name in (STATUS, SETTINGS, PUBLISHED, DATABASE)
         }
 
     def trouble(self) -> str:

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable
 from contextlib import closing
-from functools import partial
+from functools import cached_property, partial
 from typing import Final
 
 import msgspec
@@ -19,7 +19,7 @@ from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings, 
 from quorumbook.cluster.launch.system import proxy, roles
 from quorumbook.cluster.launch.system import settings as system
 from quorumbook.cluster.launch.system.units import HAS_SERVED, POSTGRESQL, server_states
-from quorumbook.cluster.launch.upkeep import configuring, delivery
+from quorumbook.cluster.launch.upkeep import configuring, delivery, publications
 from quorumbook.cluster.launch.upkeep.loading_mark import read_loading
 from quorumbook.cluster.launch.upkeep.reporter import STATUS, Status, read_status
 from quorumbook.cluster.launch.upkeep.watching import with_primary
@@ -57,6 +57,12 @@ def sync(machine: Machine, person: Person, *, renews: bool = False) -> Status:
         return _Sync(machine, person).run(renews=renews)
 
 
+def take_settings(machine: Machine, person: Person, signed: SignedSettings) -> None:
+    """Use settings that a quorum has signed, unless the machine has newer ones."""
+    if version_of(signed) > version_of(configuring.applied_on(machine)):
+        _Sync(machine, person).take(signed)
+
+
 def restart_in_turn(machine: Machine, file: ExchangeFile, units: list[str]) -> None:
     """Restart those units that run, at a time when no other web server does."""
     turns = Turns(open_deployment(machine.data), file, units)
@@ -78,6 +84,7 @@ class _Sync:
             "certificates": lambda: self._renew_certificates(now=renews),
             "quorum": self._store_quorum,
             "settings": self._fetch_settings,
+            "hosts": self._fetch_hosts,
             "access": self._compare_access,
             "parlays": lambda: configuring.write_house_settings(self._machine, self._file),
             "alerts": self._route_alerts,
@@ -128,10 +135,20 @@ class _Sync:
             if quorum.refresh_quorum(machine.settings, machine.data, key) != before:
                 self._person.tell("The operators or their quorum have changed.")
 
+    @cached_property
+    def _proposal(self) -> messages.Proposal:
+        """The cluster's id comes from root's file, as programs can write to the data folder."""
+        path = self._machine.settings / AGREEMENT
+        return messages.decode(path.read_bytes(), messages.Agreement, path).proposal
+
+    def _fetch_hosts(self) -> None:
+        if publications.take_newest(self._machine, self._proposal):
+            self._file = read_exchange(self._path)
+            self._person.tell("This machine has learnt of a change of other servers.")
+        self._note(published=publications.serial_on(self._machine))
+
     def _fetch_settings(self) -> None:
-        machine, path = self._machine, self._machine.settings / AGREEMENT
-        # The cluster's id comes from root's file, because programs can write to the data folder.
-        proposal = messages.decode(path.read_bytes(), messages.Agreement, path).proposal
+        machine, proposal = self._machine, self._proposal
         offers, failures = delivery.machines_offers(self._file, machine.host), []
         variables = machine.variables("backup.env")
         if store := variables.get("QUORUMBOOK_BACKUPS"):
@@ -148,13 +165,14 @@ class _Sync:
             offers, self._file, proposal.cluster_id, stored, version_of(applied)
         )
         if newest:
-            self._take(newest, (applied or proposal).settings)
+            self.take(newest)
         if failures or refusals:
             raise DeploymentError("; ".join(failures + refusals))
 
-    def _take(self, signed: SignedSettings, before: Settings) -> None:
+    def take(self, signed: SignedSettings) -> None:
         """Use new settings. They are recorded last, so an interrupted run is repeated."""
         machine, settings = self._machine, signed.settings
+        before = (configuring.applied_on(machine) or self._proposal).settings
         units = [unit_name(WEB, number) for number in numbers_of(WEB, machine.units)]
         if units and (mistakes := list(mistakes_in_files(settings.file, settings.files))):
             raise DeploymentError("; ".join(map(": ".join, mistakes)))

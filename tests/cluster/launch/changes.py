@@ -17,9 +17,21 @@ from quorumbook.cluster.output.failure import VotesMissingError
 from quorumbook.cluster.public_file.exchange_file import read_exchange
 from quorumbook.cluster.service.health import serve
 from quorumbook.cluster.web.settings import WebSettings, load_settings
-from tests.cluster.launch.founders import HOSTS, Founders
+from tests.cluster.launch.founders import HOSTS, OTHERS, WEBS, Founders
 
 BLOCKING = '[access]\ncountry_header = "CF-IPCountry"\nblocked_countries = ["US"]\n'
+
+
+def launched(founders: Founders, ending: ExitStack) -> Founders:
+    """Launch an exchange without a claimer. Ben leads from now on."""
+    others = (*founders.machines, *OTHERS)
+    founders.run_until("to find a leader", others)
+    founders.start_nodes()
+    founders.run_until("to start", others)
+    founders.step(*founders.machines)
+    start_reporters(founders, ending)
+    founders.caller, founders.leader = WEBS[1], "ben"
+    return founders
 
 
 def start_reporters(founders: Founders, ending: ExitStack) -> None:

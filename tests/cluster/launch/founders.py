@@ -57,6 +57,7 @@ class FolderMachine(Machine):
         super().__init__(root)
         self.started: list[str] = []
         self.restarted: list[str] = []
+        self.stopped: list[str] = []
 
     def check(self, host: str, parts: Sequence[str]) -> None:
         """Check only the address."""
@@ -80,6 +81,14 @@ class FolderMachine(Machine):
     def start(self, units: Sequence[str]) -> None:
         """Note the units."""
         self.started += units
+
+    def begin(self, unit: str) -> None:
+        """Note the unit."""
+        self.started.append(unit)
+
+    def stop(self, units: Sequence[str]) -> None:
+        """Note the units."""
+        self.stopped += units
 
     def restart(self, units: Sequence[str], *, if_running: bool = False) -> None:
         """Note the units."""
@@ -148,9 +157,9 @@ class Founders:
         return awaited
 
     def _command(self, name: str) -> Waits[Agreement]:
-        if name == "ana":
+        if name == self.leader == "ana":
             return launch(self.file, self.operator(name))
-        if name in OTHERS:
+        if name in self.keys:
             return approve(self.invitation(name), self.operator(name))
         return join(self.invitation(name), self.machines[name], self.person(name))
 
@@ -163,6 +172,7 @@ class Founders:
         """Let people work until the leader waits for something."""
         end = time.monotonic() + 300
         while text not in (awaited := self.step(self.leader)):
+            assert awaited, f"the leader has ended without waiting for {text}"
             assert time.monotonic() < end, awaited
             self.step(*others)
             time.sleep(0.1)
@@ -181,7 +191,7 @@ class Founders:
     def start_nodes(self, hosts: Sequence[str] = NODES) -> None:
         """Run the installed nodes until the test ends."""
         for host in hosts:
-            file = self.machines[host].data / f"node-{NODES.index(host) + 1}/node.toml"
+            file = next(self.machines[host].data.glob("node-*/journal")).with_name("node.toml")
             timing = "[timing]\nelection_min_ms = 2000\nelection_max_ms = 4000\n"
             file.write_text(file.read_text().removesuffix(timing) + timing)
             words = [sys.executable, "-m", "quorumbook.node", "--config", str(file)]

@@ -28,22 +28,11 @@ HOST = WEBS[1]
 CLAIMER = f'claimer = "{HOST}"\n'
 
 
-def launched(founders: Founders, ending: ExitStack) -> Founders:
-    """Launch an exchange without a claimer."""
-    founders.run_until("to find a leader")
-    founders.start_nodes()
-    founders.run_until("to start")
-    founders.step(*founders.machines)
-    changes.start_reporters(founders, ending)
-    founders.caller, founders.leader = HOST, "ben"
-    return founders
-
-
 @pytest.fixture(scope="module")
 def running(tmp_path_factory: pytest.TempPathFactory, chain: Development) -> Iterator[Founders]:
     """Return an exchange to which no test adds anything."""
     with ExitStack() as ending:
-        yield launched(Founders(tmp_path_factory.mktemp("adding"), chain, ending), ending)
+        yield changes.launched(Founders(tmp_path_factory.mktemp("adding"), chain, ending), ending)
 
 
 def propose(founders: Founders, hosts: str, top: str = "", *, anew: bool = True) -> None:
@@ -113,7 +102,7 @@ def test_server_checks_the_invitation_against_its_own_files(running: Founders) -
 
 def test_added_claimer_allows_passkeys_and_outlives_its_server(founders: Founders) -> None:
     with ExitStack() as ending:
-        machine = launched(founders, ending).machines[HOST]
+        machine = changes.launched(founders, ending).machines[HOST]
         changes.agree(founders, changes.changed(founders, changes.BLOCKING))
         first = own_files(founders.folder / "ana").agreement
         assert b'"added"' not in messages.encode(first)
@@ -124,7 +113,7 @@ def test_added_claimer_allows_passkeys_and_outlives_its_server(founders: Founder
             HOST, lambda one: replace(one, agreement=replace(one.agreement, vault="")), "ben"
         )
         founders.step(HOST)
-        for awaited in ("to check", "to start"):
+        for awaited in ("to go on", "to start"):
             propose(founders, CLAIMER, anew=False)  # Each command is killed twice.
             founders.run_until(awaited, (*WEBS, "cleo"))
         wait_until(lambda: not founders.step(*WEBS, "cleo", "ben"))

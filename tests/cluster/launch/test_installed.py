@@ -37,6 +37,7 @@ from quorumbook.cluster.launch.safes import (
 )
 from quorumbook.cluster.launch.settings import Local, hash_of_key, needs_of, write_folders
 from quorumbook.cluster.launch.signed_settings import ChangeStatement, Settings, SignedSettings
+from quorumbook.cluster.launch.stores import old_store, store_of
 from quorumbook.cluster.launch.upkeep.catching_up import with_newest
 from quorumbook.cluster.launch.upkeep.delivery import SettingsBucket
 from quorumbook.cluster.launch.waiting import RefusedError
@@ -192,7 +193,7 @@ def test_operator_who_approves_late_learns_that_the_restore_has_undone_a_change(
 ) -> None:
     safe = safe_of(installed, "ben")
     finished = restore_of(safe)
-    store = review.store_of(safe.file.backups, "00000000")
+    store = store_of(safe.file.backups, "00000000")
     finished = replace(finished, proposal=replace(finished.proposal, id="00000000", store=store))
     keys = installed.keys["ana"], installed.keys["cleo"]
     checked = {public_of(key): finished.sign("checked", key) for key in keys}
@@ -372,7 +373,7 @@ def test_new_backup_key_is_used_with_its_new_prefix(installed: Founders) -> None
     renewed = Safe(files | {"exchange.toml": text.encode()}, old.origin)
     proposal = replace(proposal, text=text, store=f"/new/{before.id}")
     review.check_proposal(replace(old.agreement, proposal=proposal), renewed)
-    assert review.old_store(renewed.file.backups, renewed) == proposal.store
+    assert old_store(renewed.file.backups, renewed) == proposal.store
 
 
 def test_operators_new_key_comes_back_from_the_safe(installed: Founders, tmp_path: Path) -> None:

@@ -1,1 +1,0 @@
-"""Adds programs to a launched exchange: `launch --add`."""

@@ -1,0 +1,1 @@
+"""`quorumbook join` on a server that runs already: it takes part in a change."""

@@ -1,0 +1,194 @@
+"""Switches a running server from its old agreement to the new one: its files, and its units."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+
+from msgspec import structs
+
+from quorumbook.cluster.deploy.programs import BACKUP, NODE, SETTLER, WEB
+from quorumbook.cluster.launch import kept_secrets
+from quorumbook.cluster.launch.databases.logins import renew_logins
+from quorumbook.cluster.launch.machine import HOST, Machine
+from quorumbook.cluster.launch.machine_keys import PROGRAMS_WALLETS
+from quorumbook.cluster.launch.messages import Agreement, Secrets, encode
+from quorumbook.cluster.launch.people import Person
+from quorumbook.cluster.launch.plans import Change
+from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE
+from quorumbook.cluster.launch.settings import Needs
+from quorumbook.cluster.launch.system.settings import CADDY
+from quorumbook.cluster.launch.updating.database import DatabaseChange
+from quorumbook.cluster.launch.updating.own_files import units_in
+from quorumbook.cluster.launch.updating.programs import Programs
+from quorumbook.cluster.launch.updating.servers import Servers, await_web_processes, debians_units
+from quorumbook.cluster.launch.upkeep import configuring
+from quorumbook.cluster.launch.upkeep.syncing import restart_in_turn
+from quorumbook.cluster.local import spare_certificates
+from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.machines.units import DUMP, REPORTER, WATCH, unit_name
+from quorumbook.cluster.public_file.exchange_file import (
+    ExchangeFile,
+    read_exchange,
+    rewritten_text,
+    with_settings,
+)
+from quorumbook.cluster.releases import quorum
+from quorumbook.cluster.releases.services import numbers_of, program_of
+from quorumbook.config.durable_files import write_whole
+from quorumbook.config.text_files import read_text
+
+
+@dataclass(frozen=True)
+class Switch:
+    """Steps may be repeated. They raise DeploymentError, DatabaseError, ConfigError, OSError."""
+
+    machine: Machine
+    host: str
+    person: Person
+    before: Agreement | None
+    """None on a node's server that was set up by hand."""
+    agreement: Agreement
+    old: Needs
+    new: Needs
+
+    @cached_property
+    def _file(self) -> ExchangeFile:
+        return self.agreement.proposal.file
+
+    @cached_property
+    def _old_file(self) -> ExchangeFile:
+        return (self.before or self.agreement).proposal.file
+
+    @property
+    def _change(self) -> Change:
+        assert self.agreement.proposal.change is not None
+        return self.agreement.proposal.change
+
+    @property
+    def _programs(self) -> Programs:
+        return Programs(self.machine, self.person, self.before, self.agreement, self.old, self.new)
+
+    @property
+    def _database(self) -> DatabaseChange:
+        return DatabaseChange(self.machine, self.host, self._old_file.hosts, self._file.hosts)
+
+    def _all_units(self, needs: Needs, file: ExchangeFile) -> list[str]:
+        upkeep = configuring.upkeep_units(self.machine, file) if needs.parts else []
+        return [*debians_units(needs, self._file), *units_in(needs), *upkeep]
+
+    def start_new_node(self) -> None:
+        """Start a node that an interrupted change has installed."""
+        is_new = self._change.resumes and self.host in self._change.new_servers
+        if is_new and (numbers := numbers_of(NODE, units_in(self.new))):
+            self.machine.start([unit_name(NODE, number) for number in numbers])
+
+    def stop_wallets(self) -> None:
+        """Stop the programs whose wallets leave, because two must never use one at a time."""
+        names = (one.removesuffix("-wallet") for one in sorted(PROGRAMS_WALLETS))
+        if ended := [name for name in names if self.old.runs(name) and not self.new.runs(name)]:
+            self.machine.stop([f"quorumbook-{name}" for name in ended])
+
+    def leave(self) -> None:
+        """Stop everything on a server that leaves. Its data stays."""
+        self.machine.stop(self._all_units(self.old, read_exchange(self._public_file)))
+        self.person.tell("This machine has left the exchange. Its disks still have secrets.")
+
+    @property
+    def _public_file(self) -> Path:
+        return self.machine.settings / PUBLIC_FILE
+
+    def write(
+        self, folder: Path, keys: Mapping[str, bytes], secrets: Secrets, certificate: bytes
+    ) -> None:
+        """Stop the programs that end, and write all files. `folder` is that of an empty server."""
+        machine = self.machine
+        if self.old.runs(CADDY) and self.new.runs(CADDY):
+            await_web_processes(machine, self._old_file, self._file)
+        self._database.end_replication()
+        self._stop_ended()
+        self._database.end_watch()
+        kept = kept_secrets.read_kept(machine)
+        kept_secrets.write_kept(machine, structs.replace(kept, passwords=secrets.passwords))
+        self._programs.write(folder, keys, secrets)
+        is_new_here = self._write_public_files()
+        file = read_exchange(self._public_file)
+        if is_new_here:
+            if secrets.spare_certificates:
+                spares = encode(secrets.spare_certificates)
+                replace(spare_certificates.spares_file(machine.data), spares)
+            configuring.set_up(machine, file)
+        if {*numbers_of(WEB, units_in(self.new))} - {*numbers_of(WEB, units_in(self.old))}:
+            settings = (configuring.applied_on(machine) or self.agreement.proposal).settings
+            configuring.write_web_settings(machine, file, settings.files, None)
+        configuring.write_house_settings(machine, file)
+        Servers(machine, self.person, self.old, self.new, self._old_file, certificate).write(file)
+
+    def _stop_ended(self) -> None:
+        machine = self.machine
+        old = self._all_units(self.old, self._old_file) if self.before else []
+        ended = [one for one in old if one not in self._all_units(self.new, self._file)]
+        for number in self._former_settlers():
+            ended += [unit_name(kind, number) for kind in (SETTLER, BACKUP)]
+        if ended:
+            machine.stop(ended)
+
+    def _write_public_files(self) -> bool:
+        """Write the agreement, and return whether this server had none, or another address."""
+        machine, path, proposal = self.machine, self._public_file, self.agreement.proposal
+        text = proposal.text
+        if self.before:  # Its release and its applied settings change in other ways.
+            own = read_exchange(path)
+            wanted = structs.replace(with_settings(self._file, own), release=own.release)
+            text = rewritten_text(wanted, read_text(path), text)
+        write_whole(path, text.encode(), 0o644)
+        stored = quorum.stored_quorum(machine.settings)
+        quorum.store_quorum(machine.settings, stored.combined(proposal.quorum))
+        write_whole(machine.settings / AGREEMENT, encode(self.agreement))
+        write_whole(machine.settings / HOST, self.host.encode())
+        return self.before is None or self.host not in self.before.machines
+
+    def restart(self, secrets: Secrets) -> None:
+        """Set the new passwords, start the new programs, and restart those that have changed."""
+        machine, change, file = self.machine, self._change, read_exchange(self._public_file)
+        if self.before is None:
+            configuring.record_applied(machine, self.agreement.proposal.applied)
+        with machine.as_programs_user():
+            for name in (f"settler-{number}" for number in self._former_settlers()):
+                (machine.data / name).rename(machine.data / f"former-{name}")
+        if change.renews and self.new.has_database:
+            renew_logins(machine, self.agreement, secrets.passwords)
+        units = self._all_units(self.new, file)
+        has_run = self.before is not None and not change.resumes
+        old = self._all_units(self.old, self._old_file) if has_run else []
+        new = [one for one in units if one not in old]
+        # One that was set up by hand has its old key. A node must never restart out of turn.
+        added = [one for one in units_in(self.new) if one not in units_in(self.old)]
+        if added := [one for one in added if not numbers_of(NODE, [one])]:
+            machine.restart(added, if_running=True)
+        if new:
+            machine.start(new)
+        has_other_hosts = self._old_file.hosts != file.hosts  # The watch reads them only once.
+        has_moved = self.before is not None and self.host not in self.before.machines
+        stale = [unit_name(WATCH)] * (change.renews or change.resumes or has_other_hosts)
+        stale += [unit_name(REPORTER)] * has_moved
+        if stale := [one for one in stale if one in units]:
+            machine.restart(stale, if_running=True)
+        outdated = self._programs.outdated_units()
+        in_turn = [one for one in outdated if program_of(one)[0] is WEB]
+        if at_once := [one for one in outdated if one not in in_turn]:
+            machine.restart(at_once, if_running=True)
+        if in_turn:
+            restart_in_turn(machine, file, in_turn)
+
+    def _former_settlers(self) -> list[str]:
+        """Return the number under which a node that was moved by hand has kept its settler."""
+        found = (one.name.removeprefix("settler-") for one in self.machine.data.glob("settler-*"))
+        return [one for one in found if one.isdecimal() and f"settler@{one}" not in self.new.parts]
+
+    @staticmethod
+    def begin_dump(machine: Machine, file: ExchangeFile) -> None:
+        """Let the primary's server make a dump now, without waiting for its end."""
+        configuring.make_dump_due(machine)
+        if machine.has_primary(file.hosts):
+            machine.begin(unit_name(DUMP))
