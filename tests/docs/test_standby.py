@@ -8,6 +8,7 @@ from typing import Final
 
 import pytest
 
+from tests.support.namespaces.changing import change, edit
 from tests.support.namespaces.guide import WAIT_SECONDS, blocks_of
 from tests.support.namespaces.hosts import DATABASE, SERVER, STANDBY, URL
 from tests.support.namespaces.launching import (
@@ -195,5 +196,29 @@ def test_new_database_replaces_both_servers(world: World) -> None:
 
     replace(world, STANDBY)
     await_role(world, STANDBY, "standby")
+    trade(world)
+    await_every_fill(world, STANDBY)
+
+
+def test_standby_gets_new_passwords_and_is_removed_and_added_again(world: World) -> None:
+    team, both = world.team, '["10.0.0.7", "10.0.0.9"]'
+    edit(world)
+    change(world, world.servers, "--new-secrets", 3)
+    trade(world)
+    await_every_fill(world, STANDBY)
+
+    # Node 3 makes no backups, so it has no address of the database, and takes no part.
+    servers = (11, 12, DATABASE, STANDBY, SERVER)
+    edit(world, (re.escape(both), '"10.0.0.7"'))
+    change(world, servers, code=3)
+    assert sql(world, DATABASE, "SELECT count(*) FROM pg_replication_slots") == "0"
+    team.machines.pop(STANDBY).lose_power()
+    team.type(DATABASE, "systemctl restart postgresql")
+    trade(world)
+
+    edit(world, ('database = "10.0.0.7"', f"database = {both}"))
+    change(world, servers, code=3)
+    await_role(world, STANDBY, "standby")
+    team.type(13, "until grep -q 10.0.0.9 /etc/quorumbook/exchange.toml; do sleep 3; done")
     trade(world)
     await_every_fill(world, STANDBY)

@@ -44,8 +44,15 @@ class S3Server:
             "AWS_ENDPOINT_URL_S3": f"http://{host}:{self.port}",  # It counts first, if it is set.
             "AWS_ALLOW_HTTP": "true",
         }
-        key = {"accessKey": "tester", "secretKey": self.environment["AWS_SECRET_ACCESS_KEY"]}
-        user = {"name": "tester", "credentials": [key], "actions": ["Admin"]}
+        self.second_key: Final = {
+            "AWS_ACCESS_KEY_ID": "second",
+            "AWS_SECRET_ACCESS_KEY": os.urandom(16).hex(),
+        }
+        keys = [
+            {"accessKey": one["AWS_ACCESS_KEY_ID"], "secretKey": one["AWS_SECRET_ACCESS_KEY"]}
+            for one in (self.environment, self.second_key)
+        ]
+        user = {"name": "tester", "credentials": keys, "actions": ["Admin"]}
         folder.mkdir(parents=True)
         (folder / "s3.json").write_text(json.dumps({"identities": [user]}))
 

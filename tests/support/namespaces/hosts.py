@@ -16,6 +16,8 @@ SERVER: Final = 8
 """In the small exchange, it runs everything but the nodes."""
 STANDBY: Final = 9
 OPERATOR, SECOND_OPERATOR, THIRD_OPERATOR = OPERATORS = (21, 22, 23)
+NEW_OPERATOR: Final = 24
+PEOPLE: Final = (*OPERATORS, NEW_OPERATOR)
 PROGRAMS: Final = ("caddy", "curl", "openssl", "pg_createcluster", "prometheus", "systemd-sysusers")
 FORBIDDEN_CALLS: Final = "find /tmp -name 'forbidden-calls-*' -exec sed /PROCESS,.0,.19/d {} +"
 """The unit of the backups allows the call with which a thread lowers its priority."""
@@ -30,7 +32,7 @@ JOBS: Final = {
 def start_machine(network: Network, number: int, outside: Path, *, has_systemd: bool) -> Machine:
     """Start one with its Debian packages. Operators have `outside` at /media."""
     address = f"10.0.0.{number}"
-    if number in OPERATORS:
+    if number in PEOPLE:
         media = [(str(outside), "/media", True)]
         return network.start(address, {"operator": 7_409}, media, has_systemd=has_systemd)
     users = {"quorumbook": 7_400 + number}

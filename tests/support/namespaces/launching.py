@@ -44,7 +44,9 @@ from tests.support.waiting import wait_until
 PAGE: Final = (ROOT / "docs/exchange/real-money-launch.md").read_text()
 FILE, MARKETS = re.findall(r"```(?:toml|csv)\n(.*?)```", PAGE, re.DOTALL)
 KEY, CHECK, LAUNCH, JOIN, APPROVE, IMPORT = blocks_of("real-money-launch.md")
-PROPOSE, SIGN, ADD = blocks_of("changing-settings.md")
+PROPOSE, SIGN = blocks_of("changing-settings.md")
+PLAN, CHANGE, DONE, CONSENT = blocks_of("changing-servers.md")
+ADD: Final = CHANGE.replace("--change", "--add")
 SIGN_RELEASE, UPGRADE = blocks_of("upgrades.md")[:2]
 (RENEW,) = blocks_of("certificates.md")
 LARGE_HOSTS, BLOCKING = (
@@ -74,6 +76,8 @@ class World:
     servers: tuple[int, ...]
     webhooks: dict[str, str]
     notices: list[Notice]
+    next_bucket_key: dict[str, str]
+    guardian: Safe | None = None
     file: str = FILE
     vault: str = ""
     lot: int = 0
@@ -125,7 +129,7 @@ def running_world(folder: Path, servers: tuple[int, ...] = SERVERS) -> Iterator[
         names = ("pager", "chat", "heartbeat")
         webhooks = {f"ALERT_{name.upper()}": f"http://{S3}:{port}/{name}" for name in names}
         team = Team(network, folder / "outside", " ".join(urls))
-        yield World(team, chain, s3.environment, servers, webhooks, notices)
+        yield World(team, chain, s3.environment, servers, webhooks, notices, s3.second_key)
 
 
 def describe(world: World) -> None:
@@ -136,7 +140,8 @@ def describe(world: World) -> None:
 
 def install(world: World, release: str) -> None:
     """Install a release on all machines, and fill in the public file."""
-    team, safe = world.team, Safe(world.chain, development_keys()[4:6]).address
+    world.guardian = Safe(world.chain, development_keys()[4:6])
+    team, safe = world.team, world.guardian.address
     world.file = re.sub("GUARDIAN|FEE_OWNER", safe, world.file).replace("RELEASE", release)
     for number in (*OPERATORS, *world.servers):
         team.add(number)
@@ -393,7 +398,7 @@ def block_a_country(world: World) -> None:
 
 def renew_certificates(world: World) -> None:
     """Renew them early. Otherwise each machine would do that by itself in ten months."""
-    for number in (11, 12, 13):
+    for number in [one for one in world.servers if one > 10][:3]:
         ask = f"curl -fsS http://10.0.0.{number}:74{number - 10}2/status"
         world.team.type(number, RENEW)
         ends = json.loads(world.team.type(number, ask))["certificates"]

@@ -10,10 +10,18 @@ from typing import Final
 
 from quorumbook.cluster.launch.invitations import invitations_in
 from tests.support.namespaces.guide import WAIT_SECONDS
-from tests.support.namespaces.hosts import OPERATORS, PROXY, SERVER, start_machine
+from tests.support.namespaces.hosts import (
+    NEW_OPERATOR,
+    OPERATORS,
+    PEOPLE,
+    PROXY,
+    SERVER,
+    start_machine,
+)
 from tests.support.namespaces.network import Machine, Network
 
 NAMES: Final = dict(zip(OPERATORS, ("ana", "ben", "cleo"), strict=True))
+_INVITED: Final = NAMES | {NEW_OPERATOR: "dan"}
 _INSTALL: Final = """cd /{home}; rm /opt/quorumbook; mount -t tmpfs -o mode=755 none /usr/local/bin
 python3 -I source/cluster/releases/installing.py; chown -R --reference=. source
 echo 'PATH=/usr/local/bin:$PATH' >.profile"""
@@ -46,7 +54,7 @@ class Team:
         shutil.copytree(self.outside / "source", self.home(number) / "source", symlinks=True)
         home = self.home(number).relative_to(machine.root)
         machine.run(_INSTALL.format(home=home))
-        data = "/var/lib/operator/exchange" if number in OPERATORS else "/var/lib/quorumbook"
+        data = "/var/lib/operator/exchange" if number in PEOPLE else "/var/lib/quorumbook"
         self.export(number, {"QUORUMBOOK_DATA": data, "QUORUMBOOK_RPC": self._providers})
         self.export(number, {"QUORUMBOOK_PASSPHRASE": f"the long passphrase of {number}"})
         if number in {PROXY, SERVER}:
@@ -68,7 +76,7 @@ class Team:
 
     def home(self, number: int) -> Path:
         """Return the folder in which a machine's person works."""
-        return self.machines[number].root / ("var/lib/operator" if number in OPERATORS else "root")
+        return self.machines[number].root / ("var/lib/operator" if number in PEOPLE else "root")
 
     def export(self, number: int, variables: Mapping[str, str]) -> None:
         """Add to a person's profile."""
@@ -77,7 +85,7 @@ class Team:
 
     def type(self, number: int, commands: str) -> str:
         """Run commands that must succeed, and return their output."""
-        user, home = ("operator", "") if number in OPERATORS else ("root", "export HOME=/root; ")
+        user, home = ("operator", "") if number in PEOPLE else ("root", "export HOME=/root; ")
         script = shlex.quote(f"{home}cd; . ./.profile\n{commands}")
         return self.machines[number].run(f"timeout {WAIT_SECONDS} bash -euc {script}", user)
 
@@ -103,7 +111,7 @@ class Team:
         self.begin(
             number, command + " --certificate trade.pem" * (is_new and number in {PROXY, SERVER})
         )
-        self.type(number, f"echo {invitations[NAMES.get(number, f'10.0.0.{number}')]} >keyboard")
+        self.type(number, f"echo {invitations[_INVITED.get(number, f'10.0.0.{number}')]} >keyboard")
 
     def with_safe(self, number: int, command: str) -> str:
         """Fetch the file that a command calls SAFE."""
