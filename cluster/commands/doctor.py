@@ -95,7 +95,7 @@ def _findings(root: Path) -> Iterator[Finding]:
 def _unfinished_change(root: Path) -> Iterator[Finding]:
     """Yield an error in the folder of an operator who has led a change that is not finished."""
     if (root / "unfinished.json").exists():  # As in the next module, which is slow to import.
-        from quorumbook.cluster.launch.unfinished import read_unfinished
+        from quorumbook.cluster.launch.changes.unfinished import read_unfinished
 
         found = f"is unfinished: {', '.join(read_unfinished(root).names)}"
         yield Finding("change", "error", found, "repeat `quorumbook launch FILE --change`")

@@ -25,7 +25,7 @@ from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import VotesMissingError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.launch.change_proposals import Request
+    from quorumbook.cluster.launch.leader.change_proposals import Request
     from quorumbook.cluster.launch.people import Operator
 
 
@@ -97,7 +97,7 @@ def command(  # noqa: PLR0913 - one for each option
 
     Example: quorumbook launch exchange.toml
     """
-    from quorumbook.cluster.launch.change_proposals import Request
+    from quorumbook.cluster.launch.leader.change_proposals import Request
     from quorumbook.cluster.launch.leading import lead, plan_of
     from quorumbook.cluster.machines.placement import checked_host
 
@@ -134,7 +134,8 @@ def _listed(values: Iterable[str]) -> list[str]:
 
 def _change(file: Path, operator: "Operator", request: "Request", done: list[str]) -> Result:
     """Lead a procedure of a running exchange, and then go on with what changes have left."""
-    from quorumbook.cluster.launch import finishing, unfinished
+    from quorumbook.cluster.launch.changes import unfinished
+    from quorumbook.cluster.launch.leader import finishing
     from quorumbook.cluster.launch.leading import lead_or_go_on
 
     with failures_explained():

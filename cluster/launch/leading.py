@@ -12,19 +12,19 @@ from msgspec import structs
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.launch import (
     checking,
-    finishing,
     messages,
     operator_folder,
     proposing,
     restored_data,
     review,
 )
-from quorumbook.cluster.launch.change_proposals import Request, with_change
 from quorumbook.cluster.launch.changes import members, rotating
 from quorumbook.cluster.launch.changes.planning import NoChangeError
 from quorumbook.cluster.launch.installing import replicas_of
 from quorumbook.cluster.launch.invitations import invitations_in
 from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
+from quorumbook.cluster.launch.leader import finishing
+from quorumbook.cluster.launch.leader.change_proposals import Request, with_change
 from quorumbook.cluster.launch.letters import Letters, Progress, saved_progress
 from quorumbook.cluster.launch.messages import Agreement, MachineKeys, Purpose, Rotation, Stage
 from quorumbook.cluster.launch.people import Operator

@@ -13,7 +13,10 @@ from nacl.public import SealedBox
 from nacl.signing import SigningKey, VerifyKey
 
 from quorumbook.cluster.backups.restore_point import RestorePoint
-from quorumbook.cluster.launch.plans import (
+from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings
+from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID, PORTS_PER_NODE
+from quorumbook.cluster.public_file.change_plans import (
     Change,
     Members,
     Name,
@@ -23,9 +26,6 @@ from quorumbook.cluster.launch.plans import (
     PublicKey,
     Serial,
 )
-from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID, PORTS_PER_NODE
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile, parse_exchange
 from quorumbook.cluster.releases.quorum import Quorum
 

@@ -8,16 +8,16 @@ from nacl.signing import SigningKey
 
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.restore_point import write_point
-from quorumbook.cluster.launch import invitations, safes, signed_settings, unfinished
-from quorumbook.cluster.launch.changes import rotating
+from quorumbook.cluster.launch import invitations, safes, signed_settings
+from quorumbook.cluster.launch.changes import rotating, unfinished
 from quorumbook.cluster.launch.changes.plan_text import BOTH_AUTHORITIES
+from quorumbook.cluster.launch.changes.stores import key_of, missing_prefix
 from quorumbook.cluster.launch.installing import replicas_of
 from quorumbook.cluster.launch.key_lists import OLD_KEYS
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Secrets, encode, public_of
 from quorumbook.cluster.launch.people import Operator, Person
 from quorumbook.cluster.launch.safes import AGREEMENT, AUTHORITIES, PUBLIC_FILE, Safe
 from quorumbook.cluster.launch.settings import Local, member_files, scratch_in, write_folders
-from quorumbook.cluster.launch.stores import key_of, missing_prefix
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import BASE_PORT, holds_cluster, read_key
 from quorumbook.cluster.local.own_key import chosen_file

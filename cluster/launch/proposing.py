@@ -11,6 +11,7 @@ from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.files import StoreError, is_address
 from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE, S3Settings
 from quorumbook.cluster.launch import kept_secrets, restored_data
+from quorumbook.cluster.launch.changes.stores import key_of, missing_prefix, old_store, store_of
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Secrets, decode, encode
 from quorumbook.cluster.launch.operator_folder import (
     LOGIN,
@@ -27,7 +28,6 @@ from quorumbook.cluster.launch.settings import (
     hash_of_key,
     scratch_in,
 )
-from quorumbook.cluster.launch.stores import key_of, missing_prefix, old_store, store_of
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local import deployment
 from quorumbook.cluster.local.certificates import Certificates

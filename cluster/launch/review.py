@@ -11,13 +11,13 @@ from msgspec import structs, to_builtins
 from quorumbook.cluster.deploy.settings_text import dotted
 from quorumbook.cluster.launch.changes import additions, checks, people, plan_text
 from quorumbook.cluster.launch.changes.members import check_members
+from quorumbook.cluster.launch.changes.stores import key_of, missing_prefix, old_store, store_of
 from quorumbook.cluster.launch.changes.wishes import MISSED, PAGE
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore
 from quorumbook.cluster.launch.quoting import quoted
 from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
 from quorumbook.cluster.launch.settings import MARKETS, genesis_of, hash_of_key
 from quorumbook.cluster.launch.signed_settings import version_of
-from quorumbook.cluster.launch.stores import key_of, missing_prefix, old_store, store_of
 from quorumbook.cluster.launch.voting import active_keys
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID

@@ -5,8 +5,8 @@ from typing import Final
 
 from quorumbook.cluster.deploy.programs import OF_MARKETS
 from quorumbook.cluster.launch.changes.planning import differing_keys
-from quorumbook.cluster.launch.plans import Change, program_in
 from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.public_file.change_plans import Change, program_in
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 
 MARKET_PROGRAMS: Final = frozenset(kind.name for kind in OF_MARKETS)

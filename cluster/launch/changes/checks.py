@@ -8,10 +8,10 @@ from cryptography.x509 import load_pem_x509_certificates
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.launch.changes import planning
 from quorumbook.cluster.launch.changes.holders import former_holders
+from quorumbook.cluster.launch.changes.stores import key_of, old_store, store_of
 from quorumbook.cluster.launch.changes.wishes import MISSED, wishes_in
 from quorumbook.cluster.launch.messages import Agreement, Proposal
 from quorumbook.cluster.launch.safes import AUTHORITIES, Safe
-from quorumbook.cluster.launch.stores import key_of, old_store, store_of
 from quorumbook.cluster.launch.waiting import RefusedError
 
 _DAY_NS: Final = 86_400 * 10**9

@@ -5,7 +5,7 @@ from typing import Final
 
 from quorumbook.cluster.launch.machine_keys import PROGRAMS_WALLETS
 from quorumbook.cluster.launch.messages import Proposal
-from quorumbook.cluster.launch.plans import Change, program_in
+from quorumbook.cluster.public_file.change_plans import Change, program_in
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 
 WEB: Final = "web"

@@ -7,11 +7,11 @@ from quorumbook.cluster.launch.changes.holders import WEB
 from quorumbook.cluster.launch.key_lists import kinds_of
 from quorumbook.cluster.launch.machine_keys import PROGRAMS_WALLETS, WEB_KEYS, file_in_safe
 from quorumbook.cluster.launch.messages import SIGNER, Agreement, Proposal, seal
-from quorumbook.cluster.launch.plans import Change, Handover
 from quorumbook.cluster.launch.safes import Safe
 from quorumbook.cluster.launch.settings import Needs
 from quorumbook.cluster.launch.waiting import FixedTextError
 from quorumbook.cluster.machines.own_keys import new_secret, public_part
+from quorumbook.cluster.public_file.change_plans import Change, Handover
 
 MOVABLE: Final = WEB_KEYS | PROGRAMS_WALLETS
 """Only these ever go from server to server. A program that moves gets a new key for its role."""

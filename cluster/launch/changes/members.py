@@ -5,7 +5,6 @@ from pathlib import Path
 
 from quorumbook.client import Client
 from quorumbook.cluster.launch.messages import Proposal
-from quorumbook.cluster.launch.plans import Members, Node
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import CLUSTER_KEY_SIZE, open_deployment
 from quorumbook.cluster.local.status import poll_status
@@ -14,6 +13,7 @@ from quorumbook.cluster.members.node_files import cluster_keys
 from quorumbook.cluster.members.report import Report
 from quorumbook.cluster.members.wishes import usual_port
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.public_file.change_plans import Members, Node
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.venue.clients import OPERATOR
 from quorumbook.cluster.venue.keys_by_node import ask_each_node

@@ -12,14 +12,14 @@ from quorumbook.cluster.deploy.settings_text import dotted
 from quorumbook.cluster.launch.changes import people
 from quorumbook.cluster.launch.changes.holders import known_to
 from quorumbook.cluster.launch.changes.keys import plan_keys
+from quorumbook.cluster.launch.changes.stores import key_of, old_store
 from quorumbook.cluster.launch.changes.wishes import PAGE, Wishes
 from quorumbook.cluster.launch.messages import Proposal
-from quorumbook.cluster.launch.plans import Change, OldBackups, program_in
 from quorumbook.cluster.launch.safes import Safe
 from quorumbook.cluster.launch.settings import Needs, needs_of
-from quorumbook.cluster.launch.stores import key_of, old_store
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.machines.database_roles import OPTIONAL_ROLES
+from quorumbook.cluster.public_file.change_plans import Change, OldBackups, program_in
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile, located
 from quorumbook.cluster.public_file.file_checks import errors_of
 

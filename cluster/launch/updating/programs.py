@@ -19,7 +19,6 @@ from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.machine_keys import key_text, require_no_other_signer
 from quorumbook.cluster.launch.messages import Agreement, Secrets
 from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.plans import program_in
 from quorumbook.cluster.launch.safes import AUTHORITIES, files_in, write_files, write_members
 from quorumbook.cluster.launch.settings import NO_PASSWORD, Needs
 from quorumbook.cluster.launch.updating.own_files import key_files, path_of, units_in
@@ -29,6 +28,7 @@ from quorumbook.cluster.local.secret_files import make_folder
 from quorumbook.cluster.machines import own_keys
 from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE
 from quorumbook.cluster.markets.secret_addresses import SECRET_PREFIX
+from quorumbook.cluster.public_file.change_plans import program_in
 from quorumbook.cluster.service.backup_progress import FOLDER, PROGRESS_FILE
 from quorumbook.config.durable_files import write_whole
 from quorumbook.node.membership.members_file import MEMBERS_FILE

@@ -19,7 +19,6 @@ from quorumbook.cluster.launch.changes import rotating
 from quorumbook.cluster.launch.changes.additions import MARKET_PROGRAMS
 from quorumbook.cluster.launch.machine import ALERTMANAGER
 from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Secrets, Stage
-from quorumbook.cluster.launch.plans import Change, program_in
 from quorumbook.cluster.launch.providers import checked_providers
 from quorumbook.cluster.launch.safes import Safe
 from quorumbook.cluster.launch.screen import own_errors
@@ -45,6 +44,7 @@ from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.machines.database_roles import OPTIONAL_ROLES
 from quorumbook.cluster.machines.own_keys import OwnKey, public_part
 from quorumbook.cluster.machines.server_settings import CERTIFICATE
+from quorumbook.cluster.public_file.change_plans import Change, program_in
 
 
 class Updating(Joining):

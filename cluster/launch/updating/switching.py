@@ -14,7 +14,6 @@ from quorumbook.cluster.launch.machine import HOST, Machine
 from quorumbook.cluster.launch.machine_keys import PROGRAMS_WALLETS
 from quorumbook.cluster.launch.messages import Agreement, Secrets, encode
 from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.plans import Change
 from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE
 from quorumbook.cluster.launch.settings import Needs
 from quorumbook.cluster.launch.system.settings import CADDY
@@ -27,6 +26,7 @@ from quorumbook.cluster.launch.upkeep.syncing import restart_in_turn
 from quorumbook.cluster.local import spare_certificates
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.units import DUMP, REPORTER, WATCH, unit_name
+from quorumbook.cluster.public_file.change_plans import Change
 from quorumbook.cluster.public_file.exchange_file import (
     ExchangeFile,
     read_exchange,

@@ -13,8 +13,8 @@ from msgspec import structs
 from nacl.signing import SigningKey
 
 from quorumbook.cluster.launch import messages
-from quorumbook.cluster.launch.change_proposals import Request
 from quorumbook.cluster.launch.joining import Options, join
+from quorumbook.cluster.launch.leader.change_proposals import Request
 from quorumbook.cluster.launch.leading import lead, plan_of
 from quorumbook.cluster.launch.messages import Agreement
 from quorumbook.cluster.launch.operator_folder import own_files

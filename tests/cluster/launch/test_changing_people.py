@@ -9,10 +9,12 @@ from web3.types import RPCEndpoint
 
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.launch import finishing, restored_data, unfinished
-from quorumbook.cluster.launch.change_proposals import Request
+from quorumbook.cluster.launch import restored_data
+from quorumbook.cluster.launch.changes import unfinished
 from quorumbook.cluster.launch.changes.rotating import FILE as ROTATION
 from quorumbook.cluster.launch.kept_secrets import passwords_in_use
+from quorumbook.cluster.launch.leader import finishing
+from quorumbook.cluster.launch.leader.change_proposals import Request
 from quorumbook.cluster.launch.messages import Agreement, public_of
 from quorumbook.cluster.launch.operator_folder import gas_key, own_files, write_operator_safe
 from quorumbook.cluster.launch.safes import (

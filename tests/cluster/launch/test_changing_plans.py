@@ -8,11 +8,11 @@ import pytest
 from msgspec.structs import replace
 
 from quorumbook.cluster.launch import messages
-from quorumbook.cluster.launch.change_proposals import Request
 from quorumbook.cluster.launch.changes import rotating
 from quorumbook.cluster.launch.changes.checks import check_new_keys
 from quorumbook.cluster.launch.changes.members import check_members
 from quorumbook.cluster.launch.joining import Options, join
+from quorumbook.cluster.launch.leader.change_proposals import Request
 from quorumbook.cluster.launch.messages import MachineKeys
 from quorumbook.cluster.launch.operator_folder import own_files
 from quorumbook.cluster.launch.review import check_proposal

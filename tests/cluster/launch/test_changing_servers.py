@@ -8,7 +8,7 @@ from click.testing import CliRunner
 
 from quorumbook.cluster.app import app
 from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.change_proposals import Request
+from quorumbook.cluster.launch.leader.change_proposals import Request
 from quorumbook.cluster.launch.safes import files_in
 from quorumbook.cluster.launch.voting import active_keys
 from quorumbook.cluster.launch.waiting import RefusedError

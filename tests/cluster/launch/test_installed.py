@@ -15,6 +15,7 @@ from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.restore_point import RestorePoint
 from quorumbook.cluster.launch import operator_folder, review
 from quorumbook.cluster.launch.approving import approve
+from quorumbook.cluster.launch.changes.stores import old_store, store_of
 from quorumbook.cluster.launch.joining import join
 from quorumbook.cluster.launch.letters import Letters, Progress
 from quorumbook.cluster.launch.machine import Machine
@@ -37,7 +38,6 @@ from quorumbook.cluster.launch.safes import (
 )
 from quorumbook.cluster.launch.settings import Local, hash_of_key, needs_of, write_folders
 from quorumbook.cluster.launch.signed_settings import ChangeStatement, Settings, SignedSettings
-from quorumbook.cluster.launch.stores import old_store, store_of
 from quorumbook.cluster.launch.upkeep.catching_up import with_newest
 from quorumbook.cluster.launch.upkeep.delivery import SettingsBucket
 from quorumbook.cluster.launch.waiting import RefusedError

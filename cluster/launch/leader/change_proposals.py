@@ -9,12 +9,12 @@ from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.launch import proposing
 from quorumbook.cluster.launch.changes import additions, members, people, planning
 from quorumbook.cluster.launch.changes.holders import former_holders
+from quorumbook.cluster.launch.changes.stores import store_of
 from quorumbook.cluster.launch.changes.wishes import Wishes
 from quorumbook.cluster.launch.messages import Proposal
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.safes import AUTHORITIES, Safe, files_in
 from quorumbook.cluster.launch.settings import hash_of_key, scratch_in
-from quorumbook.cluster.launch.stores import store_of
 from quorumbook.cluster.launch.upkeep import publications
 from quorumbook.cluster.launch.vault import VaultWork
 from quorumbook.cluster.local.deployment import open_deployment

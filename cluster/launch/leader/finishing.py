@@ -6,17 +6,17 @@ from pathlib import Path
 from quorumbook.cluster.backups.store import open_files
 from quorumbook.cluster.launch import operator_folder
 from quorumbook.cluster.launch.changes import plan_text, rotating
-from quorumbook.cluster.launch.letters import Progress
-from quorumbook.cluster.launch.messages import Agreement, Proposal
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.settings import Needs
-from quorumbook.cluster.launch.unfinished import (
+from quorumbook.cluster.launch.changes.unfinished import (
     DUMP,
     SIGNERS,
     Unfinished,
     read_unfinished,
     write_unfinished,
 )
+from quorumbook.cluster.launch.letters import Progress
+from quorumbook.cluster.launch.messages import Agreement, Proposal
+from quorumbook.cluster.launch.people import Operator
+from quorumbook.cluster.launch.settings import Needs
 from quorumbook.cluster.launch.vault import GAS_WEI, VaultWork
 from quorumbook.cluster.local.folder_lock import locked
 from quorumbook.cluster.output.failure import DeploymentError, reason_of

@@ -1,0 +1,1 @@
+"""What only the leader of a change does, before and after the steps that `leading` takes."""
