@@ -56,7 +56,7 @@ _REASONS: Final = {
     "and a restart. See docs/exchange/changing-settings.md#fast-or-final-deposits",
     **dict.fromkeys(additions.KEYS, f"`launch --add` adds programs. {MISSED}"),
 }
-_OF_A_CHANGE: Final = f"`launch --change` changes servers and people. {MISSED}"
+_OF_A_CHANGE: Final = f"`apply` cannot change this, but `launch --change` can. {MISSED}"
 
 
 def apply(

@@ -101,7 +101,7 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
     person.check_release(proposal.file.release)
     old = _earlier_files(guest, first, operator, old)
     last_seen, is_late = old, old is not None and _is_finished(first, old)
-    only_follows = proposal.change is not None and (old is None or is_late)
+    only_follows = _has_news(proposal, old) and (old is None or is_late)
     known = version_of(old.applied) if old else 0
     if old is not None and is_late:
         old = _as_of(old, proposal)
@@ -161,9 +161,16 @@ def _earlier_files(
     if not proposal.only_hosts:
         operator_folder.require_no_exchange(operator.data)
         return safe
-    if proposal.change and _is_finished(first, own := operator_folder.own_files(operator.data)):
+    own = operator_folder.own_files(operator.data)
+    if _has_news(proposal, own) and _is_finished(first, own):
         return own  # They may not reach the nodes any more.
     return operator_folder.current_files(operator.data)
+
+
+def _has_news(proposal: Proposal, old: Safe | None) -> bool:
+    """Return whether it is a change, or a replacement after one that the operator has missed."""
+    is_ahead = old is not None and proposal.serial > old.agreement.proposal.serial
+    return proposal.change is not None or is_ahead
 
 
 def _is_newcomer(guest: Guest, proposal: Proposal) -> bool:

@@ -165,7 +165,9 @@ class _Leading:
         is_outdated = (
             saved.is_done and self._old and self._old.agreement.proposal.serial > was.serial
         )
-        if has_same_file and self._request.is_met_by(was) and not is_outdated:
+        # Whoever was away needs an invitation, also if the last command was a replacement.
+        only_invites = saved.is_done and was.only_hosts and self._request == Request(changes=True)
+        if has_same_file and (only_invites or self._request.is_met_by(was)) and not is_outdated:
             if was.restore and self._old:  # It may be the safe of this restore, for the next.
                 if self._old.agreement.proposal.store == was.store:
                     operator_folder.require_no_exchange(self._data)
@@ -211,10 +213,13 @@ class _Leading:
         if progress.is_done:
             is_repeatable = bool(self._proposal.replaced or self._request.new_secrets)
             again = " To do it once more, add --anew." * is_repeatable
-            tell(f"This was done before.{again} An operator who was away can still approve:")
-            for name, invitation in invitations_in(self._data).items():
-                if name in self._others:
-                    tell(f"{name}: {invitation}")
+            seen = {name for name, one in progress.answers.items() if "published" in one.signatures}
+            seen.update(self._proposal.change.newcomers if self._proposal.change else ())
+            away = [name for name in self._others if name not in seen]
+            offer = " An operator who was away can still approve:" * bool(away)
+            tell(f"This was done before.{again}{offer}")
+            for name in away:
+                tell(f"{name}: {invitations_in(self._data)[name]}")
             return progress.agreement
         self._person.passphrase()
         operator_folder.offer_authorities(self._data, self._proposal)

@@ -209,7 +209,9 @@ def _files_of_change(data: Path, root: Path, proposal: Proposal, key: bytes) -> 
     has_moved = before.file.hosts.databases != hosts.databases
     if has_moved or before.backup_key != proposal.backup_key:
         files |= safes.files_in(root, LOGIN)
-    if proposal.change and not proposal.change.old_node:  # Otherwise that node may still lead.
+    if not proposal.change:  # A replacement, after a change that has ended without this operator.
+        files[AUTHORITIES] = proposal.authorities
+    if not proposal.change or not proposal.change.old_node:  # Otherwise that node may still lead.
         safes.write_members(data, member_files(proposal))
     return files | ({backup_key.FILE: key} if has_new_key else {})
 
@@ -222,7 +224,7 @@ def write_folder(data: Path, agreement: Agreement, secrets: Secrets) -> None:
         record_signing(root, KeptKeys(replicas=replicas_of(agreement)))
         if not proposal.only_hosts or not (data / AGREEMENT).exists():
             files = safes.files_in(root, *_WRITTEN, AUTHORITIES) | {backup_key.FILE: key}
-        elif proposal.change:
+        elif proposal.change or proposal.serial != own_files(data).agreement.proposal.serial:
             files = _files_of_change(data, root, proposal, key)
         else:
             files = safes.files_in(root, "roles.toml", replica_keys.FILE)

@@ -164,6 +164,7 @@ def _check_running(proposal: Proposal, old: Safe) -> None:
         raise RefusedError("the proposal has another quorum of operators than the exchange")
     if advice := missing_prefix(old.file.backups, old):
         raise RefusedError(advice)
+    checks.require_same_past(proposal.change.after if proposal.change else proposal.serial, old)
     if proposal.change:
         checks.check_plan(proposal, old)
     elif structs.replace(proposal.file, release=old.file.release) != old.file:
@@ -171,8 +172,8 @@ def _check_running(proposal: Proposal, old: Safe) -> None:
             f"only `release` may differ from {old.origin / PUBLIC_FILE}: the new machine takes "
             f"the old one's address and programs. Otherwise add --change. {MISSED}"
         )
-    elif (proposal.members, proposal.serial) != (before.members, before.serial):
-        raise RefusedError(f"the proposal follows another change than your last. {MISSED}")
+    elif proposal.members != before.members:
+        raise RefusedError("the proposal has other nodes than the last change has left")
     own = (None, before.restore_number, before.bucket_url)
     if (proposal.restore, proposal.restore_number, proposal.bucket_url) != own:
         raise RefusedError(

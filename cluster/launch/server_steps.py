@@ -282,6 +282,8 @@ class Joining:
         units = machine.units + configuring.upkeep_units(machine, self._proposal.file)
         if nodes := [one for one in units if one.startswith("quorumbook-node@")]:
             machine.start(nodes)
+        if change and change.may_rotate and (signer := agreement.signers.get(self._host)):
+            self._person.tell(f"If the guardian asks: this machine's signer is {signer}.")
         yield from self._guest.signed_letter("checked", agreement, self._progress.operators)
         if change and change.renews and self._needs.runs(DATABASE_CLIENT):  # It has kept running.
             renew_logins(machine, agreement, kept_secrets.read_kept(machine).passwords)

@@ -9,20 +9,31 @@ from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.launch.changes import planning
 from quorumbook.cluster.launch.changes.holders import former_holders
 from quorumbook.cluster.launch.changes.stores import key_of, old_store, store_of
-from quorumbook.cluster.launch.changes.wishes import MISSED, wishes_in
+from quorumbook.cluster.launch.changes.wishes import CATCH_UP, MISSED, PAGE, wishes_in
 from quorumbook.cluster.launch.messages import Agreement, Proposal
 from quorumbook.cluster.launch.safes import AUTHORITIES, Safe
 from quorumbook.cluster.launch.waiting import RefusedError
+from quorumbook.cluster.output.times import at_text
 
 _DAY_NS: Final = 86_400 * 10**9
+
+
+def require_same_past(serial: int, old: Safe) -> None:
+    """Refuse a proposal that follows another change than the operator's last, and say who lags."""
+    own = old.agreement.proposal.serial
+    if serial < own:
+        raise RefusedError(
+            f"the leader has missed the change of {at_text(own)}, and must catch up first. Your "
+            f"folder is up to date. See {PAGE}"
+        )
+    if serial > own:
+        raise RefusedError(f"your folder lacks a change that this one follows. {CATCH_UP}")
 
 
 def check_plan(proposal: Proposal, old: Safe) -> None:
     """Refuse a plan that does not follow from the operator's own files."""
     change = proposal.change
     assert change is not None
-    if change.after != old.agreement.proposal.serial:
-        raise RefusedError(f"the proposal follows another change than your last. {MISSED}")
     if not change.after < proposal.serial <= max(time.time_ns(), change.after) + _DAY_NS:
         raise RefusedError("the proposal has a wrong date: check the clocks")
     if change.resumes and not old.may_be_interrupted:

@@ -102,7 +102,7 @@ def _steps(proposal: Proposal, change: Change) -> Iterator[str]:
     if change.old_backups:
         yield (
             "The certificate authority, the nodes' shared key, the database's passwords and the "
-            f"backup key are replaced. Only {proposal.first_operator} has them all. Servers get "
+            f"backup key are replaced. Only {proposal.first_operator} will have all. Servers get "
             "the bucket's key that this operator's command was given."
         )
         yield f"Backups begin anew. Those in {change.old_backups.store} stay, with their key."

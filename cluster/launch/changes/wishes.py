@@ -6,6 +6,10 @@ from quorumbook.cluster.public_file.change_plans import Change, Node
 
 PAGE: Final = "docs/exchange/changing-servers.md"
 MISSED: Final = f"If the exchange was changed while you were away, first catch up: see {PAGE}"
+CATCH_UP: Final = (
+    "To catch up, run `quorumbook approve` with a fresh invitation. Whoever has led last gets one "
+    f"from `quorumbook launch FILE --change`, with the file unchanged: see {PAGE}"
+)
 
 
 class Wishes(NamedTuple):

@@ -10,15 +10,17 @@ from quorumbook.cluster.launch import proposing
 from quorumbook.cluster.launch.changes import additions, members, people, planning
 from quorumbook.cluster.launch.changes.holders import former_holders
 from quorumbook.cluster.launch.changes.stores import store_of
-from quorumbook.cluster.launch.changes.wishes import Wishes
+from quorumbook.cluster.launch.changes.wishes import CATCH_UP, Wishes
 from quorumbook.cluster.launch.messages import Proposal
 from quorumbook.cluster.launch.people import Operator
 from quorumbook.cluster.launch.safes import AUTHORITIES, Safe, files_in
 from quorumbook.cluster.launch.settings import hash_of_key, scratch_in
 from quorumbook.cluster.launch.upkeep import publications
 from quorumbook.cluster.launch.vault import VaultWork
+from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.output.times import at_text
 
 
 class Request(NamedTuple):
@@ -59,6 +61,8 @@ def with_change(
     A lost machine that gets its old address back needs no plan, unless more is left to do.
     """
     before, data, file = old.agreement.proposal, operator.data, proposal.file
+    if missed := publications.missed_change(old, operator.person):
+        raise RefusedError(f"your folder lacks the change of {at_text(missed)}. {CATCH_UP}")
     resumes = old.may_be_interrupted and not publications.is_published(old, operator.person)
     only_replaces = not (request.adds or request.changes or resumes)
     statuses = poll_status(open_deployment(data)).values()

@@ -60,6 +60,15 @@ def is_published(own: Safe, person: Person) -> bool:
     return bool(_newest(offers, proposal, proposal.file, proposal.quorum, proposal.serial - 1))
 
 
+def missed_change(own: Safe, person: Person) -> int:
+    """Return the serial number of a finished change that a folder lacks, or 0. Raises the same."""
+    proposal = own.agreement.proposal
+    bucket = SettingsBucket(own.file.backups, own.cluster_id, person.environment)
+    offers = bucket.offers(_folder(proposal))
+    signed = _newest(offers, proposal, own.file, own.quorum, proposal.serial)
+    return signed.publication.serial if signed else 0
+
+
 def _newest(
     offers: Iterable[Offer], own: Proposal, file: ExchangeFile, quorum: Quorum, serial: int
 ) -> Signed | None:

@@ -9,6 +9,8 @@ from click.testing import CliRunner
 from quorumbook.cluster.app import app
 from quorumbook.cluster.launch.approving import approve
 from quorumbook.cluster.launch.leader.change_proposals import Request
+from quorumbook.cluster.launch.leading import plan_of
+from quorumbook.cluster.launch.operator_folder import own_files
 from quorumbook.cluster.launch.safes import files_in
 from quorumbook.cluster.launch.voting import active_keys
 from quorumbook.cluster.launch.waiting import RefusedError
@@ -138,10 +140,39 @@ def test_keys_of_an_exposed_server_are_replaced_although_another_is_lost_meanwhi
         assert now["maker-wallet"] == first.keys["maker-wallet"]
 
 
+def test_operator_who_was_away_catches_up_after_new_secrets_and_a_replacement(
+    founders: Founders,
+) -> None:
+    with ExitStack() as ending:
+        changes.launched(founders, ending)
+        hosts = changing.propose(
+            founders, changing.edited(founders), CHANGE._replace(new_secrets=True)
+        )
+        founders.run_until("a confirmed backup", [*hosts, "cleo"])
+        changing.run_backups(founders, NODES[:1], ending)
+        changing.finish(founders, [*hosts, "cleo"])
+        shutil.rmtree(founders.machines[SECOND].root)
+        changing.propose(founders, changing.edited(founders), Request(replace=SECOND))
+        changing.join_with(founders, SECOND, SECOND)
+        changing.finish(founders, [SECOND, "cleo"])
+
+        ana, cleo = founders.folder / "ana", founders.folder / "cleo"
+        changing.propose(founders, changing.edited(founders), Request(changes=True))
+        assert "away can still approve:\nana: " in founders.screens["ben"]
+        founders.commands["ana"] = approve(founders.invitation("ana"), founders.operator("ana"))
+        changing.finish(founders, ["ana"])
+        for name in ("agreement.json", "authority/authorities.pem", "backup.key"):
+            assert own_files(ana).read(name) == own_files(cleo).read(name)
+        assert active_keys(ana) == active_keys(cleo)
+
+
 def test_node_moves_with_its_signer_and_backups(founders: Founders) -> None:
     with ExitStack() as ending:
         changes.launched(founders, ending)
         changing.change(founders, changing.edited(founders, administrators=ADMINISTRATORS))
+        file = changing.edited(founders, {"claimer": SECOND})
+        with pytest.raises(RefusedError, match="your folder lacks the change of"):
+            plan_of(file, founders.operator("ana"), CHANGE)
         founders.commands["ana"] = approve(founders.invitation("ana"), founders.operator("ana"))
         changing.finish(founders, ["ana"])  # She was away.
         founders.leader, first = "ana", agreement_of(founders, "ana")

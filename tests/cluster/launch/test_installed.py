@@ -371,7 +371,7 @@ def test_new_backup_key_is_used_with_its_new_prefix(installed: Founders) -> None
         review.check_proposal(replace(old.agreement, proposal=proposal), Safe(files, old.origin))
     text = before.text.replace(old.file.backups, "/new")
     renewed = Safe(files | {"exchange.toml": text.encode()}, old.origin)
-    proposal = replace(proposal, text=text, store=f"/new/{before.id}")
+    proposal = replace(proposal, text=text, store=f"/new/{before.id}", backup_key=key.public.hex())
     review.check_proposal(replace(old.agreement, proposal=proposal), renewed)
     assert old_store(renewed.file.backups, renewed) == proposal.store
 

@@ -78,7 +78,7 @@ class Server(FolderMachine):
     def sync(self) -> set[str]:
         """Return the failed steps, without those that need other machines or the database."""
         person = Person({}, self.output.append, str, self.root)
-        return set(sync(self, person).failed) - {"settings", "history"}
+        return set(sync(self, person).failed) - {"settings", "hosts", "history"}
 
     def take_calls(self) -> list[str]:
         """Return what was reloaded or restarted since the last call."""
