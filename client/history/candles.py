@@ -134,7 +134,16 @@ def _removed_ns(transaction: Transaction) -> int:
     return int((transaction.row("SELECT before_ns FROM history_removed") or (0,))[0])
 
 
-def read_candles(transaction: Transaction, charts: Mapping[int, Chart]) -> dict[int, list[Candle]]:
+def read_candles(
+    transaction: Transaction, market: int, width_ns: int, since_ns: int, until_ns: int
+) -> list[Candle]:
+    """Return one market's candles from its first trade on, without gaps."""
+    return read_many_candles(transaction, {market: Chart(width_ns, since_ns, until_ns)})[market]
+
+
+def read_many_candles(
+    transaction: Transaction, charts: Mapping[int, Chart]
+) -> dict[int, list[Candle]]:
     """Return the candles of each market from its first trade on, without gaps."""
     transaction.use_indexes()
     known_ns, found = _known_until(transaction), {}
@@ -179,7 +188,7 @@ def read_closes(transaction: Transaction, charts: Mapping[int, Chart]) -> dict[i
             candles[0].open if candles else 0,
             {one.start_ns: one.close for one in candles},
         )
-        for market, candles in read_candles(transaction, {m: charts[m] for m in quiet}).items()
+        for market, candles in read_many_candles(transaction, {m: charts[m] for m in quiet}).items()
     }
     if busy := charts.keys() - quiet.keys():
         left = LOOK_UPS_MOST - sum(quiet.values()) // _BUFFERS_A_LOOK_UP

@@ -9,10 +9,10 @@ from quorumbook.client.history.books import levels_at
 from quorumbook.client.history.candles import (
     Chart,
     Closes,
-    read_candles,
     read_closes,
     read_first_trade_ns,
     read_last_trade,
+    read_many_candles,
     read_price_changes,
     read_price_moves,
     read_volumes,
@@ -47,7 +47,7 @@ class MarketQueries(Reader):
         """Return the candles of several markets, which costs less than a query for each."""
         _check_widths(charts)
         with self._reading() as transaction:
-            return read_candles(transaction, charts)
+            return read_many_candles(transaction, charts)
 
     def first_trade_ns(self, market: int) -> int | None:
         """Return when a market first traded, or the minute if that trade was moved or removed."""
