@@ -140,7 +140,8 @@ def find_server(root: Path) -> LocalServer | None:
     found = list(root.glob("etc/postgresql/*/main"))
     if len(found) > 1:  # pg_upgradecluster keeps the old one, at another port.
         usual = re.compile(rf"(?m)^port = '?{DATABASE_PORT}\b")
-        found = [one for one in found if usual.search((one / "postgresql.conf").read_text())]
+        files = [one / "postgresql.conf" for one in found]  # pg_dropcluster leaves our conf.d.
+        found = [one.parent for one in files if one.exists() and usual.search(one.read_text())]
     return LocalServer(found[0], root) if found else None
 
 

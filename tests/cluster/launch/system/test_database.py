@@ -2,11 +2,13 @@
 
 import os
 from collections.abc import Iterator
+from pathlib import Path
 
 import psycopg
 import pytest
 
 from quorumbook.cluster.machines.database_roles import new_passwords
+from quorumbook.cluster.machines.local_server import find_server
 from quorumbook.cluster.machines.server_settings import database_setup
 from quorumbook.cluster.releases.installing import Releases
 from tests.cluster.launch.databases.loopback import LoopbackServer
@@ -52,6 +54,16 @@ def test_roles_get_new_rights_beside_a_writer_and_keep_their_logins(
     assert database.sql(_MAY_WRITE, "quorumbook") == "t"
     assert database.sql(_LOGINS) == logins
     assert server.findings()["database roles"].status == "ok"
+
+
+def test_folder_that_a_dropped_cluster_has_left_is_ignored(tmp_path: Path) -> None:
+    old, new = (tmp_path / f"etc/postgresql/{version}/main" for version in (15, 17))
+    for folder in (old, new):
+        (folder / "conf.d").mkdir(parents=True)
+    (new / "postgresql.conf").write_text("port = 5432\n")
+    found = find_server(tmp_path)
+    assert found is not None
+    assert found.settings == new
 
 
 def test_new_cluster_gets_the_settings_that_it_lacks(
