@@ -2,8 +2,8 @@
 
 `AGAINST=COMMIT` interleaves the loads crowd and fills with that build's web process and recorder.
 `RUNS=1` and `LASTING=60`, the seconds of the steady load, shorten it. `LOADS=crowd,fills` chooses
-among crowd, fills, large and costs. It exits with 1 if a required goal is missed. The last line is
-JSON.
+among fills, crowd, proxy, costs, leader and large. It exits with 1 if a required goal is missed.
+The last line is JSON.
 """
 
 import gc
@@ -18,6 +18,7 @@ import uvloop
 
 from tests.benchmarks.builds import THIS, Build
 from tests.benchmarks.final import report
+from tests.benchmarks.final.connections import running_proxy
 from tests.benchmarks.final.night import BETS, HOPELESS_SECONDS, night_on
 from tests.benchmarks.final.report import Results
 from tests.benchmarks.final.stage import Stage, staged
@@ -26,6 +27,8 @@ from tests.support.reference.priorities import set_priorities
 PAGES: Final = 2_000
 MANY_PAGES: Final = 5_000
 _SHORT_SECONDS: Final = 20
+_BETS_OF_BOTS: Final = (40, 200, 1_000)
+"""A second."""
 _PROGRAMS: Final = ("web", "leader", "followers", "recorder", "database")
 
 
@@ -33,7 +36,7 @@ async def crowd(stage: Stage, build: Build) -> Results:
     """Measure a match from the kick-off through two goals to the payout."""
     async with night_on(stage, polls=_polls(build)) as night:
         await night.open_pages(PAGES)
-        found = {report.STEADY: await night.steady(float(os.environ.get("LASTING") or 300))}
+        found = {report.STEADY: await night.steady(_lasting())}
         if found[report.STEADY]["cancel p50, ms"] > 1e3 * HOPELESS_SECONDS:
             return found  # Its queues would take minutes to empty.
         return found | {
@@ -41,6 +44,14 @@ async def crowd(stage: Stage, build: Build) -> Results:
             report.OVERLOAD: await night.burst(PAGES),
             report.PAYOUT: await night.payout(),
         }
+
+
+async def proxy(stage: Stage, _: Build) -> Results:
+    """Measure the same pages through Caddy with TLS, which shares the cores too."""
+    with running_proxy(stage.exchange.folder, stage.exchange.web_ports[0]) as running:
+        async with night_on(stage, proxy=running) as night:
+            await night.open_pages(PAGES)
+            return {report.PROXIED: await night.steady(_lasting())}
 
 
 async def fills(stage: Stage, _: Build) -> Results:
@@ -76,8 +87,23 @@ async def costs(stage: Stage, _: Build) -> Results:
     return found
 
 
+async def leader(stage: Stage, _: Build) -> Results:
+    """Measure the leader at several rates: under load, bets share log entries and cost less."""
+    async with night_on(stage) as night:
+        found = {"no bets": await night.steady(_SHORT_SECONDS, 0, 0)}
+        for rate in _BETS_OF_BOTS:
+            found[f"{rate} bets a second"] = await night.bets_of_bots(_SHORT_SECONDS, rate)
+    return found
+
+
 Load = Callable[[Stage, Build], Coroutine[Any, Any, Results]]
-LOADS: Final[dict[str, Load]] = {one.__name__: one for one in (fills, crowd, costs, large)}
+LOADS: Final[dict[str, Load]] = {
+    one.__name__: one for one in (fills, crowd, proxy, costs, leader, large)
+}
+
+
+def _lasting() -> float:
+    return float(os.environ.get("LASTING") or 300)
 
 
 def _polls(build: Build) -> bool:
@@ -111,8 +137,8 @@ def main(other: Build | None = None) -> int:
     runs: dict[Build, list[Results]] = {one: [] for one in builds}
     with staged() as stage:
         for load in map(LOADS.__getitem__, names):
-            stage.add_users(0 if load is fills else PAGES)
-            count = 1 if load is costs else int(os.environ.get("RUNS") or 3)
+            stage.add_users(0 if load in {fills, leader} else PAGES)
+            count = 1 if load in {proxy, costs, leader} else int(os.environ.get("RUNS") or 3)
             for build in (builds if load in {fills, crowd} else [THIS]) * count:
                 runs[build].append(measure(stage, load, build))
     medians = {build.name: report.medians(some) for build, some in runs.items()}

@@ -1,4 +1,4 @@
-"""The makers that requote, and two bots that trade with each other. Each has its own key."""
+"""The makers that requote, and the bots that trade or bet. Each has its own key."""
 
 import asyncio
 import time
@@ -6,9 +6,10 @@ from collections import Counter
 from collections.abc import AsyncIterator, Sequence
 from itertools import count, cycle, islice
 from pathlib import Path
-from typing import Final
+from random import Random
+from typing import Any, Final
 
-from quorumbook import Client, ClientError, Intent, NewOrder, QuoteLeg, Reply
+from quorumbook import Client, ClientError, Intent, NewOrder, QuoteLeg, Reply, TimeInForce, usdc
 from quorumbook.client.commands.batch import run_all
 
 _TICK_SECONDS: Final = 0.1
@@ -64,3 +65,24 @@ async def trade(
                     counts["bot's order failed"] += 1
                 else:
                     counts["fills"] += reply.filled > 0
+
+
+async def bet(data: Path, name: str, market: int, a_second: float, counts: Counter[str]) -> None:
+    """Send the leader what a web process sends for each bet: a preview, and a signed order."""
+    random = Random(name)
+    terms: dict[str, Any] = {"shares": "19", "spend": usdc("10"), "time_in_force": TimeInForce.IOC}
+
+    async def one_bet(intent: Intent) -> None:
+        try:
+            await client.queries.preview(market, intent, "0.56", linearizable=False, **terms)
+            await client.orders.place(market, intent, "0.56", **terms)
+            counts["bots' bets"] += 1
+        except ClientError:
+            counts["bot's order failed"] += 1
+
+    async with Client.local(data, name) as client, asyncio.TaskGroup() as bets:
+        due = time.monotonic()
+        while True:  # Users do not wait for each other, so their bets come at random times.
+            due += random.expovariate(a_second)
+            await asyncio.sleep(due - time.monotonic())
+            bets.create_task(one_bet(random.choice((Intent.BUY_YES, Intent.BUY_NO))))

@@ -12,10 +12,12 @@ from quorumbook import Intent, MarketState, NewOrder
 from quorumbook.client.history import History
 from quorumbook.client.history.database import open_database
 from tests.benchmarks.final import bots
+from tests.benchmarks.final.connections import Proxy
 from tests.benchmarks.final.pages import Crowd, Page
-from tests.benchmarks.final.stage import MAKERS, TAKERS, Stage
+from tests.benchmarks.final.stage import BETTORS, MAKERS, TAKERS, Stage
 from tests.benchmarks.final.traffic import DELAY_SECONDS, PATIENCE_SECONDS, Traffic
 from tests.benchmarks.process_usage import memory_mib
+from tests.benchmarks.real.timeline import read_metrics
 from tests.support.reference.exchange import ReferenceExchange
 
 Figures = dict[str, float]
@@ -86,6 +88,8 @@ class Night:
                 if len(took) > 25 and percentile_ms(took, 0.5) > 1e3 * HOPELESS_SECONDS:
                     break
         growth = memory[-1] / memory[len(memory) * 2 // 3 - 1] - 1
+        if self._crowd.proxy:
+            figures["proxy MiB"] = memory_mib(self._crowd.proxy.process, "VmRSS")
         return figures | {"web MiB": memory[-1], "growth in the last third, %": 100 * growth}
 
     async def burst(self, bets: int) -> Figures:
@@ -132,6 +136,26 @@ class Night:
         cost = 1e6 * share * figures["seconds"] / fills
         return figures | {"fills a second": fills / seconds, "recording a fill, µs": cost}
 
+    async def bets_of_bots(self, seconds: float, a_second: float) -> Figures:
+        """Bet without web processes, which would fill the cores long before the leader does."""
+        crowd, data, each = self._crowd, self._exchange.data, a_second / len(BETTORS)
+        betting = [
+            crowd.start(bots.bet(data, name, crowd.traffic.markets[0], each, crowd.counts))
+            for name in BETTORS
+        ]
+        await asyncio.sleep(3)  # They log in.
+        async with self._measuring(0, 0) as figures:
+            await asyncio.sleep(seconds)
+        for task in betting:
+            task.cancel()
+        return figures | {
+            "bets a second": crowd.counts["bots' bets"] / figures["seconds"],
+            "rejected": crowd.counts["bot's order failed"],
+        }
+
+    def _log_index(self) -> float:
+        return read_metrics(self._exchange.address("node", self._leader + 1))["applied_index"]
+
     async def _until_recorded(self) -> None:
         async with self._exchange.operator() as client:
             needed = (await client.queries.status(linearizable=True)).log_index
@@ -155,18 +179,22 @@ class Night:
             one.clear()
         for page in crowd.pages:
             page.answered, page.shown = {}, {}
-        began, used = time.monotonic(), self._stage.processor_seconds(self._leader)
+        first_entry = await asyncio.to_thread(self._log_index)
+        processor_seconds = partial(self._stage.processor_seconds, self._leader, crowd.proxy)
+        began, used = time.monotonic(), processor_seconds()
         async with asyncio.TaskGroup() as taps:
             loads = ((bets, Page.bet), (cancels, Page.cancel_all))
             tapping = [taps.create_task(self._tap(taps, *one)) for one in loads if one[0]]
             yield figures
             seconds = figures["seconds"] = time.monotonic() - began
-            for name, total in self._stage.processor_seconds(self._leader).items():
+            for name, total in processor_seconds().items():
                 figures[f"{name}, % of a core"] = 100 * (total - used[name]) / seconds
             made = crowd.counts["requotes"] / seconds / REQUOTES
             figures["requotes that were not made, %"] = max(0, 100 - 100 * made)
             for task in tapping:
                 task.cancel()
+            entries = await asyncio.to_thread(self._log_index) - first_entry
+            figures["log entries a second"] = entries / seconds
         await self._until_fills_are_shown()
         if bets:
             figures |= self._of_users()
@@ -211,14 +239,16 @@ class Night:
 
 
 @asynccontextmanager
-async def night_on(stage: Stage, *, webs: int = 1, polls: bool = False) -> AsyncIterator[Night]:
+async def night_on(
+    stage: Stage, *, webs: int = 1, polls: bool = False, proxy: Proxy | None = None
+) -> AsyncIterator[Night]:
     """Open a match with three markets and a taker delay, and seven other markets with makers."""
     exchange = stage.exchange
     traffic, others = (
         await open_event(exchange, 3, DELAY_SECONDS * 10**9),
         await open_event(exchange, 7),
     )
-    crowd, markets = Crowd(traffic._replace(polls=polls)), traffic.markets + others.markets
+    crowd, markets = Crowd(traffic._replace(polls=polls), proxy), traffic.markets + others.markets
     async with exchange.operator() as client:
         assert client.session.leader is not None
         leader = [port for _, port in exchange.nodes].index(client.session.leader.port)

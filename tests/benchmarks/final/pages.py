@@ -10,31 +10,36 @@ from itertools import count
 from random import Random
 from typing import Any, Final
 
-from picows import WSError, WSFrame, WSListener, WSMsgType, WSTransport, ws_connect
+from picows import WSError, WSFrame, WSListener, WSMsgType, WSTransport
 
+from tests.benchmarks.final.connections import IDLE_CONNECTIONS, Direct, Proxied, Proxy, Route
 from tests.benchmarks.final.stage import address_of
 from tests.benchmarks.final.traffic import EVENT_SECONDS, PATIENCE_SECONDS, TRIES, Request, Traffic
 from tests.support.web.browser import Answer, Browser
 from tests.support.web.lean_client import Connection
 
-IDLE_CONNECTIONS: Final = 1_024
-"""That the proxy of a launch keeps to each web process."""
 _keys: Final = count(time.time_ns())
 
 
 class Crowd:
-    """What all pages share: their measurements, and the proxy's idle connections."""
+    """What all pages share: their measurements, and their way to the web processes."""
 
-    def __init__(self, traffic: Traffic) -> None:
-        self.traffic = traffic
+    def __init__(self, traffic: Traffic, proxy: Proxy | None = None) -> None:
+        self.traffic, self.proxy = traffic, proxy
         self.random = Random(1)
         self.seconds: defaultdict[str, list[float]] = defaultdict(list)
         self.counts: Counter[str] = Counter()
-        self.idle: defaultdict[int, deque[Connection]] = defaultdict(deque)
+        self._idle: defaultdict[int, deque[Connection]] = defaultdict(deque)
         self.pages: list[Page] = []
         self.is_over = self.is_arriving = False
         self._tasks: set[asyncio.Task[Any]] = set()
         self._errors: list[BaseException] = []
+
+    def route(self, address: str, port: int) -> Route:
+        """Return the way of a page with that address to the web process at a port."""
+        if self.proxy:
+            return Proxied(self.proxy, address)
+        return Direct(port, address, self._idle[port])
 
     def start(self, work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
         """Run work until `close`, which raises its error."""
@@ -53,8 +58,9 @@ class Crowd:
         for task in self._tasks:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
-        for link in (one for some in self.idle.values() for one in some):
-            link.close()
+        for page in self.pages:
+            while page.route.idle:
+                page.route.idle.pop().close()
         for socket in filter(None, (one.socket for one in self.pages)):
             socket.disconnect(graceful=False)
         await asyncio.sleep(0.1)
@@ -67,7 +73,8 @@ class Page(WSListener):
 
     def __init__(self, crowd: Crowd, number: int, user: Browser, port: int) -> None:
         self._crowd, self._traffic, self._user, self._port = crowd, crowd.traffic, user, port
-        self._headers = {"X-Forwarded-For": address_of(number), "Sec-Fetch-Site": "same-origin"}
+        self.route = crowd.route(address_of(number), port)
+        self._headers = {**self.route.headers, "Sec-Fetch-Site": "same-origin"}
         self._outcome = "yes" if number % 2 else "no"
         self._is_sampled, self._prices_at = number % 50 == 0, 0.0
         self._has_bet = False
@@ -81,6 +88,7 @@ class Page(WSListener):
 
     async def open(self) -> None:
         """Connect, and then do what an untouched page does."""
+        await self.route.prepare()
         await self._connect(0)
         self._crowd.start(self._read_again())
         if self._traffic.polls:
@@ -164,12 +172,8 @@ class Page(WSListener):
         while self.socket is None:
             await asyncio.sleep(pause * (0.5 + self._crowd.random.random()))
             with suppress(OSError, WSError):
-                await ws_connect(
-                    lambda: self,
-                    f"ws://127.0.0.1:{self._port}/v1/stream",
-                    extra_headers={"Cookie": self._user.cookie, **self._headers},
-                    websocket_handshake_timeout=PATIENCE_SECONDS,
-                )
+                headers = {"Cookie": self._user.cookie, **self._headers}
+                await self.route.stream(lambda: self, headers)
             pause = min(5, 2 * pause + 0.25)
 
     async def _read_again(self) -> None:
@@ -206,7 +210,7 @@ class Page(WSListener):
 
     async def _ask(self, name: str, request: Request, key: str = "") -> Answer | None:
         """Return the answer, or None if the page would have given up."""
-        crowd, idle, link = self._crowd, self._crowd.idle[self._port], None
+        crowd, idle, link = self._crowd, self.route.idle, None
         headers = {**self._headers, "Accept-Encoding": "gzip"}
         if request.method != "GET":
             headers["Origin"] = f"http://localhost:{self._port}"
@@ -215,7 +219,7 @@ class Page(WSListener):
             idle.pop().close()
         try:
             async with asyncio.timeout(PATIENCE_SECONDS):
-                link = idle.pop() if idle else await Connection.open(self._port)
+                link = idle.pop() if idle else await self.route.connect()
                 link.user = self._user
                 answer = await link.ask(*request, headers)
             idle.append(link)

@@ -9,6 +9,7 @@ from quorumbook.cluster.output.console import print_table
 Results = dict[str, dict[str, float]]
 """The figures of each load."""
 STEADY: Final = "2,000 logged-in pages"
+PROXIED: Final = "2,000 logged-in pages through the proxy"
 BURST: Final = "500 bets in three seconds"
 OVERLOAD: Final = "2,000 bets in three seconds"
 PAYOUT: Final = "a payout to 2,000 pages"
@@ -40,6 +41,10 @@ GOALS: Final = (
     Goal(OVERLOAD, "time-outs", 0),
     Goal(OVERLOAD, "unknown results", 0),
     Goal(FILLS, "recording a fill, µs", 0.55, is_ratio=True),
+    Goal(PROXIED, "time-outs", 0),
+    Goal(PROXIED, "unknown results", 0),
+    Goal(PROXIED, "cancel p99, ms", 250, is_required=False),
+    Goal(PROXIED, "fill shown p99, ms", 250, is_required=False),
     Goal(BURST, "fill shown p99, ms", 1_000, is_required=False),
     Goal(BURST, "tap to shown fill without the delay p99, ms", 1_000, is_required=False),
     Goal(PAYOUT, "all have shown it, ms", 5_000, is_required=False),

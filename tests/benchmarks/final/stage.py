@@ -16,6 +16,7 @@ from quorumbook import ClientTiming
 from quorumbook.client.approvals import DAY_NS, ApprovalTerms
 from quorumbook.client.wallet import KeyRegistry, Wallet
 from tests.benchmarks.crowd.processor_time import seconds_of, seconds_with_children
+from tests.benchmarks.final.connections import Proxy
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 from tests.support.web import browser
@@ -23,6 +24,8 @@ from tests.support.web.lean_client import Connection
 
 MAKERS: Final = [f"maker{number}" for number in range(4)]
 TAKERS: Final = ["buyer", "seller"]
+BETTORS: Final = [f"bettor{number}" for number in range(20)]
+"""Each stands for a web process: it has its own session, and signs its own writes."""
 _DIFFERENCES: Final = Differences(
     limits={"rate_refill": 20_000, "rate_burst": 20_000},  # Two bots make 1,000 fills a second.
     waits={"challenge_seconds": 1},
@@ -43,7 +46,7 @@ class Stage:
     def __init__(self, exchange: ReferenceExchange) -> None:
         self.exchange = exchange
         self.users: list[browser.Browser] = []
-        exchange.add_traders([*MAKERS, *TAKERS], 10**13)
+        exchange.add_traders([*MAKERS, *TAKERS, *BETTORS], 10**13)
 
     def add_users(self, total: int) -> None:
         """Let new wallets deposit on the chain, approve the web process and log in."""
@@ -85,20 +88,22 @@ class Stage:
         user.cookie, user.token = done.headers["set-cookie"].split(";")[0], done.json["csrf_token"]
         return user
 
-    def processor_seconds(self, leader: int) -> Counter[str]:
+    def processor_seconds(self, leader: int, proxy: Proxy | None = None) -> Counter[str]:
         """Return the processor time of each program so far. `leader` counts from 0."""
         processes = self.exchange.process_ids()
+        main_thread = Path("/proc/{0}/task/{0}/schedstat".format(processes["node"][leader]))
         nodes = [*map(seconds_of, processes.pop("node"))]
         found = {
             "web": sum(map(seconds_of, processes.pop("web"))),
             "leader": nodes.pop(leader),
+            "leader's event loop": int(main_thread.read_text().split()[0]) / 1e9,
             "followers": sum(nodes),
             "recorder": seconds_of(*processes.pop("recorder")),
             "database": seconds_with_children(*processes.pop("postgresql")),
             "others": sum(seconds_of(one) for some in processes.values() for one in some),
             "generator": time.process_time(),
         }
-        return Counter(found)
+        return Counter(found | ({"proxy": seconds_of(proxy.process)} if proxy else {}))
 
 
 @contextmanager

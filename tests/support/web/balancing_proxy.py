@@ -37,8 +37,8 @@ def documented_caddyfile() -> str:
 @contextmanager
 def balancing_proxy(
     folder: Path, port: int, web_ports: Sequence[int], *, with_tls: bool = False
-) -> Iterator[None]:
-    """Run Caddy with those settings, but on this machine's ports.
+) -> Iterator[int]:
+    """Run Caddy with those settings, but on this machine's ports, and yield its process ID.
 
     With TLS, it serves `localhost` with a certificate of PROXY_AUTHORITY in `folder`.
     """
@@ -66,7 +66,7 @@ def balancing_proxy(
     ):
         try:
             wait_until(answers, 60)
-            yield
+            yield process.pid
         finally:
             process.kill()
 

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import ssl
 from typing import Final, Self
 
 from tests.support.web.browser import Answer, Browser
@@ -43,10 +44,19 @@ class Connection:
         """Whose key or cookie requests have."""
 
     @classmethod
-    async def open(cls, port: int, source: str = HOST, user: Browser | None = None) -> Self:
-        """Connect from a loopback address."""
+    async def open(
+        cls,
+        port: int,
+        source: str = HOST,
+        user: Browser | None = None,
+        trust: ssl.SSLContext | None = None,
+    ) -> Self:
+        """Connect from a loopback address. With `trust`, use TLS and the name localhost."""
         assert source.startswith("127.")
-        streams = await asyncio.open_connection(HOST, port, local_addr=(source, 0), limit=1 << 20)
+        name = "localhost" if trust else None
+        streams = await asyncio.open_connection(
+            HOST, port, local_addr=(source, 0), limit=1 << 20, ssl=trust, server_hostname=name
+        )
         connection = cls(*streams, port)
         connection.user = user or connection.user
         return connection
