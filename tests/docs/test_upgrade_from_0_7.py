@@ -9,6 +9,8 @@ from tests.support.monitoring.alert_stack import Notice
 from tests.support.namespaces.guide import WAIT_SECONDS
 from tests.support.namespaces.hosts import SERVER
 from tests.support.namespaces.launching import (
+    BEN,
+    CLEO,
     World,
     admit_traders,
     make_api_keys,
@@ -68,6 +70,14 @@ def go_back_and_forth(world: World) -> None:
     team.type(SERVER, "test -s /etc/prometheus/alerts.yml; systemctl start quorumbook-sync.timer")
 
 
+def switch_rules(world: World) -> None:
+    """Two operators vote for rules 8, as the changelog recommends."""
+    with pytest.raises(AssertionError, match="exit code 3"):
+        world.team.type(BEN, "quorumbook config rules 8")
+    world.team.type(CLEO, "quorumbook config rules 8")
+    wait_until(lambda: world.ask("config rules")["rules"] == 8, WAIT_SECONDS, every=3)
+
+
 def test_one_command_on_each_machine_upgrades_everything_and_all_servers_come_back(
     tmp_path: Path,
 ) -> None:
@@ -83,6 +93,7 @@ def test_one_command_on_each_machine_upgrades_everything_and_all_servers_come_ba
         assert world.ask("config rules")["rules"] == 7
         check_commands(world)
         go_back_and_forth(world)
+        switch_rules(world)
 
         crash_servers(world)
         replace_settings_as_packages_do(world)

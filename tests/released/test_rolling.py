@@ -57,7 +57,7 @@ def test_missing_server_fails_only_a_strict_run(
     ("words", "expected"),
     [
         (["--release", "5034f98e"], ["real-5034f98e", "play-5034f98e"]),
-        (["--kind", "play"], ["play-14e8473a", "play-5034f98e", "play-9f14ec79"]),
+        (["--kind", "play"], ["play-4e568240", "play-14e8473a", "play-5034f98e", "play-9f14ec79"]),
         (["--release", "9f14ec79", "--kind", "real"], ["real-9f14ec79"]),
     ],
 )

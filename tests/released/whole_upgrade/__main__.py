@@ -17,9 +17,11 @@ from tests.released.installed import BrokenError, Installed
 from tests.released.report import StepFailedError, StepReport
 from tests.released.rolling import UnavailableError, runnable_sources
 from tests.released.whole_upgrade import from_0_2, from_0_3, play, real
-from tests.released.whole_upgrade.versions import VERSION_0_4, VERSION_0_5, VERSION_0_6
+from tests.released.whole_upgrade.versions import VERSION_0_4, VERSION_0_5, VERSION_0_6, VERSION_0_7
 
 _UPGRADES: Final = (
+    (VERSION_0_7.commit, "real", partial(real.run, VERSION_0_7)),
+    (VERSION_0_7.commit, "play", partial(play.run, VERSION_0_7)),
     (VERSION_0_6.commit, "real", partial(real.run, VERSION_0_6)),
     (VERSION_0_6.commit, "play", partial(play.run, VERSION_0_6)),
     (VERSION_0_5.commit, "real", partial(real.run, VERSION_0_5)),

@@ -103,7 +103,8 @@ def _upgrade(version: Version, cluster: Cluster, report: Report) -> None:
 
 def _switch_rules(version: Version, cluster: Cluster, report: Report) -> None:
     check = report.check
-    check("the old rules have no rate factors", lambda: rate_factors.is_refused(cluster))
+    if version.rules < rate_factors.FIRST_RULES:
+        check("the old rules have no rate factors", lambda: rate_factors.is_refused(cluster))
     check("the newest rules apply", lambda: steps.switch_rules(cluster, cluster.quorumbook))
     check("an owner gets a rate factor", lambda: rate_factors.applies(cluster, cluster.quorumbook))
     check(

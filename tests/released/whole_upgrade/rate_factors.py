@@ -1,4 +1,4 @@
-"""A rate factor, which rules 6 lack. It shows that the engine really applies rules 7."""
+"""A rate factor, which rules 6 lack. It shows that the engine really applies newer rules."""
 
 from collections.abc import Callable, Iterator
 from typing import Final
@@ -6,6 +6,7 @@ from typing import Final
 from tests.released.installed import BrokenError, Cluster
 from tests.released.whole_upgrade.balances import query
 
+FIRST_RULES: Final = 7
 _OWNER: Final = "dave"
 _FACTOR: Final = 3
 

@@ -129,7 +129,8 @@ def _limit_late_fills(cluster: Cluster) -> None:
 
 def _switch_rules(version: Version, cluster: Cluster, report: Report) -> None:
     check, vote = report.check, partial(steps.vote, cluster)
-    check("the old rules have no rate factors", lambda: rate_factors.is_refused(cluster))
+    if version.rules < rate_factors.FIRST_RULES:
+        check("the old rules have no rate factors", lambda: rate_factors.is_refused(cluster))
     check("two operators switch to the newest rules", lambda: steps.switch_rules(cluster, vote))
     check("they give an owner a rate factor", lambda: rate_factors.applies(cluster, vote))
     if version == VERSION_0_4:  # Its rules had no such limit.
