@@ -13,7 +13,9 @@ from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch
 
 ALARM_S: Final = 60.0
-"""Longer than the restart of a node."""
+"""For a wait for the settler's own node, which runs and may have refused the entry."""
+OTHER_REPLICA_ALARM_S: Final = 300.0
+"""For a wait for another replica. Its machine may be rebooting, which should wake nobody."""
 
 
 class ConfirmationWait:
@@ -25,6 +27,7 @@ class ConfirmationWait:
         self._sequence = 0
         self._since = 0.0
         self._alarm: UnconfirmedAlarm | None = None
+        self._alarm_after = ALARM_S
         self.seconds = 0.0
         """How long the next batch has waited; 0 while none does."""
 
@@ -56,6 +59,7 @@ class ConfirmationWait:
         self.seconds = now - self._since
         slowest = 0 if found.stated_index < record.log_index else found.slowest_key
         self._alarm = UnconfirmedAlarm(record.sequence, found.needed, found.replicas, slowest)
+        self._alarm_after = OTHER_REPLICA_ALARM_S if slowest else ALARM_S
 
     def pass_to(self, sequence: int) -> None:
         """End the wait for a batch that is confirmed, or has settled without this settler."""
@@ -64,5 +68,5 @@ class ConfirmationWait:
 
     async def step(self) -> None:
         """Raise an alarm while a batch waits long."""
-        if self._alarm is not None and self.seconds >= ALARM_S:
+        if self._alarm is not None and self.seconds >= self._alarm_after:
             raise self._alarm.with_traceback(None)

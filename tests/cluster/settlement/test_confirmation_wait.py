@@ -3,7 +3,7 @@
 import pytest
 
 from quorumbook.client.record_types.confirmation_records import ConfirmationRecord
-from quorumbook.cluster.settlement.settler.confirmation_wait import ALARM_S
+from quorumbook.cluster.settlement.settler.confirmation_wait import ALARM_S, OTHER_REPLICA_ALARM_S
 from tests.support.reference_model.settlement import ModelExchange, SettlementWorld, begun_world
 
 pytestmark = pytest.mark.integration
@@ -30,9 +30,9 @@ def test_batch_waits_for_ever_and_settles_once_it_is_confirmed(
 ) -> None:
     confirm(monkeypatch, 10, 9)
     world = begun_world()
-    world.run(ALARM_S / 2)
+    world.run(180)  # A slow reboot of the other replica's machine.
     assert world.alarms() == set()
-    world.run(3 * ALARM_S)
+    world.run(OTHER_REPLICA_ALARM_S)
     assert (signed(world), world.alarms()) == ([0, 0, 0], {"unconfirmed"})
     assert "the replica with key 7 has not" in str(world.settlers[0].alarms["confirm"])
 
