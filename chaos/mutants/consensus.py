@@ -42,8 +42,8 @@ CONSENSUS: Final = (
         "quorum-off-by-one",
         "one node fewer than a majority commits",
         "node/consensus/raft/log_replication.py",
-        "[self._voters.majority - 1]",
-        "[self._voters.majority - 2]",
+        "matches[-self._voters.majority]",
+        "matches[1 - self._voters.majority]",
         breaks=("durable on a quorum",),
     ),
     Mutant(
