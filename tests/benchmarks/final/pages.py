@@ -14,7 +14,15 @@ from picows import WSError, WSFrame, WSListener, WSMsgType, WSTransport
 
 from tests.benchmarks.final.connections import IDLE_CONNECTIONS, Direct, Proxied, Proxy, Route
 from tests.benchmarks.final.stage import address_of
-from tests.benchmarks.final.traffic import EVENT_SECONDS, PATIENCE_SECONDS, TRIES, Request, Traffic
+from tests.benchmarks.final.traffic import (
+    EVENT_SECONDS,
+    IN_USE_SECONDS,
+    PATIENCE_SECONDS,
+    STATUS_SECONDS,
+    TRIES,
+    Request,
+    Traffic,
+)
 from tests.support.web.browser import Answer, Browser
 from tests.support.web.lean_client import Connection
 
@@ -77,7 +85,7 @@ class Page(WSListener):
         self._headers = {**self.route.headers, "Sec-Fetch-Site": "same-origin"}
         self._outcome = "yes" if number % 2 else "no"
         self._is_sampled, self._prices_at = number % 50 == 0, 0.0
-        self._has_bet = False
+        self._has_bet, self._in_use_until = False, 0.0
         self.socket: WSTransport | None = None
         self.sequence: int | None = None
         self.holds = False
@@ -91,8 +99,7 @@ class Page(WSListener):
         await self.route.prepare()
         await self._connect(0)
         self._crowd.start(self._read_again())
-        if self._traffic.polls:
-            self._crowd.start(self._poll())
+        self._crowd.start(self._poll() if self._traffic.polls else self._read_status())
 
     async def bet(self, after_seconds: float = 0) -> None:
         """Type an amount and tap "Buy". The tap does not wait for the preview."""
@@ -101,6 +108,7 @@ class Page(WSListener):
         crowd.start(self._ask("preview", self._traffic.preview(self._outcome)))
         crowd.counts["bets"] += 1
         began, self._has_bet = time.monotonic(), True
+        self._in_use_until = began + IN_USE_SECONDS
         answer = await self._insist("bet", self._traffic.bet(self._outcome), key)
         if answer is None or answer.status in {500, 504}:
             look_up = Request("GET", f"/v1/placed-order?idempotency_key={key}&from={since}")
@@ -113,6 +121,7 @@ class Page(WSListener):
         """Place an order and tap "Cancel all". A failed cancel counts as a time-out."""
         await self._ask("limit order", self._traffic.resting_order())
         began = time.monotonic()
+        self._in_use_until = began + IN_USE_SECONDS
         answer = await self._ask("cancel", self._traffic.cancel_all())
         has_worked = answer is not None and answer.status == 200
         seconds = time.monotonic() - began if has_worked else PATIENCE_SECONDS
@@ -181,6 +190,13 @@ class Page(WSListener):
         while True:
             await self._ask("event", self._traffic.reading())
             await asyncio.sleep(EVENT_SECONDS)
+
+    async def _read_status(self) -> None:
+        await asyncio.sleep(STATUS_SECONDS * self._crowd.random.random())
+        while True:
+            if time.monotonic() < self._in_use_until:
+                await self._ask("status", self._traffic.status())
+            await asyncio.sleep(STATUS_SECONDS)
 
     async def _read_positions(self) -> None:
         await asyncio.sleep(2)

@@ -2,6 +2,7 @@
 
 import json
 import re
+import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -12,7 +13,7 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page
 
 from tests.benchmarks.final.night import open_event, resolve
-from tests.benchmarks.final.traffic import DELAY_SECONDS, Request, Traffic
+from tests.benchmarks.final.traffic import DELAY_SECONDS, IN_USE_SECONDS, Request, Traffic
 from tests.cluster.web.test_crowd import Site, site
 from tests.cluster.web.test_page import chromium
 from tests.cluster.web.test_streams import order
@@ -81,9 +82,16 @@ def test_page_sends_what_the_benchmark_simulates(site: Site, traffic: Traffic, p
     with page.expect_response("**/v1/orders/preview"):
         page.locator("#amount").fill("10")
     page.get_by_role("button", name=re.compile(r"Buy .* for \$10")).click()
+    tapped = time.monotonic()
     page.get_by_role("heading", name="Bought").wait_for()
-    assert shapes(*until_next_reading()) == shapes(traffic.preview("yes"), traffic.bet("yes"))
+    found = until_next_reading()
+    while traffic.status() not in found:
+        found += until_next_reading()
+        assert time.monotonic() < tapped + 2 * IN_USE_SECONDS, "the page has not read the status"
+    once = [one for one in found if one != traffic.status()]
+    assert shapes(*once) == shapes(traffic.preview("yes"), traffic.bet("yes"))
 
     with page.expect_request("**/v1/markets?ids=*"), ThreadPoolExecutor(1) as thread:
         thread.submit(uvloop.run, resolve(site.exchange, traffic.markets[0])).result()
-    assert [one for one in sent if one != reading] == [traffic.after_payout()]
+    repeated = (reading, traffic.status())
+    assert [one for one in sent if one not in repeated] == [traffic.after_payout()]

@@ -4,6 +4,9 @@ from typing import Any, Final, NamedTuple
 
 EVENT_SECONDS: Final = 21
 """Between two readings of the event."""
+STATUS_SECONDS: Final = 30
+IN_USE_SECONDS: Final = 60
+"""For this long after a tap, the page also reads the vault's status, every `STATUS_SECONDS`."""
 DELAY_SECONDS: Final = 1
 PATIENCE_SECONDS: Final = 10
 TRIES: Final = 6
@@ -40,6 +43,10 @@ class Traffic(NamedTuple):
     def reading(self) -> Request:
         """Return what an untouched page repeats."""
         return Request("GET", f"/v1/events/{self.event}?max_age=2")
+
+    def status(self) -> Request:
+        """Return what a page repeats while it is in use."""
+        return Request("GET", "/v1/status?max_age=5")
 
     def preview(self, outcome: str) -> Request:
         """Return what the page sends when an amount was typed."""
