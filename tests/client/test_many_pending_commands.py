@@ -3,6 +3,7 @@
 import asyncio
 import sys
 from collections.abc import Awaitable, Callable
+from dataclasses import replace
 from pathlib import Path
 from types import FrameType
 
@@ -13,14 +14,16 @@ from quorumbook.client import Client, NewOrder, Reply
 from quorumbook.client.transport.resend import ResendQueue
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.protocol.command_frames import CommandFrames
-from tests.client.test_client import client_of, with_nodes
-from tests.support.node.single_node import TRADERS, SingleNode
+from tests.client.test_client import QUICK, client_of, set_up
+from tests.support.node.single_node import OPERATOR, TRADERS, three_nodes
 
 pytestmark = pytest.mark.slow
 
 SDK = str(Path(client.__file__).parent)
 WINDOWS = 2
 """The size of the small run, in windows. The large run has four times as many commands."""
+PATIENT = replace(QUICK, reply=300.0)
+"""The calls are counted, not timed. Counting is slow, and the last order waits for all others."""
 
 
 async def calls_during(work: Awaitable[object]) -> int:
@@ -56,18 +59,22 @@ async def place_one_by_one(trader: Client, count: int) -> None:
     await trader.orders.cancel_all()
 
 
-@with_nodes
-async def test_client_work_grows_linearly_with_the_number_of_orders(
-    nodes: list[SingleNode],
-) -> None:
+async def compare_small_and_large_runs() -> None:
     place: Callable[[Client, int], Awaitable[None]]
-    async with client_of(nodes, TRADERS[0]) as trader:
-        few = WINDOWS * trader.session.room
-        for place in (place_in_a_batch, place_one_by_one):
-            some = await calls_during(place(trader, few))
-            many = await calls_during(place(trader, 4 * few))
-            # The first window never waits for room: 7 times as many do. A square gives 16.
-            assert many < 7 * some
+    async with three_nodes() as nodes:
+        async with client_of(nodes, OPERATOR) as operator:
+            await set_up(operator)
+        async with client_of(nodes, TRADERS[0], PATIENT) as trader:
+            few = WINDOWS * trader.session.room
+            for place in (place_in_a_batch, place_one_by_one):
+                some = await calls_during(place(trader, few))
+                many = await calls_during(place(trader, 4 * few))
+                # The first window never waits for room: 7 times as many do. A square gives 16.
+                assert many < 7 * some
+
+
+def test_client_work_grows_linearly_with_the_number_of_orders() -> None:
+    asyncio.run(compare_small_and_large_runs())
 
 
 def test_resend_queue_tracks_at_most_one_window_of_commands_in_flight() -> None:
