@@ -103,6 +103,7 @@ def test_device_whose_passkeys_have_no_secret_is_offered_wallet_apps(visitor: Vi
     open_dialog(visitor)
     page.get_by_role("button", name=SIGN_UP).click()
     expect(page.get_by_text("passkeys cannot hold a wallet")).to_be_visible()
+    page.set_viewport_size({"width": 1280, "height": 800})
     expect(page.get_by_role("img", name="QR code of this page")).to_be_visible()
     assert Axe().run(page).response["violations"] == []
     page.set_viewport_size({"width": 390, "height": 780})
