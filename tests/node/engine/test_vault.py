@@ -280,9 +280,10 @@ def test_timer_postpones_a_batch_while_too_many_are_pending(version: int) -> Non
     assert venue.vault.sequence == 2
 
 
-def test_no_batch_is_sealed_without_changes() -> None:
+@VAULTS
+def test_no_batch_is_sealed_without_changes(version: int) -> None:
     # A rejected withdrawal leaves the batch timer running.
-    venue = bound()
+    venue = bound(version=version)
     venue.execute(a.WithdrawRequest(2, USDC))
     venue.execute(a.WithdrawReject(1))
     assert EventType.BATCH_CUT not in kinds(wait(venue))
