@@ -6,10 +6,11 @@ or a new partition needs no further step. Without a superuser there is no such t
 """
 
 import hashlib
+import re
 import secrets
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Final
-from urllib.parse import parse_qsl, quote, urlencode, urlsplit
+from urllib.parse import SplitResult, parse_qsl, quote, urlencode
 
 if TYPE_CHECKING:
     from quorumbook.client.history.database import Database
@@ -267,9 +268,16 @@ def set_web_password(owner: "Database", verifier: str) -> None:
         transaction.execute(f"ALTER ROLE {role_name('web')} PASSWORD '{verifier}'")
 
 
+def split_address(address: str) -> SplitResult:
+    """Split a database's address. `urlsplit` refuses lists of servers such as `a,[::1]`."""
+    scheme, _, rest = address.strip().partition("://")
+    servers, path, query = re.findall(r"([^/?]*)([^?]*)\??(.*)", rest)[0]
+    return SplitResult(scheme, servers, path, query, "")
+
+
 def address_of(address: str, program: str, password: str) -> str:
     """Return the address of the same database with a program's login."""
-    parts = urlsplit(address)
+    parts = split_address(address)
     options = [one for one in parse_qsl(parts.query) if one[0] not in {"user", "password"}]
     query = "?" * bool(options) + urlencode(options, quote_via=quote)
     servers = parts.netloc.rpartition("@")[2]

@@ -1,7 +1,7 @@
 """`quorumbook history roles`: a PostgreSQL role for each program of an existing exchange."""
 
 from pathlib import Path
-from urllib.parse import unquote, urlsplit
+from urllib.parse import unquote
 
 import click
 
@@ -10,7 +10,12 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.local.secret_files import create, make_folder
-from quorumbook.cluster.machines.database_roles import address_of, new_passwords, roles_script
+from quorumbook.cluster.machines.database_roles import (
+    address_of,
+    new_passwords,
+    roles_script,
+    split_address,
+)
 from quorumbook.cluster.output.failure import DeploymentError
 
 
@@ -33,7 +38,7 @@ def roles(folder: Path, *, data: Path, keep_passwords: bool = False) -> Result:
     """
     with failures_explained():
         address, passwords = history_address(data), {} if keep_passwords else new_passwords()
-        parts = urlsplit(address)
+        parts = split_address(address)
         if not (parts.scheme.startswith("postgres") and parts.username and parts.path.strip("/")):
             raise DeploymentError(
                 f"roles need an address like postgresql://OWNER@HOST/DATABASE, in {VARIABLE} or "

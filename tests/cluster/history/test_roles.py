@@ -355,11 +355,12 @@ def test_every_program_with_a_database_has_a_role() -> None:
     }
 
 
-def test_address_keeps_servers_and_options_and_no_other_login() -> None:
-    address = "postgresql://owner:p%40ss@a:1,b:2/db?sslmode=require&password=other"
+@pytest.mark.parametrize("servers", ["a:1,b:2", "a:1,[2001:db8::1]", "[::1],[::2]:2", ""])
+def test_address_keeps_servers_and_options_and_no_other_login(servers: str) -> None:
+    address = f"postgresql://owner:p%40ss@{servers}/db?sslmode=require&password=other"
 
     assert address_of(address, "web", "new") == (
-        "postgresql://quorumbook_web:new@a:1,b:2/db?sslmode=require"
+        f"postgresql://quorumbook_web:new@{servers}/db?sslmode=require"
     )
 
 
