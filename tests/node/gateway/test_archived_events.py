@@ -3,12 +3,12 @@
 import asyncio
 import gc
 from collections.abc import AsyncIterator, Callable
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, closing
 from pathlib import Path
 
 import pytest
 
-from quorumbook.client import Client, StreamGap, SubscriptionRefusedError, load_key
+from quorumbook.client import Client, ClientTiming, StreamGap, SubscriptionRefusedError, load_key
 from quorumbook.client.event_types.event_header import parse_header
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.cluster.load.flow import write_flow
@@ -37,11 +37,11 @@ async def archiving_node(folder: Path, most_bytes: int = 1 << 30) -> AsyncIterat
     """Run a node with an open market. Its memory holds only a few hundred events."""
     archive = EventArchive(folder / "events", most_bytes, 1 << 24, 0)
     journal = EventJournal(0, MEMORY, archive=archive)
-    async with asyncio.timeout(60), single_node(history=journal) as node:
-        operator = await set_up_market(node)
-        operator.writer.close()
-        yield node
-    archive.close()
+    with closing(archive):
+        async with asyncio.timeout(60), single_node(history=journal) as node:
+            operator = await set_up_market(node)
+            operator.writer.close()
+            yield node
 
 
 async def trade(trader: Client, first: int, last: int) -> None:
@@ -93,7 +93,8 @@ def test_all_markets_subscription_resumes_from_the_archive(tmp_path: Path) -> No
             address = ("127.0.0.1", node.port)
             async with (
                 Client([address], TRADERS[0]) as trader,
-                Client([address], OPERATOR) as reader,
+                # Otherwise it would replace its paused connection, and catch up too early.
+                Client([address], OPERATOR, timing=ClientTiming(silence=600)) as reader,
             ):
                 following = await reader.market_data.market()
                 first = following.last_sequence
