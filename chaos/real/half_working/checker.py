@@ -25,7 +25,7 @@ _LOOK_SECONDS: Final = 1.0
 _SCRAPE_SECONDS: Final = 5.0
 _POSTED: Final = re.compile(r'quorumbook_settler_batch\{.*step="posted".* (\S+)')
 _FAILING: Final = {
-    "settler 1": r"chain_provider_failing\{.* 1\.0",
+    **dict.fromkeys(("settler 1", "settler 2"), r"chain_provider_failing\{.* 1\.0"),
     "web 1": r"web_check_ok\{.* 0\.0",
 }
 

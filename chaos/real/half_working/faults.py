@@ -66,7 +66,9 @@ async def injected(fault: str, parts: Parts, resources: Resources) -> AsyncItera
         parts.provider.delay_seconds = seconds
         try:
             line = rf'chain_provider_failing.*"{parts.provider.address.host}.* 1\.0'
-            yield Sign("settler 1", line, is_metric=True)
+            # Settler 1 is the one that other faults stop. A provider whose answer it got late for
+            # that reason is not asked for a minute, so it would notice this fault only afterwards.
+            yield Sign("settler 2", line, is_metric=True)
         finally:
             parts.provider.delay_seconds = 0
     elif part in TRACED:  # The store is a folder, as on a network file system.
