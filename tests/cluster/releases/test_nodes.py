@@ -98,6 +98,7 @@ def test_turns_of_machines_are_far_apart(tmp_path: Path) -> None:
         assert first is second or late - early > TURN_SECONDS - OPEN_SECONDS
 
 
+@pytest.mark.integration
 def test_ok_to_stop_refuses_another_machines_node(tmp_path: Path) -> None:
     terminal = Terminal(tmp_path / "exchange")
     hosts = (f"--host=127.0.0.{number}" for number in (11, 12, 13))
