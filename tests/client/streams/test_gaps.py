@@ -73,11 +73,11 @@ def test_lost_last_events_are_detected_by_heartbeat_and_recovered(name: str) -> 
         async with relayed(node) as (relay, client, gaps):
             following = await follow(client)
             before = await settled(node, following)
-            relay.loses = lambda frame: feed_of(frame) == feed
+            # What is sent again must arrive. Losing it too would be a gap that cannot be filled.
+            relay.loses = lambda frame: feed_of(frame) == feed and not gaps
             await trade_once(node)
             while not gaps:
                 await asyncio.sleep(0.001)
-            relay.loses = lambda _: False
             newest = newest_of(node, feed, stream)
             assert relay.lost > 0
             assert before < newest

@@ -19,6 +19,7 @@ from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day, tota
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.chain.http_provider import HttpProvider
 from quorumbook.cluster.chain.reward_wallet import MARK, RewardWallet
+from quorumbook.cluster.chain.sender import UnknownOutcomeError
 from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.rewards import dues, vault_payer
 from quorumbook.cluster.rewards.status import PayerStatus
@@ -67,7 +68,13 @@ class Rewards:
             try:
                 while rounds and not self.is_done():
                     rounds -= 1
-                    await payer.pay_due()
+                    try:
+                        await payer.pay_due()
+                    except ChainError as error:
+                        # With SENDING_NS at 0, a block can take a payment while the payer withdraws
+                        # it. The program tries again then, too.
+                        if not isinstance(error.__cause__, UnknownOutcomeError):
+                            raise
             finally:
                 await payer.close()
 
@@ -85,7 +92,6 @@ def chain(chain_url: str) -> Development:
     found = Development(chain_url, version=3)
     for account, amount in ((FIRST, _PLENTY), (SECOND, _PLENTY), (POOR, 3 * USDC)):
         found.do(0, found.usdc.functions.mint(found.accounts[account].address, amount))
-    found.await_final()
     return found
 
 

@@ -210,7 +210,6 @@ def sealed(chain_url: str) -> tuple[Development, ModelVenue]:
     development = Development(chain_url, version=2)
     for owner in (ALICE, BOB):
         development.deposit(owner, 100 * USDC)
-    development.await_final()
     return development, asyncio.run(seal(development))
 
 

@@ -160,7 +160,6 @@ def test_lagging_rpc_node_fails_over_to_the_next(development: Development) -> No
 @pytest.mark.parametrize("depth", ["latest", "finalized"])
 def test_stalled_rpc_node_fails_over_to_the_next(development: Development, depth: Depth) -> None:
     """The node responds normally. Only the age of its last block shows that it has stalled."""
-    development.await_final()
 
     async def main() -> None:
         last = development.ask("eth_getBlockByNumber", depth, False)

@@ -74,7 +74,6 @@ def test_idle_settler_is_not_ready_while_its_signer_cannot_sign(
     """No batch waits, so only the health check asks the signer."""
     monkeypatch.setattr(settler_module, "_SIGNER_S", 0.05)
     development = Development(chain_url)
-    development.await_final()
     (tmp_path / "key").touch(0o600)
     (tmp_path / "key").write_text(development_keys()[1].hex())
 
@@ -103,7 +102,6 @@ def test_idle_settler_is_not_ready_while_its_signer_cannot_sign(
 def test_idle_settler_makes_at_most_four_rpc_calls_per_poll(chain_url: str) -> None:
     """Providers limit calls per second and per month."""
     development = Development(chain_url)
-    development.await_final()
 
     async def main() -> None:
         node = FaultyNode(development.url)

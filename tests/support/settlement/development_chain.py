@@ -31,6 +31,7 @@ from quorumbook.cluster.settlement.state_tree import root_payload
 from quorumbook.cluster.settlement.state_tree.root_payload import RootPayload
 from quorumbook.contracts import anvil, artefacts, deploy, toolchain
 from quorumbook.contracts.devchain.accounts import development_keys
+from tests.support.waiting import wait_until
 
 Answer = TypeVar("Answer")
 
@@ -38,6 +39,8 @@ BLOCK_MS: Final = 30
 DEVCHAIN: Final = "py-evm"
 CHAINS: Final = [DEVCHAIN, *(["anvil"] if os.environ.get("QUORUMBOOK_ANVIL") else [])]
 """The chains that the tests run against. Anvil adds a few minutes."""
+_WITH_DEFAULTS: Final[set[str]] = set()
+"""The URLs of the running chains that make a block every BLOCK_MS. Others may stand still."""
 
 
 def need_anvil() -> None:
@@ -65,12 +68,15 @@ def running(kind: str, *options: str) -> Iterator[str]:
     # Discard the output: a chain that logs each request would block on a full pipe.
     process = subprocess.Popen([*command(kind, port), *options], stdout=subprocess.DEVNULL)
     url = f"http://127.0.0.1:{port}"
+    if not options:
+        _WITH_DEFAULTS.add(url)
     try:
         while not Web3(HTTPProvider(url)).is_connected():
             assert process.poll() is None, "the chain ended before it answered"
             time.sleep(0.05)
         yield url
     finally:
+        _WITH_DEFAULTS.discard(url)
         process.send_signal(signal.SIGTERM)
         process.wait(timeout=30)
 
@@ -79,7 +85,7 @@ class Development:
     """A development chain with a deployed vault, funded accounts and three signers."""
 
     def __init__(self, url: str, version: int = artefacts.DEFAULT_VERSION) -> None:
-        """Deploy a vault of a version."""
+        """Deploy a vault of a version, and wait until it is final if the chain gets there soon."""
         self.url = url
         self.web3 = Web3(HTTPProvider(url))
         self.accounts: list[LocalAccount] = [
@@ -104,15 +110,15 @@ class Development:
         self.usdc = self._contract("MockUsdc", usdc)
         # Version 2 has every function of version 1.
         self.vault = self._contract("VaultV3" if version == 3 else "Vault", self.deployed.address)
+        if url in _WITH_DEFAULTS:  # A chain client reads the history at the last final block.
+            wait_until(self._is_final)
 
     def _contract(self, name: str, address: str) -> Any:
         abi = json.loads(artefacts.committed(name).read_text())["abi"]
         return self.web3.eth.contract(address=Web3.to_checksum_address(address), abi=abi)
 
-    def await_final(self) -> None:
-        """Wait until the vault is there as of the last final block, too."""
-        while self.web3.eth.get_block("finalized")["number"] < self.deployed.block:
-            time.sleep(0.01)
+    def _is_final(self) -> bool:
+        return self.web3.eth.get_block("finalized")["number"] >= self.deployed.block
 
     def ask(self, method: str, *parameters: Any) -> Any:
         """Call a method of JSON-RPC that web3 does not know."""

@@ -60,6 +60,10 @@ def test_parlay_is_placed_once_and_cashed_out_once_across_a_restart(site: Bookma
     # On a busy machine, the restart can take as long as an ordinary signature lasts.
     signed = SignedRequest(user, *PLACE, bet, ahead_ms=CLOCK_MS_MAX - 1_000)
     second = signed.send(site.url, {"Idempotency-Key": "2"})
+    # The key of a signature is stored in the background. Without it, a copy gets `outcome_unknown`.
+    with psycopg.connect(site.exchange.database, autocommit=True) as database:
+        stored = "SELECT 1 FROM web_requests WHERE content = '2'"
+        wait_until(lambda: database.execute(stored).fetchone())
 
     site.exchange.restart(["web"])
 
