@@ -138,7 +138,10 @@ async def _subscribe(
 
     found = await _in_parts(len(keys), follow_account)
     for start in range(0, len(markets), CHANNELS_MAX):
-        found += [await follow(Subscriber("book", markets[start : start + CHANNELS_MAX]), {})]
+        subscriber = Subscriber("book", markets[start : start + CHANNELS_MAX])
+        found.append(await follow(subscriber, {}))
+        # All come from one address, which may have only 2,000 requests waiting.
+        await _until_all_have_more([subscriber], [[0] * len(subscriber.counts)])
     return found
 
 
