@@ -73,7 +73,8 @@ class Rewards:
                     except ChainError as error:
                         # With SENDING_NS at 0, a block can take a payment while the payer withdraws
                         # it. The program tries again then, too.
-                        if not isinstance(error.__cause__, UnknownOutcomeError):
+                        is_unknown = isinstance(error.__cause__, UnknownOutcomeError)
+                        if vault_payer.SENDING_NS or not is_unknown:
                             raise
             finally:
                 await payer.close()
