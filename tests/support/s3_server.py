@@ -3,11 +3,10 @@
 import json
 import os
 import shutil
-import signal
 import subprocess
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 from typing import Final
@@ -17,6 +16,7 @@ import pytest
 from quorumbook.cluster.backups.files import StoreError
 from quorumbook.cluster.backups.s3 import S3Files
 from tests.support.free_ports import free_ports
+from tests.support.suspending import suspended
 
 BUCKET: Final = "backups"
 _STARTED_SECONDS_MAX: Final = 180.0
@@ -98,15 +98,9 @@ class S3Server:
             self._process.wait()
             self._process = None
 
-    @contextmanager
-    def frozen(self) -> Iterator[None]:
+    def frozen(self) -> AbstractContextManager[None]:
         """Accept connections during the block, and answer nothing."""
-        assert self._process is not None
-        self._process.send_signal(signal.SIGSTOP)
-        try:
-            yield
-        finally:
-            self._process.send_signal(signal.SIGCONT)
+        return suspended(self._process)
 
 
 @contextmanager

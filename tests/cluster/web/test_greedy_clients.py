@@ -20,6 +20,7 @@ from quorumbook.cluster.web.fairness.connections import PROTECTED
 from quorumbook.cluster.web.login.wallet_kinds import EMPTY_KEPT_MS, forget_empty_wallets
 from quorumbook.cluster.web.settings import load_settings
 from tests.cluster.web.conftest import Venue
+from tests.support.suspending import suspended
 from tests.support.waiting import eventually
 from tests.support.web.browser import Answer, Browser, Wallet
 from tests.support.web.event_loop import in_event_loop
@@ -133,7 +134,8 @@ async def test_cancel_works_while_a_neighbour_keeps_all_connections_busy(
         flood = [await opened(ending, web, source) for _ in range(OF_CLIENT)]
         for one in flood:  # Each is accepted before the flood begins.
             await one.ask("GET", "/v1/time", None, same)
-        with web.suspended():  # Otherwise the first could be idle again before the last is busy.
+        # Otherwise the first could be idle again before the last is busy.
+        with suspended(web.process):
             for one in flood:
                 one.writer.write(one.request("GET", "/v1/time", None, same) * 35)
         for one in flood:

@@ -3,7 +3,6 @@
 import json
 import secrets
 import shutil
-import signal
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -34,7 +33,7 @@ class OtherWeb:
         (self.port,) = free_ports(1)
         self.url = f"http://127.0.0.1:{self.port}"
         self.folder = folder
-        self._process: subprocess.Popen[bytes] | None = None
+        self.process: subprocess.Popen[bytes] | None = None
         folder.mkdir(exist_ok=True)
         shutil.copy(first.server_key, folder / "server.key")
         settings = {
@@ -65,20 +64,10 @@ class OtherWeb:
                     lambda: process.poll() is not None or is_ready(self.url), STARTED_SECONDS
                 )
                 assert process.poll() is None, log.read_text()
-                self._process = process
+                self.process = process
                 yield process
             finally:
                 process.kill()
-
-    @contextmanager
-    def suspended(self) -> Iterator[None]:
-        """Stop the running process, so that it finds all that was sent meanwhile at once."""
-        assert self._process is not None
-        self._process.send_signal(signal.SIGSTOP)
-        try:
-            yield
-        finally:
-            self._process.send_signal(signal.SIGCONT)
 
 
 def is_ready(url: str) -> bool:
