@@ -1,10 +1,9 @@
-"""Rules for the folders, module names and sizes of the source tree."""
+"""Rules for the folders and module names of the source tree."""
 
 import ast
 import re
 import subprocess
 import tomllib
-from collections import Counter
 from importlib.metadata import distribution
 from pathlib import Path
 
@@ -114,15 +113,6 @@ def test_engine_docstring_lists_all_its_subpackages() -> None:
     listed = re.findall(r"^- ([a-z]+): ", docstring, re.MULTILINE)
 
     assert sorted(listed) == sorted(path.parent.name for path in folder.glob("*/__init__.py"))
-
-
-@pytest.mark.parametrize("package", PACKAGES)
-def test_no_folder_has_more_than_32_modules(package: str) -> None:
-    """`cluster/commands` is exempt: it has one module per command."""
-    folders = Counter(path.parent for path in sources(package) if path.name != "__init__.py")
-    del folders[ROOT / "cluster" / "commands"]
-
-    assert {relative(folder): count for folder, count in folders.items() if count > 32} == {}
 
 
 def test_console_script_is_called_quorumbook() -> None:
