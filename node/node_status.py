@@ -8,6 +8,7 @@ from typing import Final
 
 from quorumbook.node.consensus.replica import Replica
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.terms import PauseLevel
 from quorumbook.node.gateway.command_queue import CommandQueue
 from quorumbook.node.gateway.counters import GatewayCounters
 from quorumbook.node.machine import Machine
@@ -18,6 +19,7 @@ from quorumbook.node.storage.snapshot_store import SnapshotStore
 from quorumbook.node.telemetry.histogram import Histogram
 from quorumbook.node.telemetry.limit_use import limits_in_use
 from quorumbook.node.telemetry.readings import (
+    KILL_SWITCH,
     Build,
     CheckpointReading,
     ConfirmationReading,
@@ -155,7 +157,14 @@ class NodeStatus:
             {Code(number).name: count for number, count in enumerate(venue.rejections) if count},
             self._limits_in_use,
             self._setup(),
+            self._restrictions(),
         )
+
+    def _restrictions(self) -> tuple[str, ...]:
+        state = self._machine.venue.state
+        level = PauseLevel(state.venue_pause.level)
+        kill_switch = () if state.venue_stop is None else (KILL_SWITCH,)
+        return kill_switch if level is PauseLevel.NONE else (*kill_switch, level.name.lower())
 
     def _setup(self) -> SetupReading:
         venue = self._machine.venue

@@ -137,4 +137,6 @@ async def _problem(exchange: Exchange) -> str | None:
         status = await WebApi(exchange.http, None, retry_seconds=0).get("/v1/status")
     except ApiError as error:
         return str(error)
-    return None if status["accepts_orders"] else "the exchange does not accept orders"
+    # During a pause, agents must still reach this server to read and to cancel.
+    is_served = status["accepts_orders"] or status.get("pause")
+    return None if is_served else "the exchange does not accept orders"

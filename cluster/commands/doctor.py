@@ -23,8 +23,10 @@ from quorumbook.cluster.monitoring import file_checks, machine_checks
 from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.cluster.monitoring.key_placement import check_key_placement
 from quorumbook.cluster.monitoring.protection_checks import check_protection
+from quorumbook.cluster.monitoring.trading_checks import restrictions_of
 from quorumbook.cluster.output.console import FAILED, print_json, print_table
 from quorumbook.cluster.output.version import installed_version
+from quorumbook.cluster.service.probe import NO_ANSWER, STOPPED
 from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import ConfigError, load_profile
@@ -39,8 +41,9 @@ def command(*, data: Path, as_json: bool) -> None:
 
     Run it on each machine, before the first start and whenever something is slow; without a
     cluster in the folder, it checks the machine alone. Where a node is, it writes to the disk for
-    up to 3 seconds. Code 1 if it finds an error. On a server that has run `join`, a unit that is
-    down is an error, and so are old alert rules, database roles or server settings.
+    up to 3 seconds. Code 1 if it finds an error, such as a halt, the kill switch or a stopped
+    program. On a server that has run `join`, old alert rules, database roles and server settings
+    are errors too.
 
     Example: quorumbook doctor --data /var/lib/quorumbook
     """
@@ -84,6 +87,7 @@ def _findings(root: Path) -> Iterator[Finding]:
             advice = "start it on its machine, or let this machine reach its port for HTTP"
         yield Finding("nodes", "warning", f"no answer from node {', '.join(silent)}", advice)
     yield file_checks.check_versions(statuses, installed_version())
+    yield from restrictions_of(statuses)
     if statuses and not is_joined_server(root):
         yield from _programs(root)
     if any(one.role == "leader" and one.ready for one in statuses):
@@ -116,8 +120,9 @@ def _programs(root: Path) -> Iterator[Finding]:
         advice = f"see {root / one.name}/output.log" if one.process else "`quorumbook up` starts it"
         if one.is_well:
             yield Finding(one.name, "ok", one.health, "")
-        else:
-            yield Finding(one.name, "warning", one.health, advice)
+        else:  # One that answers may only be waiting for another, or catching up.
+            is_down = one.health in {STOPPED, NO_ANSWER}
+            yield Finding(one.name, "error" if is_down else "warning", one.health, advice)
 
 
 def _fitness_for_nodes(root: Path, deployment: Deployment | None) -> Iterator[Finding]:

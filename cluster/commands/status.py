@@ -28,6 +28,7 @@ from quorumbook.cluster.local.side_processes import found
 from quorumbook.cluster.local.status import NodeStatus, other_process_at, poll_status
 from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
 from quorumbook.cluster.markets.programs import RECORD
+from quorumbook.cluster.monitoring.trading_checks import restrictions_of
 from quorumbook.cluster.web.processes import find_web, health_of
 
 _DIGITS = 12
@@ -40,9 +41,10 @@ _DIGITS = 12
 def command(*, data: Path) -> Result:
     """Show the exchange's kind, each node's role, position and digests, and other programs.
 
-    Exits with code 1 unless a leader accepts commands. If a node of another cluster answers at one
-    of the addresses, it is named and not counted. On a server that has run `join`, root also sees
-    its units, with the proxy, the database and Prometheus.
+    Exits with code 1 unless a leader accepts commands. A halt or the kill switch is named, and does
+    not change the code. If a node of another cluster answers at one of the addresses, it is named
+    and not counted. On a server that has run `join`, root also sees its units, with the proxy, the
+    database and Prometheus.
 
     Example: quorumbook status --json | jq .leader
     """
@@ -66,6 +68,8 @@ def command(*, data: Path) -> Result:
     furthest = max(answers, key=lambda one: one.applied_index, default=None)
     if traits := traits_of(furthest) if furthest else None:
         text += [traits.line(), *traits.warnings()]
+    restrictions = restrictions_of([furthest] if furthest else [])
+    text += [f"warning: {finding.found}; {finding.advice}" for finding in restrictions]
     nodes = [_as_json(deployment, *one) for one in statuses.items()]
     text += [table] if table.rows else []
     if units:
@@ -73,6 +77,7 @@ def command(*, data: Path) -> Result:
         text.append(Table(("", "process", "health"), rows, "units of this server"))
         programs["units"] = [one._asdict() for one in units]
     fields = {"leader": leader, "kind": traits and traits.as_dict(), "nodes": nodes, **programs}
+    fields["restrictions"] = list(furthest.venue.restrictions) if furthest else []
     autostart = autostart_state(data)
     text += {"on": ["autostart is on"], "paused": [PAUSED]}.get(autostart, [])
     trouble = _markets_trouble(deployment.root)

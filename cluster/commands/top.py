@@ -61,6 +61,7 @@ def _as_dict(now: Report, figures: Figures) -> dict[str, object]:
     lag = leader.status.consensus.lag if leader is not None else {}
     return {
         "leader": leader.status.node if leader is not None else 0,
+        "restrictions": list(leader.status.venue.restrictions) if leader is not None else [],
         "commands_per_second": round(figures.commands_per_second, 1),
         "latency": {stage: one._asdict() for stage, one in figures.stages.items()},
         "nodes": [

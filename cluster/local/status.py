@@ -50,6 +50,8 @@ class Venue(msgspec.Struct, frozen=True):
     commands_applied: int
     rejections: dict[str, int]
     setup: Setup | None = None
+    restrictions: tuple[str, ...] = ()
+    """The kill switch and the pause that hold for the whole exchange."""
 
 
 class Rules(msgspec.Struct, frozen=True):

@@ -22,6 +22,7 @@ from quorumbook.cluster.monitoring.live_figures import (
     compare,
     report,
 )
+from quorumbook.cluster.monitoring.trading_checks import restrictions_of
 from quorumbook.cluster.output.console import price, shares
 from quorumbook.cluster.output.visible_text import visible
 
@@ -44,7 +45,7 @@ class TopScreen(App[None]):
     """Nodes, latency, markets, settlement and alerts, asked for again and again."""
 
     CSS = """
-    #summary { height: 1; text-style: bold; }
+    #summary { height: auto; text-style: bold; }
     .title { color: $accent; margin-top: 1; height: 1; }
     DataTable { height: auto; max-height: 14; }
     Horizontal { height: auto; margin-top: 1; }
@@ -147,7 +148,8 @@ def summary(deployment: Deployment, now: Report, figures: Figures) -> str:
     if now.leader is None:
         return f"NO LEADER: no command is accepted. {nodes}"
     total = figures.stages["total"]
-    return (
+    restrictions = restrictions_of([now.leader.status])
+    return "".join(f"{finding.found.upper()}. " for finding in restrictions) + (
         f"node {now.leader.status.node} leads. {nodes}. "
         f"{figures.commands_per_second:,.0f} commands/s, "
         f"median {_time(total.p50)}, p99 {_time(total.p99)}"

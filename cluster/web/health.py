@@ -28,7 +28,10 @@ from quorumbook.node.telemetry.histogram import cumulative
 
 PREFIX: Final = "quorumbook_web"
 _FOR_ORDERS: Final = ("exchange", "accounts", "permissions")
-"""The checks without which no order is accepted. With only others failing, trading goes on."""
+"""The checks without which no order is accepted. With only others failing, trading goes on.
+
+A pause or the kill switch is no check: cancels, withdrawals and upgrades need a ready process.
+"""
 _DURATION_BUCKETS: Final = range(19, 35)
 """From half a millisecond to 17 seconds."""
 _UNCACHED: Final = {"Cache-Control": "no-store"}
@@ -65,7 +68,7 @@ class WebMetrics(Collector):
         ready = all(checks[name] for name in _FOR_ORDERS)
         yield from gauges(
             PREFIX,
-            ("ready", "1 while orders are accepted", ready),
+            ("ready", "1 while this process can pass commands on", ready),
             ("check_ok", "1 while a part works", "check", checks),
             (
                 "permissions_age_seconds",

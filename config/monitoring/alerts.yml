@@ -181,6 +181,15 @@ groups:
           summary: "A node leads, but executes no commands"
           runbook_url: docs/on-call/runbook.md#trading-stands-still
 
+      - alert: QuorumbookTradingStopped
+        # After each change of leader, the exchange is post-only for a moment.
+        expr: max by (cluster, restriction) (quorumbook_trading_restricted{restriction!="post_only"} and on (job, instance) quorumbook_is_leader == 1) == 1
+        for: 10s
+        labels: { severity: critical }
+        annotations:
+          summary: "The exchange rejects all orders ({{ $labels.restriction }})"
+          runbook_url: docs/on-call/runbook.md#trading-is-stopped
+
       - alert: QuorumbookCommandsSlow
         expr: histogram_quantile(0.99, rate(quorumbook_stage_seconds_bucket{stage="total"}[5m])) > 0.25
         for: 5m

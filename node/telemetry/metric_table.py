@@ -7,7 +7,7 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.protocol.refusals import Refusal
-from quorumbook.node.telemetry.readings import Readings
+from quorumbook.node.telemetry.readings import RESTRICTIONS, Readings
 
 _SECONDS: Final = 1e-9
 _NO_REJECTIONS: Final = {code.name: 0.0 for code in Code if code}
@@ -279,6 +279,13 @@ SCALARS: Final = (
     ),
     Scalar(
         "quorumbook_open_orders", _GAUGE, "Resting orders", "", lambda now: now.venue.open_orders
+    ),
+    Scalar(
+        "quorumbook_trading_restricted",
+        _GAUGE,
+        "1 while the kill switch or a pause of this level holds for the whole exchange",
+        "restriction",
+        lambda now: {name: int(name in now.venue.restrictions) for name in RESTRICTIONS},
     ),
     Scalar(
         "quorumbook_limit",

@@ -1,8 +1,13 @@
 """What one node knows about itself at one moment: the single source of `/status` and `/metrics`."""
 
 from dataclasses import dataclass, field
+from typing import Final
 
 from quorumbook.node.telemetry.histogram import Histogram
+
+KILL_SWITCH: Final = "kill_switch"
+RESTRICTIONS: Final = (KILL_SWITCH, "halted", "cancel_only", "post_only")
+"""The kill switch, and the levels of a pause."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +72,8 @@ class VenueReading:
     limits: dict[str, tuple[int, int]] = field(default_factory=dict)
     """The use and the value of the limits that fill up, by name."""
     setup: SetupReading = field(default_factory=SetupReading)
+    restrictions: tuple[str, ...] = ()
+    """Those of `RESTRICTIONS` that hold for the whole exchange."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -40,6 +40,7 @@ FAULTS: Final[dict[Callable[[Watched], AbstractContextManager[None]], set[str]]]
     node_faults.new_node_that_never_starts: {"QuorumbookMemberChangeStuck"},
     node_faults.crowd: {"QuorumbookClientsRefused", "QuorumbookConnectionsNearlyFull"},
     node_faults.low_limit_of_keys: {"QuorumbookLimitNearlyUsed"},
+    node_faults.halt: {"QuorumbookTradingStopped"},
     node_faults.few_open_files: {"QuorumbookFewOpenFiles"},
     node_faults.suspended_follower: {"QuorumbookNodeDown", "QuorumbookNodeLags"},
     node_faults.truncated_journal: {"QuorumbookNodeRecovers"},

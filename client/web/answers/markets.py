@@ -50,6 +50,7 @@ class Status:
     play: PlayMoney | None = None
     parlays: bool = False
     history_loading: bool = False
+    pause: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

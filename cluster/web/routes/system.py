@@ -9,6 +9,7 @@ import msgspec
 
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.web.venue.chain import Chain, ChainError
+from quorumbook.cluster.web.venue.pauses import Level
 from quorumbook.cluster.web.views.amounts import money_text
 from quorumbook.contracts.addresses import checksummed
 
@@ -62,6 +63,9 @@ class PlayMoney(msgspec.Struct, frozen=True):
 class Status(msgspec.Struct, frozen=True):
     """Whether the exchange works. Without a `vault` there are no deposits and withdrawals here.
 
+    `pause` is the level of a pause of the whole exchange, or `stopped` for its kill switch. Unless
+    it is null or `post_only`, `accepts_orders` is false.
+
     With `history_loading`, the history is being restored, and requests for it get `history_behind`.
     """
 
@@ -76,6 +80,7 @@ class Status(msgspec.Struct, frozen=True):
     play: PlayMoney | None = None
     parlays: bool = False
     history_loading: bool = False
+    pause: Level | None = None
 
 
 class WithdrawalTerms(msgspec.Struct, frozen=True):
@@ -128,8 +133,9 @@ async def get_status(call: Call) -> Status:
                 funding_url=chain.settings.funding_url or None,
             )
     is_working = services.exchange.is_connected and not services.permissions.is_outdated
+    pause = await services.pauses.of_exchange() if is_working else None
     return Status(
-        accepts_orders=is_working and condition.freeze is None,
+        accepts_orders=is_working and condition.freeze is None and pause in {None, "post_only"},
         live=services.markets.is_live,
         log_index=services.exchange.log_index,
         time=time.time_ns() // 1_000_000,
@@ -140,6 +146,7 @@ async def get_status(call: Call) -> Status:
         play=PlayMoney(currency) if currency else None,
         parlays=await services.house.is_active(),
         history_loading=services.past.is_loading,
+        pause=pause,
     )
 
 

@@ -2,16 +2,20 @@
 
 import asyncio
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Final, Literal
 
 import msgspec
 
+from quorumbook.client import ClientError
 from quorumbook.client.queries import Queries
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope
 
 FRESH_SECONDS: Final = 1.0
 Subject = Literal["exchange", "event", "market", "account"]
 Level = Literal["post_only", "cancel_only", "halted", "stopped"]
+_ANSWER_SECONDS: Final = 1.0
+_STRICTEST_FIRST: Final[tuple[Level, ...]] = ("halted", "stopped", "cancel_only", "post_only")
 _PAUSED: Final[dict[int, Subject]] = {
     PauseScope.VENUE: "exchange",
     PauseScope.EVENT: "event",
@@ -55,3 +59,11 @@ class Pauses:
                 ]
                 self._read_at = self._clock()
         return self._found
+
+    async def of_exchange(self) -> Level | None:
+        """Return the whole exchange's strictest level: the last known one if no node answers."""
+        with suppress(ClientError, TimeoutError):
+            async with asyncio.timeout(_ANSWER_SECONDS):
+                await self.current()
+        levels = {pause.level for pause in self._found if pause.what == "exchange"}
+        return next((level for level in _STRICTEST_FIRST if level in levels), None)

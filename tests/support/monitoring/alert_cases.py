@@ -80,6 +80,11 @@ CASES: Final[dict[str, Case]] = {
         f"quorumbook_standstill_seconds{{{_NODE}}}": gauge(0, 3),
         f"quorumbook_is_leader{{{_NODE}}}": gauge(1, 1),
     },
+    "QuorumbookTradingStopped": {
+        f'quorumbook_trading_restricted{{{_NODE},restriction="halted"}}': gauge(0, 1),
+        f'quorumbook_trading_restricted{{{_NODE},restriction="post_only"}}': gauge(1, 0),
+        f"quorumbook_is_leader{{{_NODE}}}": gauge(1, 1),
+    },
     "QuorumbookProgramStuck": {f"quorumbook_program_stuck{{{_SETTLER}}}": gauge(0, 1)},
     "QuorumbookNodeRecovers": {f"quorumbook_recovering{{{_NODE}}}": gauge(0, 1)},
     "QuorumbookFrequentElections": {f"quorumbook_elections_total{{{_NODE}}}": counter(0, 1)},

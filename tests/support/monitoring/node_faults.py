@@ -266,6 +266,14 @@ def low_limit_of_keys(watched: Watched) -> Iterator[None]:
 
 
 @contextmanager
+def halt(watched: Watched) -> Iterator[None]:
+    """An operator halts the exchange, and resumes it."""
+    watched.cluster("pause", "halted")
+    yield
+    watched.cluster("pause", "none")
+
+
+@contextmanager
 def few_open_files(watched: Watched) -> Iterator[None]:
     """A node may open hardly more files than it has open, until it starts with a higher limit."""
     process = watched.process(3)

@@ -4554,6 +4554,9 @@ export interface components {
      * Status
      * @description Whether the exchange works. Without a `vault` there are no deposits and withdrawals here.
      *
+     *     `pause` is the level of a pause of the whole exchange, or `stopped` for its kill switch. Unless
+     *     it is null or `post_only`, `accepts_orders` is false.
+     *
      *     With `history_loading`, the history is being restored, and requests for it get `history_behind`.
      */
     Status: {
@@ -4572,6 +4575,8 @@ export interface components {
       parlays: boolean;
       /** @default false */
       history_loading: boolean;
+      /** @default null */
+      pause: ('cancel_only' | 'halted' | 'post_only' | 'stopped') | null;
     };
     /**
      * VaultView
