@@ -36,6 +36,10 @@ class LoginError(DatabaseUnavailableError):
     """The server refused the user or the password, or has no database of that name."""
 
 
+class UnprovenServerError(DatabaseUnavailableError):
+    """A server has not proved its identity, and got no password. The right one may answer later."""
+
+
 class UnsuitableDatabaseError(DatabaseError):
     """The database cannot be used until somebody changes its setup."""
 

@@ -21,11 +21,13 @@ from quorumbook.client.history.driver import (
     LoginError,
     Row,
     Transaction,
+    UnprovenServerError,
     UnsuitableDatabaseError,
     WaitLimits,
     is_migrated_by_owner,
     on_conflict,
 )
+from quorumbook.client.history.server_identity import ADVICE
 
 try:
     import psycopg
@@ -36,6 +38,7 @@ try:
         NoAnswerError,
         connect,
         is_login_refused,
+        is_server_unproven,
     )
 except ImportError as error:
     raise DatabaseError(
@@ -284,6 +287,8 @@ class PostgresqlDatabase(Database):
             yield
         except psycopg.Error as error:
             text = " ".join(str(error).split())  # The driver's has several lines.
+            if is_server_unproven(error):
+                raise UnprovenServerError(f"{self.name}: {text}. {ADVICE}") from error
             raise _kind_of(error)(f"{self.name}: {text}") from error
 
 

@@ -20,6 +20,7 @@ from psycopg.adapt import Loader
 from psycopg.conninfo import conninfo_to_dict
 
 from quorumbook.client.history.driver import WaitLimits
+from quorumbook.client.history.server_identity import demanding_proof
 
 _KEEPALIVE: Final = {"keepalives_idle": 10, "keepalives_interval": 3, "keepalives_count": 3}
 _REFUSED_LOGIN: Final = re.compile(
@@ -113,7 +114,9 @@ def connect(address: str, limits: WaitLimits) -> LimitedConnection:
 
 
 def _connect(settings: dict[str, Any], limits: WaitLimits) -> LimitedConnection:
-    connection: LimitedConnection = LimitedConnection.connect(autocommit=True, **settings)
+    connection: LimitedConnection = LimitedConnection.connect(
+        autocommit=True, **demanding_proof(settings)
+    )
     try:
         connection.answer_seconds = limits.connect
         # A pooler makes up the process ID, and may lose prepared statements between transactions.
@@ -133,6 +136,11 @@ def is_login_refused(error: Exception) -> bool:
     """Return whether the server refused user, password or database. libpq has no code for it."""
     text = str(error)
     return text.startswith("connection failed") and bool(_REFUSED_LOGIN.search(text))
+
+
+def is_server_unproven(error: Exception) -> bool:
+    """Return whether the server could not log in with channel binding. libpq has no code for it."""
+    return bool(re.search("channel binding (is )?required", str(error)))
 
 
 class _Primary(NamedTuple):

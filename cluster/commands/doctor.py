@@ -23,6 +23,7 @@ from quorumbook.cluster.monitoring import file_checks, machine_checks
 from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.cluster.monitoring.key_placement import check_key_placement
 from quorumbook.cluster.monitoring.protection_checks import check_protection
+from quorumbook.cluster.monitoring.proxy_checks import check_proxy
 from quorumbook.cluster.monitoring.trading_checks import restrictions_of
 from quorumbook.cluster.output.console import FAILED, print_json, print_table
 from quorumbook.cluster.output.version import installed_version
@@ -65,6 +66,7 @@ def _findings(root: Path) -> Iterator[Finding]:
     yield from check_chain(root)
     yield from findings_here(root)
     yield from _unfinished_change(root)
+    yield from check_proxy(root)
     deployment = open_deployment(root) if holds_cluster(root) else None
     if deployment is None or deployment.numbers_here():
         yield from _fitness_for_nodes(root, deployment)

@@ -13,6 +13,7 @@ from typing import Any, Final, NamedTuple
 
 from quorumbook.cluster.history.publisher import BrokerSetupError
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.config.outgoing.proxies import THIS_MACHINE
 
 try:
     from nats.aio.client import Client
@@ -71,7 +72,7 @@ class NatsConnection:
                     reconnect_time_wait=0,
                     connect_timeout=ANSWER_SECONDS / 2,
                     error_cb=self._report,
-                    **_tls(options),
+                    **_tls(options, addresses),
                     **_login(options.credentials),
                 )
             except BaseException as error:
@@ -122,11 +123,18 @@ def _is_refusal_of_tls(error: Exception) -> bool:
     return isinstance(error, ssl.SSLError) and not isinstance(error, ssl.SSLEOFError)
 
 
-def _tls(options: NatsOptions) -> dict[str, Any]:
+def _sends_secret_away(address: str) -> bool:
+    """Return whether an address has a password or a token for another machine."""
+    login, _, server = address.rpartition("@")
+    host = re.sub(r":\d+/?$", "", server).strip("[]")
+    return bool(login) and host not in THIS_MACHINE
+
+
+def _tls(options: NatsOptions, addresses: list[str]) -> dict[str, Any]:
     """Return the client's settings for TLS. The files are read anew for each connection."""
     if options.key and not options.certificate:
         raise BrokerSetupError("--tls-key needs --certificate")
-    if not options.authorities and not options.certificate:
+    if not (options.authorities or options.certificate or any(map(_sends_secret_away, addresses))):
         return {}
     try:
         context = ssl.create_default_context(cafile=options.authorities)

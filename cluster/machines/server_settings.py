@@ -1,5 +1,6 @@
 """The settings of the servers that an exchange needs: Caddy, Prometheus and PostgreSQL."""
 
+import re
 from collections.abc import Mapping, Sequence
 from typing import Final
 
@@ -15,6 +16,19 @@ CONNECTIONS_OF_A_WEB_PROCESS: Final = 16
 """Each of its threads for the history and for its own tables can have one."""
 _OTHER_CONNECTIONS: Final = 100
 """PostgreSQL's default is enough for all other programs, dumps and operators."""
+_OPTIONS: Final = "{\n\tskip_install_trust\n"
+_LOG_FILTER: Final = """\
+	# Caddy logs each request that fails. Headers have API keys, and a query may have an invitation.
+	log {
+		format filter {
+			wrap json
+			fields {
+				request>headers delete
+				request>uri regexp \\?.* ?
+			}
+		}
+	}
+"""
 _CADDYFILE: Final = """\
 # Written by `quorumbook create`. Caddy passes WebSockets on, and replaces X-Forwarded-For with
 # the client's address. Behind a CDN, see docs/exchange/web-process.md.
@@ -109,7 +123,19 @@ def caddyfile(placement: Placement) -> str:
 def proxy_settings(url: str, web: Sequence[Endpoint], *, has_certificate: bool) -> str:
     """Return the same for a site and its web processes."""
     tls = f"\ttls {CERTIFICATE} {CERTIFICATE}\n\n" * has_certificate
-    return _CADDYFILE.format(url=url, upstreams=" ".join(map(str, web)), tls=tls)
+    return with_log_filter(_CADDYFILE.format(url=url, upstreams=" ".join(map(str, web)), tls=tls))
+
+
+def logs_credentials(caddyfile: str) -> bool:
+    """Return whether Caddy would write the headers of requests into its log."""
+    return not re.search(r"(?m)^\s*request>headers\s+delete\b", caddyfile)
+
+
+def with_log_filter(caddyfile: str) -> str:
+    """Return a Caddyfile that logs no credentials, unless somebody has changed its options."""
+    if not logs_credentials(caddyfile):
+        return caddyfile
+    return caddyfile.replace(f"{_OPTIONS}}}\n", f"{_OPTIONS}{_LOG_FILTER}}}\n", 1)
 
 
 def prometheus_settings(jobs: Mapping[str, Sequence[Endpoint]]) -> str:

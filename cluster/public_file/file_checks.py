@@ -144,10 +144,15 @@ def warnings_of(file: ExchangeFile) -> Iterator[Mistake]:
         yield "access.country_header", reason
 
 
+def _trusts_any_server(address: str) -> bool:
+    is_switched_off = re.search("sslmode=disable|channel_binding=(disable|prefer)", address)
+    return bool(is_switched_off) and "sslmode=verify-full" not in address
+
+
 def _warnings_of_database(file: ExchangeFile) -> Iterator[Mistake]:
     hosts = file.hosts
-    if re.search("sslmode=(disable|prefer)", hosts.database_url):
-        yield "hosts.database", "with this sslmode, the database's traffic may be unencrypted"
+    if _trusts_any_server(hosts.database_url):
+        yield "hosts.database", "with these options, a false server could learn the passwords"
     if not hosts.standby:
         if hosts.recorder != hosts.database:
             reason = "the database is dumped only if the recorder runs on its machine"

@@ -13,7 +13,7 @@ from typing import Final
 
 from quorumbook.client.history import location
 from quorumbook.client.history.database import DatabaseError, open_database
-from quorumbook.client.history.driver import read_versions
+from quorumbook.client.history.driver import UnprovenServerError, read_versions
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.output.console import print_lines
@@ -75,7 +75,7 @@ if __name__ == "__main__":
         import_module(f"quorumbook.cluster.{_needed}")
     try:
         require_readable(Path(sys.argv[1]))
-    except (DeploymentError, ConfigError) as _error:
+    except (DeploymentError, ConfigError, UnprovenServerError) as _error:
         sys.exit(str(_error))
     except DatabaseError as _error:
         print_lines(f"the tables were not checked, which only --now allows: {_error}", err=True)

@@ -15,4 +15,10 @@ if [ ! -d main ]; then
   pg_ctl -D new -s -w stop
   mv new main
 fi
-exec postgres -D main -k /tmp -h '*'
+# Programs send their passwords only over TLS. Channel binding makes an authority unnecessary.
+if [ ! -f main/server.crt ]; then
+  (umask 077 && openssl req -x509 -newkey rsa:2048 -nodes -days 36500 -subj /CN=postgresql \
+    -keyout main/server.key -out new.crt 2>/dev/null)
+  mv new.crt main/server.crt
+fi
+exec postgres -D main -k /tmp -h '*' -l

@@ -3,9 +3,13 @@
 import ipaddress
 import os
 import socket
+from typing import Final
 from urllib.parse import urlsplit
 
 from quorumbook.config.outgoing.messages import Failure, RequestError
+
+THIS_MACHINE: Final = ("localhost", "127.0.0.1", "::1")
+"""The hosts that may get a password without proving their identity."""
 
 
 def proxy_of(url: str) -> str | None:

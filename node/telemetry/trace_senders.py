@@ -5,10 +5,12 @@ from collections.abc import Iterable
 from contextlib import suppress
 from http.client import HTTPException, responses
 from typing import Final, Protocol
+from urllib.parse import urlsplit
 
 import structlog
 
 from quorumbook.config.outgoing.messages import Request
+from quorumbook.config.outgoing.proxies import THIS_MACHINE
 from quorumbook.node.telemetry.otlp import Attributes, Span, encode_request, encode_span
 
 _PATH: Final = "/v1/traces"
@@ -78,6 +80,7 @@ def open_sender(endpoint: str, resource: Attributes) -> Sender:
     url = endpoint and endpoint.rstrip("/") + _PATH
     if not url and _variable("PROTOCOL") == "grpc":
         raise ValueError(f"{_PREFIX}PROTOCOL is grpc, but nodes send traces as http/protobuf")
+    _require_tls_for_secrets(url or _variable("ENDPOINT"))
     try:
         from quorumbook.node.telemetry.opentelemetry_sender import OpenTelemetrySender  # noqa: PLC0415 - optional
     except ImportError as error:
@@ -91,6 +94,18 @@ def open_sender(endpoint: str, resource: Attributes) -> Sender:
             log.warning("trace_variables_ignored", variables=sorted(names), advice=_INSTALL)
         return PlainSender(url, resource)
     return OpenTelemetrySender(url, resource)
+
+
+def _require_tls_for_secrets(url: str) -> None:
+    """Raise ValueError if headers or a password would go to another machine in plain text."""
+    parts = urlsplit(url)
+    has_secret = _variable("HEADERS") or parts.username
+    is_exposed = parts.scheme == "http" and parts.hostname not in THIS_MACHINE
+    if has_secret and is_exposed and _variable("INSECURE").lower() != "true":
+        raise ValueError(
+            "the receiver's headers or password would travel without TLS. Use https://, or set "
+            f"{_PREFIX}INSECURE=true if they are no secret"
+        )
 
 
 def _variable(name: str) -> str:

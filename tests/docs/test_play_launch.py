@@ -72,7 +72,7 @@ def type_in(block: str, base_port: int) -> list[str]:
 
 @contextmanager
 def caddy(settings: str) -> Iterator[None]:
-    Path("Caddyfile").write_text(ONLY_HERE + settings)
+    Path("Caddyfile").write_text(ONLY_HERE.removesuffix("}\n") + settings.removeprefix("{\n"))
     homes = dict.fromkeys(("HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME"), str(Path.cwd()))
     with subprocess.Popen(["caddy", "run"], env={"PATH": os.environ["PATH"], **homes}) as proxy:
         try:

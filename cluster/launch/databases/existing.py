@@ -16,7 +16,9 @@ from quorumbook.client.history.database import (
     Transaction,
     open_database,
 )
+from quorumbook.client.history.driver import UnprovenServerError
 from quorumbook.client.history.schema import PARTITIONED
+from quorumbook.client.history.server_identity import ADVICE
 from quorumbook.client.history.source import LOADING, HistoryLoadingError
 from quorumbook.cluster.catalogue import name_changes
 from quorumbook.cluster.catalogue.store import Store
@@ -122,6 +124,8 @@ def set_up(address: str, passwords: Mapping[str, str], *, is_new: bool) -> None:
             "the database refuses the owner's login. Check its rules for this machine, and repeat "
             f"this command with the right password in {OWNER_VARIABLE}"
         ) from error
+    except UnprovenServerError as error:
+        raise FixedTextError(ADVICE) from error
     except DatabaseUnavailableError as error:
         raise FixedTextError(
             "no server in the database's address takes writes from this machine. Check the "

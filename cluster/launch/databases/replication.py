@@ -27,6 +27,8 @@ SETTINGS: Final = "conf.d/quorumbook-standby.conf"
 _CONNECTIONS: Final = re.compile(r"(?m)(?<=^max_connections = )\d+$")
 _DUMP_KEY: Final = "quorumbook-dump.key"
 """In the data folder, so that the standby gets it with its copy. Both can load either's dumps."""
+_PASSWORD_FILE: Final = "quorumbook-standby.pgpass"  # noqa: S105 - the name of a file
+_PROOF: Final = "channel_binding=require"
 _ROLE_SCRIPT: Final = """\
 SET client_min_messages = warning;
 SELECT 'CREATE ROLE {role}' WHERE to_regrole('{role}') IS NULL \\gexec
@@ -166,8 +168,17 @@ def admit_standby(pair: Pair, dump_key: bytes) -> None:
 
 def use_password(pair: Pair) -> None:
     """Let a standby follow the primary with the pair's password, which is new."""
-    login = f"host={pair.other} port={pair.server.port} user={ROLE} password={pair.password}"
-    pair.server.sql(f"ALTER SYSTEM SET primary_conninfo = '{login}';\nSELECT pg_reload_conf();")
+    server = pair.server
+    file = server.data / _PASSWORD_FILE  # PostgreSQL logs the new value of a setting.
+    server.write(file, f"*:*:*:{ROLE}:{pair.password}\n", 0o600)
+    login = f"host={pair.other} port={server.port} user={ROLE} passfile={file} {_PROOF}"
+    server.sql(f"ALTER SYSTEM SET primary_conninfo = '{login}';\nSELECT pg_reload_conf();")
+
+
+def trusts_any_primary(server: LocalServer) -> bool:
+    """Return whether a standby would give its password to any server, as those of 0.8.0 do."""
+    own = server.data / "postgresql.auto.conf"
+    return server.is_standby and _PROOF not in server.read(own).decode()
 
 
 def store_dump_key(server: LocalServer, dump_key: bytes) -> None:
@@ -228,7 +239,11 @@ def follow(pair: Pair) -> None:
         *("--host", pair.other, "--port", str(server.port), "--username", ROLE, "--no-password"),
         *("--pgdata", str(copy), "--write-recovery-conf", "--create-slot", "--slot", ROLE),
         *("--checkpoint=fast", "--progress", "--no-manifest"),
-        variables={"PGPASSWORD": pair.password, "PGCONNECT_TIMEOUT": "30"},
+        variables={
+            "PGPASSWORD": pair.password,
+            "PGCONNECT_TIMEOUT": "30",
+            "PGCHANNELBINDING": "require",
+        },
     )
     copy.rename(data)
     sync_folder(data.parent)

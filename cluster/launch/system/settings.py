@@ -134,7 +134,8 @@ def _of_the_proxy(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
     ends = [Endpoint(host, WEB.port_of(file.base_port, number)) for number, host in numbered]
     generated = server_settings.proxy_settings(file.url, ends, has_certificate=has_certificate)
     is_edited = own not in {"", _text(last)}
-    yield Setting(path, own if is_edited else generated, CADDY, *readable_by(machine, CADDY))
+    wanted = server_settings.with_log_filter(own) if is_edited else generated
+    yield Setting(path, wanted, CADDY, *readable_by(machine, CADDY))
     yield Setting(last, generated)
 
 

@@ -9,6 +9,7 @@ from tempfile import NamedTemporaryFile
 from typing import IO, Final
 
 from quorumbook.client.history.database import open_database
+from quorumbook.client.history.server_identity import demanding_proof
 from quorumbook.cluster.output.failure import DeploymentError
 
 _DEFAULTS: Final = {
@@ -32,6 +33,7 @@ class Programs:
         with closing(open_database(address)) as database, database.transaction() as one:
             self._version = int(one.rows("SHOW server_version_num")[0][0]) // 10_000
         settings = {**_DEFAULTS, **conninfo_to_dict(address), "application_name": application}
+        settings = demanding_proof(settings)
         # Debian keeps each version apart. pg_dump refuses a newer server, and an older server
         # refuses what a newer pg_restore sends.
         path = f"/usr/lib/postgresql/{self._version}/bin:{os.environ.get('PATH', os.defpath)}"

@@ -90,6 +90,7 @@ class _Sync:
             "alerts": self._route_alerts,
             "timelines": self._note_timelines,
             "roles": self._update_roles,
+            "standby": self._secure_standby,
             "tables": self._migrate_existing_database,
             "history": self._expire_orders,
             "reporter": self._upgrade_reporter,
@@ -240,6 +241,13 @@ class _Sync:
     def _update_roles(self) -> None:
         if (server := roles.primary_here(self._machine, self._file)) and roles.update(server):
             self._person.tell("The database's roles have this release's rights.")
+
+    def _secure_standby(self) -> None:
+        machine, hosts = self._machine, self._file.hosts
+        server = machine.postgresql() if hosts.standby and machine.host in hosts.databases else None
+        if server and replication.trusts_any_primary(server):
+            replication.use_password(replication.pair_of(machine, hosts))
+            self._person.tell("The standby now demands that the primary proves its identity.")
 
     def _load_site_certificate(self) -> None:
         if proxy.load_new_certificate(self._machine, self._file):

@@ -29,9 +29,8 @@ _GIVE_UP_SECONDS: Final = 120
 def documented_caddyfile() -> str:
     """Return the manual's settings for two web processes."""
     page = (ROOT / "docs/exchange/web-process.md").read_text()
-    found = re.search(r"(?s)```caddyfile\n(\(web\).*?)```", page)
-    assert found
-    return found[1]
+    (found,) = (text for text in re.findall(r"(?s)```caddyfile\n(.*?)```", page) if "(web)" in text)
+    return str(found)
 
 
 @contextmanager
@@ -47,7 +46,7 @@ def balancing_proxy(
     site = f"https://localhost:{port}" if with_tls else f"http://127.0.0.1:{port}"
     text = text.replace("trade.example {", f"{site} {{\nbind 127.0.0.1")
     options = "admin off\nskip_install_trust\nauto_https disable_redirects"
-    (folder / "Caddyfile").write_text(f"{{\n{options}\n}}\n{text}")
+    (folder / "Caddyfile").write_text(text.replace("{\n", f"{{\n{options}\n", 1))
 
     def answers() -> bool:
         if not with_tls:

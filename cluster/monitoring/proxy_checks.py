@@ -1,0 +1,32 @@
+"""Checks that the Caddy in front of this exchange writes no credentials into its log."""
+
+import os
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+from quorumbook.cluster.deploy.programs import WEB
+from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, holds_cluster, open_deployment
+from quorumbook.cluster.machines.server_settings import logs_credentials
+from quorumbook.cluster.monitoring.finding import Finding
+
+CADDYFILE: Final = Path("/etc/caddy/Caddyfile")
+_ADVICE: Final = (
+    "add the option `log` of docs/exchange/web-process.md#deployment, run `systemctl reload "
+    "caddy`, and delete Caddy's old log"
+)
+
+
+def check_proxy(root: Path, caddyfile: Path = CADDYFILE) -> Iterator[Finding]:
+    """Yield a finding if this machine's Caddy serves the exchange in `root`."""
+    if not os.access(caddyfile, os.R_OK):
+        return
+    text = caddyfile.read_text(errors="replace")
+    base_port = open_deployment(root).base_port if holds_cluster(root) else DEFAULT_BASE_PORT
+    if f":{WEB.port_of(base_port)}" not in text and "`quorumbook create`" not in text:
+        return
+    if logs_credentials(text):
+        found = f"with {caddyfile}, Caddy logs the API keys of requests that fail"
+        yield Finding("proxy log", "error", found, _ADVICE)
+    else:
+        yield Finding("proxy log", "ok", "Caddy logs no headers")
