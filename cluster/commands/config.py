@@ -1,14 +1,11 @@
 """`quorumbook config`: checks a node's configuration file, and changes limits of the venue."""
 
-import asyncio
-import time
 from pathlib import Path
-from typing import Final
 
 import click
 import msgspec
 
-from quorumbook.client import Client, CommandRefusedError
+from quorumbook.client import Client
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.values import USDC
 from quorumbook.cluster.commands.reporting.failures import failures_explained
@@ -18,13 +15,11 @@ from quorumbook.cluster.local.deployment import genesis_limits, open_deployment
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.venue.newer_commands import require_command
+from quorumbook.cluster.venue.trading_rules import rules_in_force, switch_rules
 from quorumbook.config import load_node, load_profile, profile_names
 from quorumbook.node.domain.commands import LATE_LIMIT_SET
-from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
+from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import LIMIT_RANGES, Limit
-from quorumbook.node.protocol.refusals import Refusal
-
-_CONNECT_SECONDS: Final = 10.0
 
 
 @click.group("config", short_help="check a node's configuration, set limits of the venue")
@@ -137,10 +132,10 @@ def late_limit(amount: int, *, data: Path) -> Result:
 def rules(version: int | None, *, data: Path) -> Result:
     """Show the trading rules that apply, or switch to the newer rules VERSION.
 
-    All nodes must run and support the new rules. Upgrade all other programs first too, which this
-    command does not check. There is no way back.
+    `quorumbook upgrade` switches by itself, once every program runs the new release. This command
+    checks only that all nodes run and support the rules. There is no way back.
 
-    Example: quorumbook config rules 8
+    Example: quorumbook config rules
     """
     with failures_explained():
         statuses = poll_status(open_deployment(data))
@@ -148,8 +143,7 @@ def rules(version: int | None, *, data: Path) -> Result:
         number: 0 if one is None else 1 if one.rules is None else one.rules.newest
         for number, one in statuses.items()
     }
-    known = [one.rules.current for one in statuses.values() if one and one.rules]
-    current = max(known, default=RULES_VERSION)
+    current = rules_in_force(statuses.values())
     if version is None:
         rows = [(number, supported or "no answer") for number, supported in newest.items()]
         table = Table(("node", "supports rules up to"), rows)
@@ -164,7 +158,7 @@ def rules(version: int | None, *, data: Path) -> Result:
             f"not running, or without support for rules {version}: node {', '.join(lacking)}; "
             "start or upgrade it first"
         )
-    index = trade(data, lambda client: _switch_rules(client, version))
+    index = trade(data, lambda client: switch_rules(client, version))
     return Result(
         {"rules": version, "log_index": index}, f"rules {version} apply after log index {index}"
     )
@@ -182,18 +176,3 @@ def _flat(path: str, value: object) -> list[tuple[str, str]]:
             row for number, inner in enumerate(value) for row in _flat(f"{path}[{number}]", inner)
         ]
     return [(path, str(value))]
-
-
-async def _switch_rules(client: Client, version: int) -> int:
-    """Switch to the rules, and return the log index of the switch.
-
-    A node that has just started answers us before it has told the leader which rules it supports.
-    """
-    deadline = time.monotonic() + _CONNECT_SECONDS
-    while True:
-        try:
-            return (await client.admin.set_rules(version)).log_index
-        except CommandRefusedError as error:
-            if error.reason != Refusal.RULES_UNSUPPORTED or time.monotonic() > deadline:
-                raise
-        await asyncio.sleep(0.2)

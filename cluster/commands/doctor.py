@@ -29,6 +29,7 @@ from quorumbook.cluster.output.console import FAILED, print_json, print_table
 from quorumbook.cluster.output.version import installed_version
 from quorumbook.cluster.service.probe import NO_ANSWER, STOPPED
 from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.cluster.venue.trading_rules import outdated_rules
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import ConfigError, load_profile
 
@@ -42,9 +43,9 @@ def command(*, data: Path, as_json: bool) -> None:
 
     Run it on each machine, before the first start and whenever something is slow; without a
     cluster in the folder, it checks the machine alone. Where a node is, it writes to the disk for
-    up to 3 seconds. Code 1 if it finds an error, such as a halt, the kill switch or a stopped
-    program. On a server that has run `join`, old alert rules, database roles and server settings
-    are errors too.
+    up to 3 seconds. Code 1 if it finds an error, such as a halt, the kill switch, a stopped program
+    or old trading rules. On a server that has run `join`, old alert rules, database roles and
+    server settings are errors too.
 
     Example: quorumbook doctor --data /var/lib/quorumbook
     """
@@ -90,6 +91,9 @@ def _findings(root: Path) -> Iterator[Finding]:
         yield Finding("nodes", "warning", f"no answer from node {', '.join(silent)}", advice)
     yield file_checks.check_versions(statuses, installed_version())
     yield from restrictions_of(statuses)
+    if outdated := outdated_rules(statuses):
+        advice = "when all machines are upgraded, the operators run `quorumbook upgrade`"
+        yield Finding("trading rules", "error", outdated, advice)
     if statuses and not is_joined_server(root):
         yield from _programs(root)
     if any(one.role == "leader" and one.ready for one in statuses):

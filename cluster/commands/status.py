@@ -29,6 +29,7 @@ from quorumbook.cluster.local.status import NodeStatus, other_process_at, poll_s
 from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
 from quorumbook.cluster.markets.programs import RECORD
 from quorumbook.cluster.monitoring.trading_checks import restrictions_of
+from quorumbook.cluster.venue.trading_rules import outdated_rules
 from quorumbook.cluster.web.processes import find_web, health_of
 
 _DIGITS = 12
@@ -70,6 +71,8 @@ def command(*, data: Path) -> Result:
         text += [traits.line(), *traits.warnings()]
     restrictions = restrictions_of([furthest] if furthest else [])
     text += [f"warning: {finding.found}; {finding.advice}" for finding in restrictions]
+    if outdated := outdated_rules(statuses.values()):
+        text.append(f"warning: {outdated}; an operator's `quorumbook upgrade` switches to them")
     nodes = [_as_json(deployment, *one) for one in statuses.items()]
     text += [table] if table.rows else []
     if units:

@@ -77,7 +77,7 @@ _LOOK_EVERY_SECONDS = 0.25
     type=click.IntRange(RULES_VERSION, NEWEST_RULES),
     default=NEWEST_RULES,
     show_default=True,
-    help="Trading rules of a new cluster. `quorumbook config rules` switches later.",
+    help="Trading rules of a new cluster. `quorumbook upgrade` switches to the newest.",
 )
 @click.option(
     "--launch-limits",

@@ -2,6 +2,8 @@
 
 import os
 import signal
+import subprocess
+import sys
 from contextlib import suppress
 from pathlib import Path
 
@@ -11,6 +13,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.upgrade_rules import switch_to_newest_rules
 from quorumbook.cluster.deploy.autostart import autostart_state, use_this_installation
 from quorumbook.cluster.deploy.markets import require_readable_file, require_unedited_file
 from quorumbook.cluster.deploy.play import keep_currency
@@ -24,11 +27,14 @@ from quorumbook.cluster.local.same_state import await_same_state
 from quorumbook.cluster.local.signals import end_on_sigterm
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.markets.accepted import keep_first_copy
+from quorumbook.cluster.monitoring.proxy_checks import check_proxy
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.trading_rules import outdated_rules
 from quorumbook.node.domain.groups import NEWEST_RULES
 
 _WAIT_SECONDS = 600
+_OPERATOR_KEY = "operator.key"
 
 
 @click.command("upgrade", short_help="take a running cluster to this version, node by node")
@@ -41,6 +47,12 @@ _WAIT_SECONDS = 600
     "every",
     is_flag=True,
     help="Also restart what runs this version already, for example after a change of node.toml.",
+)
+@click.option(
+    "--keep-rules",
+    is_flag=True,
+    help="Leave out the last step, the switch of the trading rules, so that --back still works. "
+    "`doctor` fails until `upgrade` has run without it.",
 )
 @click.option(
     "--check",
@@ -69,6 +81,7 @@ def command(
     data: Path,
     wait: int | None = None,
     now: bool = False,
+    keep_rules: bool = False,
 ) -> Result:
     """Restart the nodes of a running cluster one by one with this version of Quorumbook.
 
@@ -76,8 +89,10 @@ def command(
     Settlers, recorder and web processes follow. Clients stay connected or reconnect by themselves.
     After `git pull` and `make server`, it restarts what runs the older code, without a way back.
 
-    After an interruption, run it again. Until `quorumbook config rules` switches to new rules,
-    --back returns to the old version.
+    The last step switches to the release's trading rules, once every node and program runs it and
+    is healthy. Until then, --back returns to the old version. With protection, each operator runs
+    the command with their own key, and it ends with code 3 while votes are missing. After an
+    interruption, run it again.
 
     On machines with systemd, root gives RELEASE, a file that the operators have signed with
     `quorumbook release sign`. The machine installs it, and switches when the others are well.
@@ -91,8 +106,47 @@ def command(
         raise click.UsageError("--wait and --now need RELEASE; --all and --check do not go with it")
     end_on_sigterm()
     if release:
-        return _to_release(release, data, wait or _WAIT_SECONDS, back=back, now=now)
-    return _to_this_version(data, back=back, every=every, check=check)
+        result = _to_release(release, data, wait or _WAIT_SECONDS, back=back, now=now)
+        if not (back or now or keep_rules) and (data / _OPERATOR_KEY).exists():
+            _let_new_release_finish(data)
+        return result
+    with failures_explained():
+        deployment = open_deployment(data)
+        if check:
+            return _checked(deployment)
+        # An operator's machine has nothing to restart, and takes only the last step.
+        is_operators = (data / _OPERATOR_KEY).exists()
+        if back or every or keep_rules or not is_operators:
+            deployment.require_a_node_here()
+        fields: dict[str, object] = {"restarted": [], "kept": []}
+        lines = []
+        if deployment.members_here():
+            fields, done = _to_this_version(deployment, data, back=back, every=every)
+            lines.append(done)
+        if not back:
+            lines.append(_last_step(deployment, switches=is_operators and not keep_rules))
+    return Result(fields, *lines)
+
+
+def _last_step(deployment: Deployment, *, switches: bool) -> str:
+    """Name what only a person can repair, switch the rules, and return which ones apply."""
+    for finding in check_proxy(deployment.root):
+        if finding.advice:
+            print_lines(f"warning: {finding.found}: {finding.advice}", err=True)
+    if switches and switch_to_newest_rules(deployment):
+        return f"rules {NEWEST_RULES} apply from now on, so there is no way back"
+    if outdated := outdated_rules(poll_status(deployment).values()):
+        return f"{outdated}; an operator's `quorumbook upgrade` switches to them"
+    return f"rules {NEWEST_RULES} apply"
+
+
+def _let_new_release_finish(data: Path) -> None:
+    """Run the last step with the installed release: this process does not know its rules."""
+    from quorumbook.cluster.releases.installing import Releases
+
+    program = Releases().link / ".venv/bin/quorumbook"
+    if code := subprocess.call([program, "upgrade", "--data", data], stdout=sys.stderr):
+        sys.exit(code)
 
 
 def _to_release(file: Path, data: Path, wait: int, *, back: bool, now: bool) -> Result:
@@ -123,35 +177,33 @@ def _to_release(file: Path, data: Path, wait: int, *, back: bool, now: bool) -> 
     return Result(record, f"this machine runs {folder}")
 
 
-def _to_this_version(data: Path, *, back: bool, every: bool, check: bool) -> Result:
-    with failures_explained():
-        deployment = open_deployment(data)
-        if check:
-            return _checked(deployment)
-        deployment.require_a_node_here()
-        if not back:
-            require_built()
-            require_unedited_file(deployment.root)
-            require_readable_file(deployment.root)
-        with locked(data / FOLDER):
-            upgrade = Upgrade(
-                deployment, lambda line: print_lines(line, err=True), require_unedited_file
-            )
-            try:
-                if back:
-                    moved = upgrade.back()
-                else:
-                    keep_first_copy(deployment.root)
-                    moved = upgrade.forward(
-                        Program.own(), NEWEST_RULES, every=every, changed_at=code_changed_at()
-                    )
-                    use_this_installation(data)
-                    keep_currency(deployment.root)
-            except (KeyboardInterrupt, SystemExit):
-                print_lines(
-                    "the cluster runs two versions; the same command goes on from here", err=True
+def _to_this_version(
+    deployment: Deployment, data: Path, *, back: bool, every: bool
+) -> tuple[dict[str, object], str]:
+    """Restart this machine's processes, and return the result's fields and its sentence."""
+    if not back:
+        require_built()
+        require_unedited_file(deployment.root)
+        require_readable_file(deployment.root)
+    with locked(data / FOLDER):
+        upgrade = Upgrade(
+            deployment, lambda line: print_lines(line, err=True), require_unedited_file
+        )
+        try:
+            if back:
+                moved = upgrade.back()
+            else:
+                keep_first_copy(deployment.root)
+                moved = upgrade.forward(
+                    Program.own(), NEWEST_RULES, every=every, changed_at=code_changed_at()
                 )
-                raise
+                use_this_installation(data)
+                keep_currency(deployment.root)
+        except (KeyboardInterrupt, SystemExit):
+            print_lines(
+                "the cluster runs two versions; the same command goes on from here", err=True
+            )
+            raise
     if back and autostart_state(data) != "off":
         print_lines(
             "warning: autostart still starts the new version. Run the old one's `quorumbook "
@@ -163,7 +215,7 @@ def _to_this_version(data: Path, *, back: bool, every: bool, check: bool) -> Res
     if upgrade.kept:
         kept = f"still with the new version: {', '.join(upgrade.kept)}"
         done = f"{done}; {kept}" if moved else kept
-    return Result({"restarted": moved, "kept": upgrade.kept}, done)
+    return {"restarted": moved, "kept": upgrade.kept}, done
 
 
 def _checked(deployment: Deployment) -> Result:

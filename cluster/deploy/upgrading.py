@@ -21,6 +21,7 @@ from quorumbook.cluster.local.programs import Program, Running, running_program
 from quorumbook.cluster.local.same_state import NodeFailedError, await_same_state
 from quorumbook.cluster.local.status import NodeStatus, poll_status
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.venue.trading_rules import rules_in_force
 
 _FIRST_RULES: Final = 1
 
@@ -215,8 +216,7 @@ class Upgrade:
 
     def _require_rules(self, newest: Mapping[str, int]) -> None:
         """Raise DeploymentError if a program does not support the rules that apply."""
-        known = [one.rules for one in poll_status(self._deployment).values() if one and one.rules]
-        current = max((one.current for one in known), default=_FIRST_RULES)
+        current = rules_in_force(poll_status(self._deployment).values())
         for place, supported in newest.items():
             if supported < current:
                 raise DeploymentError(

@@ -31,7 +31,12 @@ from tests.support.namespaces.launching import (
     trade,
     withdraw,
 )
-from tests.support.namespaces.upgrading import await_well, launch_with_0_7, upgrade_all
+from tests.support.namespaces.upgrading import (
+    await_well,
+    launch_with_0_7,
+    switch_rules,
+    upgrade_all,
+)
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(5_400)]
 _NODES = ("10.0.0.11:7410", "10.0.0.12:7420", "10.0.0.13:7430")
@@ -66,6 +71,7 @@ def test_first_operator_leaves_and_the_exchange_goes_on(tmp_path: Path) -> None:
         trade(world)
         with bot_trading(world, _NODES):
             upgrade_all(world)
+            switch_rules(world)
             let_ana_leave(world)
             trade(world)
             finish_change(world)

@@ -9,8 +9,6 @@ from tests.support.monitoring.alert_stack import Notice
 from tests.support.namespaces.guide import WAIT_SECONDS
 from tests.support.namespaces.hosts import SERVER
 from tests.support.namespaces.launching import (
-    BEN,
-    CLEO,
     World,
     admit_traders,
     make_api_keys,
@@ -29,6 +27,7 @@ from tests.support.namespaces.upgrading import (
     renew_site_certificate,
     replace_settings_as_packages_do,
     switch,
+    switch_rules,
     upgrade_all,
     upgrade_postgresql,
 )
@@ -44,7 +43,9 @@ def check_commands(world: World) -> None:
     for name in ("quorumbook-recorder", "quorumbook-sync.timer", "caddy", "postgresql@"):
         assert name in listed
     team.type(SERVER, "systemctl stop quorumbook-recorder")
-    assert doctors_errors(world, SERVER) == {"quorumbook-recorder": "is stopped"}
+    errors = doctors_errors(world, SERVER)
+    assert errors.keys() == {"quorumbook-recorder", "trading rules"}
+    assert errors["quorumbook-recorder"] == "is stopped"
     team.type(SERVER, "systemctl start quorumbook-recorder")
     team.type(11, "echo mistake >>/etc/quorumbook/exchange.toml; quorumbook status")
     assert "units" in doctors_errors(world, 11)
@@ -70,14 +71,6 @@ def go_back_and_forth(world: World) -> None:
     team.type(SERVER, "test -s /etc/prometheus/alerts.yml; systemctl start quorumbook-sync.timer")
 
 
-def switch_rules(world: World) -> None:
-    """Two operators vote for rules 8, as the changelog recommends."""
-    with pytest.raises(AssertionError, match="exit code 3"):
-        world.team.type(BEN, "quorumbook config rules 8")
-    world.team.type(CLEO, "quorumbook config rules 8")
-    wait_until(lambda: world.ask("config rules")["rules"] == 8, WAIT_SECONDS, every=3)
-
-
 def test_one_command_on_each_machine_upgrades_everything_and_all_servers_come_back(
     tmp_path: Path,
 ) -> None:
@@ -88,7 +81,7 @@ def test_one_command_on_each_machine_upgrades_everything_and_all_servers_come_ba
         trade(world)
         with trading(world, refused_most=0.5):  # Its only web process must restart.
             upgrade_all(world)
-            await_well(world)
+            await_well(world, but="trading rules")
             await_new_rules(world)
         assert world.ask("config rules")["rules"] == 7
         check_commands(world)

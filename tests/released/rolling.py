@@ -115,7 +115,7 @@ def upgrade_under_load(old: Installed, new: Installed, data: Path, rate: int) ->
         ):
             began = time.monotonic()
             cluster.installed = new
-            restarted = cluster.ask("upgrade")["restarted"]
+            restarted = cluster.ask("upgrade", "--keep-rules")["restarted"]
             seconds = time.monotonic() - began
         cluster.ask("upgrade", "--check")
         reports = {"alice": alice[0], "bob": bob[0]}

@@ -104,7 +104,7 @@ def _of_edits(machine: Machine) -> Iterator[Finding]:
             advice = f"move your changes to `systemctl edit`, delete the file, and {_SYNC}"
             yield Finding("unit files", "warning", f"{path} is old or was edited", advice)
     if units.has_edited_proxy(machine):
-        found = f"/{settings.CADDYFILE} was edited, so upgrades leave it alone"
+        found = f"/{settings.CADDYFILE} was edited, so upgrades do not replace it"
         advice = f"compare it with /{settings.GENERATED_CADDYFILE}"
         yield Finding("proxy", "warning", found, advice)
 

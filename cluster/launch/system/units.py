@@ -59,17 +59,24 @@ def server_states(machine: Machine, file: ExchangeFile) -> list[UnitState]:
     return [one._replace(is_down=bool(one.trouble)) for one in states]
 
 
+def program_states(machine: Machine) -> list[UnitState]:
+    """Return those of the exchange's own programs. Raises the same."""
+    services = Services(machine.root, open_deployment(machine.data))
+    return [_state(unit, partial(services.health, unit)) for unit in machine.units]
+
+
 def unit_states(machine: Machine, file: ExchangeFile, upkeep: Sequence[str]) -> list[UnitState]:
     """Return the programs, the units in `upkeep`, and Debian's servers. Raises the same."""
     services = Services(machine.root, open_deployment(machine.data))
     checks: dict[str, _Check] = {
         one: partial(_why_last_run_failed if one.endswith(".timer") else services.health, one)
-        for one in (*machine.units, *upkeep)
+        for one in upkeep
     }
     reporter = Endpoint(machine.host, REPORTER.port_of(file.base_port))
     checks[unit_name(REPORTER)] = partial(why_unready, reporter)
     checks |= {name: str for name in _OPTIONAL if _is_enabled(name)}
-    return [*(_state(name, check) for name, check in checks.items()), *server_states(machine, file)]
+    others = [_state(name, check) for name, check in checks.items()]
+    return [*program_states(machine), *others, *server_states(machine, file)]
 
 
 def _state(unit: str, check: _Check) -> UnitState:

@@ -49,6 +49,10 @@ class Status(msgspec.Struct, frozen=True):
     """On the proxy's machine: when the certificate that visitors get expires."""
     published: int = 0
     """The serial number of the last change of hosts that it can pass on."""
+    newest_rules: int = 0
+    """The newest trading rules of the installed release; 0 up to version 0.8.0."""
+    unready: list[str] = []
+    """The programs that are stopped or not ready, and "upgrade" while one is unfinished."""
 
 
 class DatabaseStatus(msgspec.Struct, frozen=True):

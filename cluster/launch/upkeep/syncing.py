@@ -18,7 +18,12 @@ from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE
 from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings, version_of
 from quorumbook.cluster.launch.system import proxy, roles
 from quorumbook.cluster.launch.system import settings as system
-from quorumbook.cluster.launch.system.units import HAS_SERVED, POSTGRESQL, server_states
+from quorumbook.cluster.launch.system.units import (
+    HAS_SERVED,
+    POSTGRESQL,
+    program_states,
+    server_states,
+)
 from quorumbook.cluster.launch.upkeep import configuring, delivery, publications
 from quorumbook.cluster.launch.upkeep.loading_mark import read_loading
 from quorumbook.cluster.launch.upkeep.reporter import STATUS, Status, read_status
@@ -41,10 +46,12 @@ from quorumbook.cluster.releases import quorum
 from quorumbook.cluster.releases.installing import Releases
 from quorumbook.cluster.releases.services import has_systemd, numbers_of
 from quorumbook.cluster.releases.turns import Turns
+from quorumbook.cluster.releases.upgrading import is_unfinished
 from quorumbook.config import ConfigError
 from quorumbook.config.durable_files import write_whole
 from quorumbook.config.loading import read
 from quorumbook.config.text_files import read_text
+from quorumbook.node.domain.groups import NEWEST_RULES
 
 _TURN_SECONDS_MAX: Final = 120
 """A web process that is down elsewhere must not keep a country unblocked here."""
@@ -101,6 +108,7 @@ class _Sync:
             steps |= {"restarts": self._restart_servers, "tuning": self._tune_postgresql}
         if has_systemd(self._machine.root):
             steps |= {"site": self._load_site_certificate, "servers": self._note_servers}
+        steps["programs"] = self._note_programs
         failed = []
         for name, step in steps.items():
             try:
@@ -263,6 +271,14 @@ class _Sync:
         if served:
             (machine.progress / HAS_SERVED).touch()
         self._note(servers=servers, site_certificate_end=served and proxy.end_of(machine, served))
+
+    def _note_programs(self) -> None:
+        """Tell the operators' `upgrade` whether the trading rules may be switched."""
+        machine = self._machine
+        states = program_states(machine) if has_systemd(machine.root) else []
+        unready = [state.name for state in states if state.trouble]
+        unready += ["upgrade"] * is_unfinished(Releases(machine.root))
+        self._note(newest_rules=NEWEST_RULES, unready=unready)
 
     def _tune_postgresql(self) -> None:
         """Give a server of an older release the settings that install.sh writes today."""

@@ -87,7 +87,7 @@ def test_command_for_a_node_elsewhere_names_its_machine(stopped: Machines, comma
 
 
 @pytest.mark.parametrize(
-    "command", ["verify", "audit verify", "snapshot list", "down", "restart", "upgrade"]
+    "command", ["verify", "audit verify", "snapshot list", "down", "restart", "upgrade --all"]
 )
 def test_command_for_all_local_nodes_fails_where_none_is(stopped: Machines, command: str) -> None:
     assert "on a node's machine (node 1 on 127.0.0.1," in refusal(stopped.operator, command)

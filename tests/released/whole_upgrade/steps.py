@@ -102,7 +102,7 @@ def move(cluster: Cluster, expected: frozenset[str], *words: str) -> Iterator[st
 
 def upgrade(cluster: Cluster, expected: frozenset[str], old_rules: int) -> Iterator[str]:
     """Upgrade these processes. The rules must stay as they are."""
-    yield from move(cluster, expected, "upgrade")
+    yield from move(cluster, expected, "upgrade", "--keep-rules")
     rules = cluster.ask("config", "rules")
     if rules != {"rules": old_rules, "newest": dict.fromkeys("123", NEWEST_RULES)}:
         yield f"`config rules` says {rules}"

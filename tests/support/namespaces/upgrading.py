@@ -10,13 +10,17 @@ import time
 from pathlib import Path
 from typing import Final
 
+import pytest
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from quorumbook.cluster.local.certificates import make_authority, make_client_port
+from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.support.monitoring.rule_file import read_rules
 from tests.support.namespaces.guide import WAIT_SECONDS, blocks_of
 from tests.support.namespaces.hosts import OPERATORS, SERVER, URL
 from tests.support.namespaces.launching import (
+    BEN,
+    CLEO,
     UPGRADE,
     World,
     install,
@@ -58,6 +62,16 @@ def switch(world: World, *servers: int, back: bool = False) -> None:
     world.team.finish()
 
 
+def switch_rules(world: World) -> None:
+    """Two operators take the upgrade's last step, which `doctor` has asked for."""
+    await_well(world, but="trading rules")
+    assert "trading rules" in doctors_errors(world, 11)
+    with pytest.raises(AssertionError, match="exit code 3"):
+        world.team.type(BEN, "quorumbook upgrade")
+    world.team.type(CLEO, "quorumbook upgrade")
+    wait_until(lambda: world.ask("config rules")["rules"] == NEWEST_RULES, WAIT_SECONDS, every=3)
+
+
 def doctors_errors(world: World, number: int) -> dict[str, str]:
     """Return what `doctor` has found, by the check's name."""
     output = world.team.type(number, "quorumbook doctor --json && echo 0 || echo $?")
@@ -69,11 +83,11 @@ def doctors_errors(world: World, number: int) -> dict[str, str]:
     return {name: one for name, one in errors.items() if not name.startswith(_OF_THIS_COMPUTER)}
 
 
-def await_well(world: World, *servers: int) -> None:
-    """Wait until `doctor` finds no error, without any other command."""
+def await_well(world: World, *servers: int, but: str = "") -> None:
+    """Wait until `doctor` finds no error `but` that of one check, without any other command."""
     end = time.monotonic() + WAIT_SECONDS / 2
     for number in servers or world.servers:
-        while errors := doctors_errors(world, number):
+        while (errors := doctors_errors(world, number)).keys() - {but}:
             assert time.monotonic() < end, errors
             time.sleep(5)
 

@@ -1,14 +1,18 @@
 """`machine sync` installs a release's settings, and `doctor` notices old ones and stopped units."""
 
 import shutil
+from contextlib import ExitStack
 
 import pytest
 
 from quorumbook.cluster.launch.machine import ALERTMANAGER
 from quorumbook.cluster.launch.system.units import HAS_SERVED
-from quorumbook.cluster.launch.upkeep.reporter import read_status
+from quorumbook.cluster.launch.upkeep.readiness import servers_obstacles
+from quorumbook.cluster.launch.upkeep.reporter import STATUS, Reporter, read_status
+from quorumbook.cluster.machines.units import REPORTER
 from quorumbook.cluster.releases.installing import Releases
-from tests.cluster.launch.system.conftest import OLD_RULES, Server
+from quorumbook.cluster.service.health import serve
+from tests.cluster.launch.system.conftest import HOST, OLD_RULES, Server
 from tests.support.monitoring.rule_file import RULES
 
 pytestmark = pytest.mark.integration
@@ -156,3 +160,19 @@ def test_doctor_tells_stopped_silent_and_disabled_units_apart(server: Server) ->
     assert {findings[name].status for name in silent} == {"error"}
     server.sync()
     assert read_status(server.reported).servers == dict.fromkeys(silent[1:], False)
+
+
+def test_operators_see_whether_a_server_is_ready_for_new_trading_rules(server: Server) -> None:
+    def obstacle() -> str:
+        (found,) = (text for text in servers_obstacles(server.file) if HOST in text)
+        return found
+
+    assert "does not answer" in obstacle()
+    reporter, port = Reporter(server.reported), REPORTER.port_of(server.base_port)
+    with ExitStack() as ending:
+        ending.callback(serve(reporter, HOST, port, reporter.trouble, reporter.pages))
+        (server.reported / STATUS).write_text("{}")
+        assert "older release" in obstacle()
+        (server.root / "bin/quorumbook-signer").write_text("ActiveState=inactive\n")
+        server.sync()
+        assert "quorumbook-signer" in obstacle()

@@ -1,0 +1,85 @@
+"""The last step of `quorumbook upgrade`: the switch to this release's trading rules.
+
+No older release can run the exchange afterwards, so everything must first work with this one.
+"""
+
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+from quorumbook.cluster.commands.options.questions import require_yes
+from quorumbook.cluster.deploy.starter import program_states
+from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
+from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.venue.roles import agree
+from quorumbook.cluster.venue.trading_rules import rules_in_force, switch_rules
+from quorumbook.node.domain.groups import NEWEST_RULES
+
+PATIENCE_SECONDS: Final = 90.0
+"""A launched server reports its programs once a minute."""
+_LOOK_SECONDS: Final = 1.0
+
+
+def switch_to_newest_rules(deployment: Deployment) -> bool:
+    """Switch, or vote for that, unless the rules apply already. Return whether it has switched.
+
+    Raises DeploymentError while something is old or unhealthy, and VotesMissingError.
+    """
+    if rules_in_force(poll_status(deployment).values()) >= NEWEST_RULES:
+        return False
+    _await_readiness(deployment)
+    if deployment.members_elsewhere() and not _is_launched(deployment.root):
+        require_yes(
+            "This machine sees only the nodes. Does every other machine run this release, with all "
+            "its programs? After the switch of the trading rules, there is no way back"
+        )
+    try:
+        agree(deployment.root, lambda client: switch_rules(client, NEWEST_RULES))
+    except VotesMissingError as error:
+        raise VotesMissingError(
+            f"Your vote for rules {NEWEST_RULES} is counted, and the old rules still apply. Within "
+            "an hour, the next operator must run this with their own key: quorumbook upgrade"
+        ) from error
+    return True
+
+
+def _await_readiness(deployment: Deployment) -> None:
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    with Progress() as progress:
+        while obstacles := "; ".join([*_of_nodes(deployment), *_of_programs(deployment.root)]):
+            if time.monotonic() > deadline:
+                raise DeploymentError(
+                    f"the upgrade's last step, the switch to rules {NEWEST_RULES}, must wait: "
+                    f"{obstacles}. Repair that, and repeat `quorumbook upgrade`. Until then, "
+                    "--back still works"
+                )
+            progress(f"waiting to switch the rules: {obstacles}")
+            time.sleep(_LOOK_SECONDS)
+
+
+def _of_nodes(deployment: Deployment) -> Iterator[str]:
+    for number, status in poll_status(deployment).items():
+        if status is None:
+            yield f"node {number} does not answer"
+        elif status.rules is None or status.rules.newest < NEWEST_RULES:
+            yield f"node {number} runs an older release"
+        elif status.recovering or status.progress.trouble or not status.leader:
+            yield f"node {number} is not ready ({status.words})"
+
+
+def _of_programs(root: Path) -> Iterator[str]:
+    if _is_launched(root):
+        from quorumbook.cluster.launch.upkeep.readiness import servers_obstacles  # It is slow.
+        from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
+
+        yield from servers_obstacles(read_exchange(root / FILE))
+    for program in program_states(root):
+        if not program.is_well:
+            yield f"{program.name} is not ready ({program.health})"
+
+
+def _is_launched(root: Path) -> bool:
+    return (root / "agreement.json").exists()

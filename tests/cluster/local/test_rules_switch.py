@@ -1,0 +1,76 @@
+"""`upgrade` ends with the switch of the trading rules, and `doctor` asks for it until then."""
+
+import json
+import os
+import signal
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from quorumbook.cluster.commands import upgrade_rules
+from quorumbook.cluster.local.side_processes import running
+from quorumbook.cluster.output.failure import VOTE_COUNTED
+from quorumbook.node.domain.groups import NEWEST_RULES
+from tests.support.terminal import Terminal, running_cluster
+from tests.support.waiting import wait_until
+
+pytestmark = pytest.mark.integration
+
+OLD_RULES = 7
+
+
+@pytest.fixture
+def cluster(tmp_path: Path) -> Iterator[Terminal]:
+    """Yield a cluster with the rules of 0.7.0."""
+    with running_cluster(tmp_path / "cluster", rules=OLD_RULES) as terminal:
+        yield terminal
+
+
+def advice_on_rules(cluster: Terminal) -> list[str]:
+    """Return what `doctor` says about the rules, which is always an error."""
+    result = cluster.invoke(["doctor", "--data", str(cluster.data), "--json"])
+    checks = json.loads(result.stdout)["checks"]
+    advice = [check["advice"] for check in checks if check["check"] == "trading rules"]
+    assert result.exit_code or not advice
+    return advice
+
+
+def test_rules_are_switched_only_when_every_node_and_program_is_healthy(
+    cluster: Terminal, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cluster("up", "--history", "--detach")
+    cluster("upgrade", "--keep-rules")
+    assert "`quorumbook upgrade`" in advice_on_rules(cluster)[0]
+    recorder = running(cluster.data / "history")
+    assert recorder is not None
+    os.kill(recorder, signal.SIGKILL)
+    wait_until(lambda: running(cluster.data / "history") is None)
+    cluster("node", "stop", "3")
+
+    with monkeypatch.context() as patch:
+        patch.setattr(upgrade_rules, "PATIENCE_SECONDS", 0)
+        refusal = cluster("upgrade", code=1)
+
+    assert "node 3 does not answer" in refusal
+    assert "history is not ready (stopped)" in refusal
+    assert cluster("config", "rules")["rules"] == OLD_RULES
+    cluster("up", "--detach")
+    cluster("upgrade")
+    wait_until(lambda: cluster("config", "rules")["rules"] == NEWEST_RULES)
+    assert advice_on_rules(cluster) == []
+
+
+def test_each_operator_confirms_the_switch_with_their_own_key(
+    cluster: Terminal, tmp_path: Path
+) -> None:
+    cluster("up", "--protect", "--detach")
+    for name in ("operator-2.key", "operator-3.key"):
+        (cluster.data / "keys" / name).rename(tmp_path / name)
+
+    for _ in range(2):  # One operator cannot vote twice.
+        assert "next operator" in cluster("upgrade", code=VOTE_COUNTED)
+
+    assert advice_on_rules(cluster)
+    cluster("--as", str(tmp_path / "operator-2.key"), "upgrade")
+    wait_until(lambda: cluster("config", "rules")["rules"] == NEWEST_RULES)
