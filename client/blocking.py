@@ -267,6 +267,7 @@ class BlockingVault(Blocking[Vault]):
     sign_batch = blocking(Vault.sign_batch)
     report_progress = blocking(Vault.report_progress)
     state = blocking(Vault.state)
+    silent_at_ns = blocking(Vault.silent_at_ns)
     batch = blocking(Vault.batch)
     batches = blocking(Vault.batches)
     pieces = blocking(Vault.pieces)

@@ -76,6 +76,10 @@ EXPLANATIONS: Final[dict[Code, str]] = {
     Code.ACCOUNT_LEAVING: (
         "the owner is exiting the vault; deposits and trading wait until that is done"
     ),
+    Code.SETTLERS_SILENT: (
+        "no settler has reported for two days, so new trades might never settle; cancels and "
+        "withdrawals still work"
+    ),
     Code.SETTLEMENT_BEHIND: "too many batches wait for the chain; retry later",
     Code.VAULT_BOUND: "the vault does this now; use its contract",
     Code.VAULT_NOT_BOUND: "the venue has no vault",

@@ -20,6 +20,7 @@ from quorumbook.node.telemetry.histogram import Histogram
 from quorumbook.node.telemetry.limit_use import limits_in_use
 from quorumbook.node.telemetry.readings import (
     KILL_SWITCH,
+    SETTLERS_SILENT,
     Build,
     CheckpointReading,
     ConfirmationReading,
@@ -158,13 +159,20 @@ class NodeStatus:
             self._limits_in_use,
             self._setup(),
             self._restrictions(),
+            int(state.life_pages.window_clock.behind_ns) / 1e9,
         )
 
     def _restrictions(self) -> tuple[str, ...]:
         state = self._machine.venue.state
         level = PauseLevel(state.venue_pause.level)
-        kill_switch = () if state.venue_stop is None else (KILL_SWITCH,)
-        return kill_switch if level is PauseLevel.NONE else (*kill_switch, level.name.lower())
+        silent_at_ns = 0 if state.vault is None else state.vault.settlers.silent_at_ns
+        holds = {
+            KILL_SWITCH: state.venue_stop is not None,
+            # The last entry of an idle exchange may be days old.
+            SETTLERS_SILENT: 0 < silent_at_ns <= self._replica.clock.log_time_ns,
+            level.name.lower(): level is not PauseLevel.NONE,
+        }
+        return tuple(name for name, is_active in holds.items() if is_active)
 
     def _setup(self) -> SetupReading:
         venue = self._machine.venue

@@ -80,6 +80,16 @@ class Vault:
         found = await self._found(messages.VAULT, 0, linearizable=linearizable)
         return vault_records.parse_vault(found) if found else None
 
+    async def silent_at_ns(self, *, linearizable: bool = False) -> int:
+        """Return when new orders are refused unless a settler reports; 0 if they never are."""
+        try:
+            found = await self._found(messages.SETTLERS, 0, linearizable=linearizable)
+        except QueryRefusedError as error:
+            if error.reason != refusals.SUBJECT_UNKNOWN:
+                raise
+            return 0  # A node without rules 9.
+        return vault_records.parse_settlers(found).silent_at_ns if found else 0
+
     async def batch(self, sequence: int) -> vault_records.WholeBatch | None:
         """Return a batch with its signatures and payload, or None if it is not stored."""
         found = await self._found(messages.BATCH, sequence, linearizable=False)

@@ -235,7 +235,11 @@ class OutcomeNamed(NamedTuple):
 
 
 class ResolutionProposed(NamedTuple):
-    """A resolution was proposed. It is final at `final_at_ns` if nobody disputes it."""
+    """A resolution was proposed.
+
+    It is final at `final_at_ns` if nobody disputes it. It is published again when an outage has
+    extended its window.
+    """
 
     header: Header
     price: int

@@ -149,6 +149,13 @@ class ReplicaRecord(NamedTuple):
     """As in VAULT_SEEN."""
 
 
+class SettlersRecord(NamedTuple):
+    """When the exchange stops accepting orders, unless a settler reports before."""
+
+    silent_at_ns: int
+    """Two days after the last report of any settler; 0 before rules 9."""
+
+
 class ReportedEntryRecord(NamedTuple):
     """An inbox entry that a replica has reported and that was not processed yet.
 
@@ -233,6 +240,11 @@ def parse_batches(records: bytes) -> list[BatchRecord]:
 def parse_replicas(records: bytes) -> list[ReplicaRecord]:
     """Read REPLICA records."""
     return list(map(ReplicaRecord._make, formats.REPLICA.iter_unpack(records)))
+
+
+def parse_settlers(record: bytes) -> SettlersRecord:
+    """Read one SETTLERS record."""
+    return SettlersRecord._make(formats.SETTLERS.unpack(record))
 
 
 def parse_reported_entries(records: bytes) -> list[ReportedEntryRecord]:

@@ -1,4 +1,4 @@
-"""Says whether a pause or the kill switch keeps everybody from trading."""
+"""Says whether a pause, the kill switch or silent settlers keep everybody from trading."""
 
 from collections.abc import Iterable
 from typing import Final
@@ -15,6 +15,12 @@ _FINDINGS: Final = {
         "error",
         "the kill switch is active, so the exchange rejects all orders",
         f"{_WHY} `quorumbook risk lift venue`",
+    ),
+    "settlers_silent": Finding(
+        _CHECK,
+        "error",
+        "no settler has reported for two days, so the exchange rejects all orders",
+        "start the settlers; their first report ends this",
     ),
     "halted": Finding(
         _CHECK, "error", "the exchange is halted, and rejects all orders and cancels", _RESUME

@@ -136,7 +136,7 @@ class Services:
         )
         self.markets: Final = Markets(client, clock, self.past)
         self.house: Final = House(self.store, client.queries, self.markets, clock)
-        self.pauses: Final = Pauses(client.queries, clock)
+        self.pauses: Final = Pauses(client.queries, client.vault, clock)
         self._adoption = Adoption(self.store, self._reader, self.permissions.refresh)
         self.catalogue: Final = Catalogue(self.store, clock, self._subjects, self._adoption.now)
         self.index: Final = EventIndex(self.markets, self.catalogue, clock)

@@ -190,6 +190,14 @@ groups:
           summary: "The exchange rejects all orders ({{ $labels.restriction }})"
           runbook_url: docs/on-call/runbook.md#trading-is-stopped
 
+      - alert: QuorumbookResultsDelayed
+        # The highest value of any node, because a node that replays its log counts up from 0.
+        expr: max by (cluster) (quorumbook_results_delayed_seconds_total) - max by (cluster) (min_over_time(quorumbook_results_delayed_seconds_total[10m])) > 10
+        labels: { severity: warning }
+        annotations:
+          summary: "Gaps in the log have delayed payouts by {{ $value | humanizeDuration }}"
+          runbook_url: docs/on-call/runbook.md#results-are-delayed
+
       - alert: QuorumbookCommandsSlow
         expr: histogram_quantile(0.99, rate(quorumbook_stage_seconds_bucket{stage="total"}[5m])) > 0.25
         for: 5m

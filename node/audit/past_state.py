@@ -150,10 +150,14 @@ class PastState:
             change_level(state, pause, terms.PAUSE_HALTED)
             cancel_on_pause(state, terms.PAUSE_VENUE, VENUE)
         cancel_restricted(state)
-        self._extend_windows(max(now_ns - self.stamp_ns, 0) + _RESTART_NS)
+        if state.has_windows_to_guard():  # The first entry adds the outage, and tells clients.
+            clock = state.life_pages.window_clock
+            clock.set(clock.behind_ns + _RESTART_NS, clock.recovery_end_ns)
+        else:
+            self._extend_windows(max(now_ns - self.stamp_ns, 0) + _RESTART_NS)
 
     def _extend_windows(self, by_ns: int) -> None:
-        """Move the end of each running challenge window. No pause stops these.
+        """Move the end of each running challenge window, before rules 9. No pause stops these.
 
         Otherwise the new cluster's first entry makes results final whose disputes were lost, or
         could not be sent. All move alike, so the outcomes of an event keep their order.

@@ -81,6 +81,7 @@ class Code(IntEnum):
     APPROVAL_SLOT_TAKEN = 162
     APPROVAL_NOT_ON_CHAIN = 163
     UNKNOWN_BROKER = 164
+    SETTLERS_SILENT = 165
 
     # Accounts and money.
     UNKNOWN_ACCOUNT = 200

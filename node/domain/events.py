@@ -295,7 +295,11 @@ OUTCOME_NAMED_NAME: Final = 40  # text 64
 OUTCOME_NAMED_SIZE: Final = 104
 
 RESOLUTION_PROPOSED: Final = 205
-"""A resolution was proposed. It is final at `final_at_ns` if nobody disputes it."""
+"""A resolution was proposed.
+
+It is final at `final_at_ns` if nobody disputes it. It is published again when an outage has
+extended its window.
+"""
 RESOLUTION_PROPOSED_PRICE: Final = 40  # i32
 RESOLUTION_PROPOSED_ROUND: Final = 44  # i32
 RESOLUTION_PROPOSED_FINAL_AT: Final = 48  # i64

@@ -590,6 +590,15 @@ LATE_LIMIT: Final = 59
 LATE_LIMIT_AMOUNT: Final = 0  # i64
 LATE_LIMIT_SIZE: Final = 8
 
+WINDOW_CLOCK: Final = 66
+"""The clock of challenge windows, once an outage has stopped it.
+
+A stored RESOLUTION has its `final_at` by this clock.
+"""
+WINDOW_CLOCK_BEHIND: Final = 0  # i64
+WINDOW_CLOCK_RECOVERY_END: Final = 8  # i64
+WINDOW_CLOCK_SIZE: Final = 16
+
 ARRIVAL: Final = 60
 """What was decided about a waiting order when it arrived, since rules 6."""
 ARRIVAL_ORDER: Final = 0  # i64

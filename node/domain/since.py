@@ -123,3 +123,11 @@ ARCHIVING_WAITS_FOR_BATCH: Final = 7
 # Rules 8
 EXITS_ARE_ANSWERED_AGAIN: Final = 8
 """An exit gets another payment, if only of 0, whenever a payment has left cash in the vault."""
+
+# Rules 9
+OUTAGES_EXTEND_WINDOWS: Final = 9
+"""A challenge window does not run during an outage."""
+STUCK_EXITS_END: Final = 9
+"""The switch to these rules answers every exit again, because rules 5 to 7 could leave one open."""
+SILENT_SETTLERS_STOP_ORDERS: Final = 9
+"""Orders are refused when no settler has reported for two days."""

@@ -104,6 +104,11 @@ REPLICA_SAFE: Final = 16  # i64
 REPLICA_FINAL: Final = 24  # i64
 REPLICA_SIZE: Final = 32
 
+SETTLERS: Final = 67
+"""When the exchange stops accepting orders, unless a settler reports before."""
+SETTLERS_SILENT_AT: Final = 0  # i64
+SETTLERS_SIZE: Final = 8
+
 SIGHTING: Final = 38
 """An inbox entry that a replica has reported and that was not processed yet.
 

@@ -28,6 +28,7 @@ from quorumbook.node.engine.orders.delay_end import close_waiting_in
 from quorumbook.node.engine.parlays.results import pass_result_on
 from quorumbook.node.engine.records.account import PASSED_PER_ITEM, Account
 from quorumbook.node.engine.records.background_job import (
+    ANSWER_EXITS,
     CANCEL_ACCOUNT,
     CANCEL_AT_GAME_START,
     CANCEL_PAUSED,
@@ -51,7 +52,7 @@ from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.risk.kill_switch import finish_closing
 from quorumbook.node.engine.risk.order_purge import close_older, close_purged, process_key_purge
 from quorumbook.node.engine.risk.trading_pauses import cancel_flagged, process_paused_orders
-from quorumbook.node.engine.settlement.exits import process_exit
+from quorumbook.node.engine.settlement.exits import process_exit, process_old_exits
 from quorumbook.node.engine.settlement.position_changes import is_far_behind
 from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.order_removal import close
@@ -123,6 +124,8 @@ def run_job(state: State, job: BackgroundJob, budget: i64) -> i64:
         return process_granted_keys(state, job, budget)
     if job.kind == CLOSE_MISSED:
         return process_missed(state, job, budget)
+    if job.kind == ANSWER_EXITS:
+        return process_old_exits(state, job, budget)
     if job.kind == EXIT_VAULT:
         return process_exit(state, job, budget)
     if job.kind >= PURGE_ACCOUNT:

@@ -10,7 +10,7 @@ from quorumbook.node.domain.limits import SWEEP_ITEMS_PER_GROUP
 from quorumbook.node.engine.accounts.heartbeats import check_heartbeats, count_check
 from quorumbook.node.engine.accounts.wallet_keys import expire_on_time
 from quorumbook.node.engine.background_jobs import has_runnable_job, run_jobs
-from quorumbook.node.engine.markets import archiving
+from quorumbook.node.engine.markets import archiving, outages
 from quorumbook.node.engine.markets.auction import start_auction_on_timer
 from quorumbook.node.engine.markets.lifecycle import close_on_time, reopen
 from quorumbook.node.engine.markets.opening import open_on_time
@@ -32,6 +32,7 @@ from quorumbook.node.engine.records.timer import (
     KEY_EXPIRY,
     OPENING,
     PARLAY_OFFER_END,
+    WINDOW_SEARCH,
     Timer,
 )
 from quorumbook.node.engine.risk.order_purge import fire_dead_mans_switch
@@ -100,9 +101,13 @@ def count_items(state: State, timer: Timer) -> i64:
         return archiving.count_archiving(state, timer.subject)
     if timer.kind == ARCHIVE_SEARCH:
         return archiving.SEARCHED_AT_ONCE
+    if timer.kind == WINDOW_SEARCH:
+        return outages.SEARCHED_AT_ONCE
     market = state.market(timer.subject) if timer.kind == FINALITY else None
     if market is None or market.resolution is None:
         return 1
+    if not market.resolution.is_over(state.window_time_ns()):
+        return 1  # An outage has extended the window, and only its new end is published.
     count: i64 = len(market.event.markets)
     if names_winner(market, market.resolution.price):
         return count
@@ -125,6 +130,8 @@ def run_timer(state: State, timer: Timer) -> None:
         start_on_time(state, timer.subject)
     elif timer.kind == FINALITY:
         final_on_time(state, timer.subject)
+    elif timer.kind == WINDOW_SEARCH:
+        outages.announce_new_ends(state, timer.subject)
     elif timer.kind == ARCHIVING:
         archiving.archive_on_time(state, timer.subject)
     elif timer.kind == ARCHIVE_SEARCH:

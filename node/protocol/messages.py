@@ -361,6 +361,7 @@ PARLAYS: Final = 59
 PARLAY: Final = 60
 HOUSE: Final = 61
 RATE_LIMITS: Final = 62
+SETTLERS: Final = 63
 
 NOT_KNOWN: Final = 0
 IN_STEP: Final = 1
@@ -480,6 +481,7 @@ class Subject(IntEnum):
     PARLAY = PARLAY
     HOUSE = HOUSE
     RATE_LIMITS = RATE_LIMITS
+    SETTLERS = SETTLERS
 
 
 class MemberState(IntEnum):

@@ -283,9 +283,16 @@ SCALARS: Final = (
     Scalar(
         "quorumbook_trading_restricted",
         _GAUGE,
-        "1 while the kill switch or a pause of this level holds for the whole exchange",
+        "1 while the kill switch, silent settlers or a pause of this level restrict all trading",
         "restriction",
         lambda now: {name: int(name in now.venue.restrictions) for name in RESTRICTIONS},
+    ),
+    Scalar(
+        "quorumbook_results_delayed_seconds",
+        _COUNTER,
+        "Time by which outages have extended challenge windows",
+        "",
+        lambda now: now.venue.results_delayed_seconds,
     ),
     Scalar(
         "quorumbook_limit",

@@ -6,8 +6,9 @@ from typing import Final
 from quorumbook.node.telemetry.histogram import Histogram
 
 KILL_SWITCH: Final = "kill_switch"
-RESTRICTIONS: Final = (KILL_SWITCH, "halted", "cancel_only", "post_only")
-"""The kill switch, and the levels of a pause."""
+SETTLERS_SILENT: Final = "settlers_silent"
+RESTRICTIONS: Final = (KILL_SWITCH, SETTLERS_SILENT, "halted", "cancel_only", "post_only")
+"""The kill switch, two days without a settler's report, and the levels of a pause."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,6 +75,7 @@ class VenueReading:
     setup: SetupReading = field(default_factory=SetupReading)
     restrictions: tuple[str, ...] = ()
     """Those of `RESTRICTIONS` that hold for the whole exchange."""
+    results_delayed_seconds: float = 0.0
 
 
 @dataclass(frozen=True, slots=True)

@@ -32,6 +32,7 @@ async def with_client(
 async def bind(operator: Client) -> None:
     """Bind a vault, grant a replica key, and open a market. Batches are sealed at once."""
     assert await operator.vault.state() is None
+    assert await operator.vault.silent_at_ns() == 0
     assert (await operator.vault.bind(1, bytes([8]) * 20, HOUSE)).result == 1
     await operator.admin.grant_key(Role.REPLICA, bytes(REPLICA.verify_key))
     await operator.admin.configure(Limit.BATCH_GAS, 1)
@@ -77,7 +78,9 @@ async def settle(replica: Client) -> None:
     await vault.report_inbox_entry(4, EntryKind.DEPOSITED, 2, ALICE, bytes(32), bytes(32))
     (replica_record,) = await vault.replicas()
     assert [one.entry for one in await vault.reported_entries(replica_record.key)] == [4]
+    silent_at_ns = await vault.silent_at_ns()
     assert (await vault.report_progress(1, 1, 1)).result == 1
+    assert await vault.silent_at_ns() > silent_at_ns > 0
     assert await vault.batch(1) is not None  # The last one stays.
     assert await vault.batch(2) is None
 

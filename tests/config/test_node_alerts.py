@@ -24,6 +24,7 @@ DISK_BYTES: Final = 13_000_000_000
 FAULTS: Final[dict[Callable[[Watched], AbstractContextManager[None]], set[str]]] = {
     node_faults.restarts: {"QuorumbookNodeRestarts"},
     node_faults.leaders_that_pause: {"QuorumbookFrequentElections"},
+    node_faults.outage_during_a_challenge_window: {"QuorumbookResultsDelayed"},
     node_faults.overloaded_snapshots: {"QuorumbookLongPauses"},
     node_faults.ended_certificate: {
         "QuorumbookCertificateEnds",

@@ -51,6 +51,7 @@ class Status:
     parlays: bool = False
     history_loading: bool = False
     pause: str | None = None
+    settlers_silent: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,6 +1,7 @@
 """Telling the venue what this replica's own chain nodes show: entries and settled batches."""
 
 import asyncio
+import time
 from collections.abc import Awaitable, Callable
 from typing import Final
 
@@ -39,6 +40,13 @@ This happens while more are waiting than fit into one report.
 _LOOK_S: Final = 0.05
 RESEND_S: Final = 30.0
 """Time after which a report counts only if this replica's node has it."""
+IDLE_REPORT_S: Final = 3_600.0
+"""Time after which unchanged progress is reported again. Nodes stop trading without reports."""
+
+
+def _clocks() -> tuple[float, float]:
+    """Return the loop's time, which stops while a machine sleeps, and one that can be set back."""
+    return asyncio.get_running_loop().time(), time.time()
 
 
 class ChainWatcher:
@@ -58,6 +66,7 @@ class ChainWatcher:
         self._told: dict[int, bytes] = {}  # entries by index: the hash that was reported
         self._told_progress: tuple[int, int, int] | None = None
         self._forgot_at = 0.0
+        self._reported_at: tuple[float, float] | None = None
         self._final: Progress | None = None
         self._counted_at: dict[int, float] = {}  # when the inbox first had so many entries
         self.entry_seconds = 0.0
@@ -204,9 +213,17 @@ class ChainWatcher:
             number = await self._exchange.key()
             told = [one[1:] for one in await self._exchange.replicas() if one.key == number]
             self._told_progress = told[0] if told else (0, 0, 0)
-        if progress != self._told_progress:
+        # An idle report lets the nodes trade, so none is sent for a frozen vault.
+        if progress != self._told_progress or (self._is_report_due() and not seen["latest"].frozen):
             await self._exchange.report_progress(*progress)
-            self._told_progress = progress
+            self._told_progress, self._reported_at = progress, _clocks()
+
+    def _is_report_due(self) -> bool:
+        """Return whether this process has not reported for an hour, or not at all."""
+        return self._reported_at is None or any(
+            now - then >= IDLE_REPORT_S
+            for now, then in zip(_clocks(), self._reported_at, strict=True)
+        )
 
     def has_unreported(self, state: VaultRecord, count: int) -> bool:
         """Return whether there is a next entry, which was not reported recently."""

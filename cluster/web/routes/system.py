@@ -66,6 +66,8 @@ class Status(msgspec.Struct, frozen=True):
     `pause` is the level of a pause of the whole exchange, or `stopped` for its kill switch. Unless
     it is null or `post_only`, `accepts_orders` is false.
 
+    With `settlers_silent`, orders are refused because no settler has reported for two days.
+
     With `history_loading`, the history is being restored, and requests for it get `history_behind`.
     """
 
@@ -81,6 +83,7 @@ class Status(msgspec.Struct, frozen=True):
     parlays: bool = False
     history_loading: bool = False
     pause: Level | None = None
+    settlers_silent: bool = False
 
 
 class WithdrawalTerms(msgspec.Struct, frozen=True):
@@ -134,8 +137,10 @@ async def get_status(call: Call) -> Status:
             )
     is_working = services.exchange.is_connected and not services.permissions.is_outdated
     pause = await services.pauses.of_exchange() if is_working else None
+    is_silent = services.pauses.are_settlers_silent
+    is_stopped = condition.freeze is not None or is_silent or pause not in {None, "post_only"}
     return Status(
-        accepts_orders=is_working and condition.freeze is None and pause in {None, "post_only"},
+        accepts_orders=is_working and not is_stopped,
         live=services.markets.is_live,
         log_index=services.exchange.log_index,
         time=time.time_ns() // 1_000_000,
@@ -147,6 +152,7 @@ async def get_status(call: Call) -> Status:
         parlays=await services.house.is_active(),
         history_loading=services.past.is_loading,
         pause=pause,
+        settlers_silent=is_silent,
     )
 
 

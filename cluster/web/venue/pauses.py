@@ -1,6 +1,7 @@
 """The pauses and kill switches that hold for everybody, kept fresh for many readers."""
 
 import asyncio
+import time
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Final, Literal
@@ -8,6 +9,7 @@ from typing import Final, Literal
 import msgspec
 
 from quorumbook.client import ClientError
+from quorumbook.client.commands.vault import Vault
 from quorumbook.client.queries import Queries
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope
 
@@ -40,9 +42,11 @@ class Pause(msgspec.Struct, frozen=True):
 class Pauses:
     """Reads them only while somebody asks, and at most once a second."""
 
-    def __init__(self, queries: Queries, clock: Callable[[], float]) -> None:
+    def __init__(self, queries: Queries, vault: Vault, clock: Callable[[], float]) -> None:
         """Start with none."""
         self._queries = queries
+        self._vault = vault
+        self._silent_at_ns = 0
         self._clock = clock
         self._reading = asyncio.Lock()
         self._read_at = float("-inf")
@@ -57,8 +61,14 @@ class Pauses:
                     *(Pause(_PAUSED[one.scope], one.subject, _LEVELS[one.level]) for one in paused),
                     *(Pause(_STOPPED[one.scope], one.subject, "stopped") for one in stopped),
                 ]
+                self._silent_at_ns = await self._vault.silent_at_ns()
                 self._read_at = self._clock()
         return self._found
+
+    @property
+    def are_settlers_silent(self) -> bool:
+        """Whether the nodes refuse orders for lack of a settler's report, by the last reading."""
+        return 0 < self._silent_at_ns <= time.time_ns()
 
     async def of_exchange(self) -> Level | None:
         """Return the whole exchange's strictest level: the last known one if no node answers."""

@@ -328,12 +328,12 @@ class EventWriter(VaultWriter):
         """Publish the last event of a market."""
         self._public(layout.MARKET_ARCHIVED_SIZE, layout.MARKET_ARCHIVED, market)
 
-    def resolution_proposed(self, market: Market, resolution: Resolution) -> None:
+    def resolution_proposed(self, market: Market, resolution: Resolution, final_at: i64) -> None:
         """Publish a proposed resolution, and when it becomes final if nobody disputes it."""
         size = layout.RESOLUTION_PROPOSED_SIZE
         out = self._public(size, layout.RESOLUTION_PROPOSED, market)
         write_pair(out, resolution.price, resolution.round)
-        write_i64_le(out, resolution.final_at)
+        write_i64_le(out, final_at)
         out.write(resolution.evidence)
 
     def resolution_disputed(self, market: Market, key: i64, turn: i64, evidence: bytes) -> None:

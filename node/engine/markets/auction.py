@@ -56,6 +56,7 @@ from quorumbook.node.engine.records.timer import AUCTION_START, OPENING
 from quorumbook.node.engine.risk.own_orders import self_trade_mode
 from quorumbook.node.engine.risk.trading_pauses import code_of_level, level_of_market
 from quorumbook.node.engine.settlement.position_changes import is_far_behind
+from quorumbook.node.engine.settlement.silence import are_settlers_silent
 from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.order_removal import close, close_expired, publish_level
 from quorumbook.node.engine.state.state import State
@@ -144,6 +145,8 @@ def check_trading(state: State, market: Market) -> Code:
         return Code.MARKET_STOPPED
     if is_far_behind(state):
         return Code.SETTLEMENT_BEHIND
+    if are_settlers_silent(state):
+        return Code.SETTLERS_SILENT
     level = level_of_market(state, market)
     return Code.OK if level == terms.NO_PAUSE else code_of_level(level)
 

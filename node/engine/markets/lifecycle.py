@@ -91,7 +91,7 @@ def void_market(state: State, frame: bytes, offset: i64) -> Code:
     price = void_price(market)
     code = check_settlement(market, price, terms.VOIDED)
     resolution = market.resolution
-    decides = resolution is not None and resolution.may_be_decided(state.stamp_ns)
+    decides = resolution is not None and resolution.may_be_decided(state.window_time_ns())
     if code is Code.OK and not decides:
         code = check_pending(state, [market])
     if code is Code.OK:

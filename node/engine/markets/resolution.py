@@ -43,7 +43,7 @@ def propose(state: State, frame: bytes, offset: i64) -> Code:
     resolution = market.resolution
     if resolution is not None and resolution.round > 0:
         return Code.RESOLUTION_DISPUTED  # A proposal does not overrule a decision.
-    if resolution is not None and resolution.is_over(state.stamp_ns):
+    if resolution is not None and resolution.is_over(state.window_time_ns()):
         return Code.RESOLUTION_PENDING
     resolution_record.begin_window(state, market, price, frame[start : start + EVIDENCE_SIZE])
     if state.rules_version >= since.WINNER_OVERRULES_RIVALS and names_winner(market, price):
@@ -102,7 +102,7 @@ def dispute(state: State, key: Key, frame: bytes, offset: i64) -> Code:
         return Code.RESOLUTION_DISPUTED
     if is_held and not holds:
         return Code.RESOLUTION_DISPUTED
-    if resolution.is_over(state.stamp_ns):
+    if resolution.is_over(state.window_time_ns()):
         return Code.RESOLUTION_NOT_PROPOSED
     if holds:
         resolution_record.hold(state, market, key.number)
@@ -141,7 +141,7 @@ def settle_dispute(state: State, market: Market, price: i64, evidence: bytes) ->
     assert resolution is not None
     if state.rules_version >= since.NEW_RESULT_RESTARTS_WINDOW and price != resolution.price:
         resolution_record.restart_window(state, market)
-    if resolution.may_be_decided(state.stamp_ns):
+    if resolution.may_be_decided(state.window_time_ns()):
         make_final(state, market, price)
     else:
         resolution_record.set_proposal(state, market, price, evidence)
@@ -206,7 +206,7 @@ def check_attestation(state: State, market: Market, key: i64, turn: i64) -> Code
         return Code.ALREADY_ATTESTED
     if len(resolution.attestations) >= MOST_ATTESTATIONS:
         return Code.TOO_MANY_ATTESTATIONS
-    return Code.RESOLUTION_PENDING if resolution.is_over(state.stamp_ns) else Code.OK
+    return Code.RESOLUTION_PENDING if resolution.is_over(state.window_time_ns()) else Code.OK
 
 
 def propose_once(state: State, market: Market, price: i64, evidence: bytes) -> None:
@@ -225,12 +225,15 @@ def final_on_time(state: State, number: i64) -> None:
 
     If it cannot be final, for example because a winner's sibling markets still trade, or if it
     contradicts others of its event, the venue disputes it. If the market's orders are still being
-    cancelled, it waits.
+    cancelled, or an outage has extended the window, it waits.
     """
     market = state.market(number)
     assert market is not None
     resolution = market.resolution
     assert resolution is not None
+    if not resolution.is_over(state.window_time_ns()):
+        resolution_record.set_proposal(state, market, resolution.price, resolution.evidence)
+        return
     code = check_final(market, resolution.price)
     if code is Code.OK and is_agreed(market, resolution.price):
         make_final(state, market, resolution.price)

@@ -45,7 +45,7 @@ def restart_window(state: State, market: Market) -> None:
     """Let the market's window end no earlier than a full window from now."""
     resolution = resolution_of(state, market)
     window = challenge_seconds(state, market.pool())
-    ends_at = state.stamp_ns + window * NANOSECONDS_PER_SECOND
+    ends_at = state.window_time_ns() + window * NANOSECONDS_PER_SECOND
     resolution.final_at = max(resolution.final_at, ends_at)
 
 
@@ -75,7 +75,7 @@ def overrule_rivals(state: State, winner: Market) -> None:
         resolution = market.resolution
         if market is winner or resolution is None or resolution.stage != terms.PROPOSED:
             continue
-        if resolution.round == 0 and not resolution.is_over(state.stamp_ns):
+        if resolution.round == 0 and not resolution.is_over(state.window_time_ns()):
             state.touch(resolution.page)
             resolution.final_at = max(resolution.final_at, winning.final_at)
             set_proposal(state, market, 0, winning.evidence)
@@ -87,9 +87,19 @@ def set_proposal(state: State, market: Market, price: i64, evidence: bytes) -> N
     resolution.stage = terms.PROPOSED
     resolution.price = price
     resolution.evidence = evidence
-    state.timers.set(FINALITY, market.number, resolution.final_at)
+    ends_at = state.window_end_ns(resolution)
+    state.timers.set(FINALITY, market.number, ends_at)
     state.touch(market.page)
-    state.writer.resolution_proposed(market, resolution)
+    state.writer.resolution_proposed(market, resolution, ends_at)
+
+
+def announce_new_end(state: State, market: Market) -> None:
+    """Publish a proposal again if its window ends later than its timer, which clients were told."""
+    resolution, timer = market.resolution, state.timers.get(FINALITY, market.number)
+    if resolution is None or timer is None:
+        return
+    if timer.due_ns < state.window_end_ns(resolution):
+        set_proposal(state, market, resolution.price, resolution.evidence)
 
 
 def set_disputed(state: State, market: Market, key: i64, evidence: bytes) -> None:

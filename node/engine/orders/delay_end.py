@@ -35,6 +35,7 @@ from quorumbook.node.engine.records.waiting_order import (
 from quorumbook.node.engine.risk.tiny_orders import is_one_too_many
 from quorumbook.node.engine.risk.waiting_cancels import cancel_waiting
 from quorumbook.node.engine.settlement.exits import withdraw_if_exiting
+from quorumbook.node.engine.settlement.silence import are_settlers_silent
 from quorumbook.node.engine.state.order_removal import (
     close,
     free_and_report,
@@ -116,7 +117,8 @@ def why_not_trade(state: State, waiting: WaitingOrder) -> i64:
     if times is not None and (times.are_over(now_ns) or 0 < times.starts_at <= now_ns):
         return terms.CLOSE_BY_MARKET if times.are_over(now_ns) else terms.CLOSE_BY_GAME
     vault = state.vault
-    return terms.CLOSE_BY_PAUSE if vault is not None and vault.is_behind else 0
+    is_blocked = vault is not None and (vault.is_behind or are_settlers_silent(state))
+    return terms.CLOSE_BY_PAUSE if is_blocked else 0
 
 
 def cancel_own_makers(state: State, taker: Order) -> bool:

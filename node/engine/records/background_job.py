@@ -56,6 +56,8 @@ CLOSE_MISSED: Final = 21
 The cursor is the number of positions left to visit. `market` is the id of the next order in the
 last of them, negated for an ask, or 0 for the first.
 """
+ANSWER_EXITS: Final = 22
+"""Give every exiting owner another payment. The cursor is the last vault account visited."""
 
 
 class BackgroundJob(Record):

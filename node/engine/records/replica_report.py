@@ -7,9 +7,9 @@ from typing import Final
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 
-from quorumbook.node.domain.vault_records import SLOTS_SHIFT
+from quorumbook.node.domain.vault_records import SETTLERS, SLOTS_SHIFT
 from quorumbook.node.engine.records.fields import write_pair
-from quorumbook.node.engine.records.pages import Page, Record
+from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
 from quorumbook.node.engine.records.session import Key
 
 SLOTS_MASK: Final[i64] = (1 << SLOTS_SHIFT) - 1
@@ -82,3 +82,23 @@ class ReplicaReport(Record):
         write_i64_le(out, self.posted)
         write_i64_le(out, self.safe)
         write_i64_le(out, self.final)
+
+
+class Settlers(Record):
+    """When all settlers count as silent. The record is on no page before rules 9."""
+
+    def __init__(self, pages: Pages) -> None:
+        """Start without such a time."""
+        self.silent_at_ns: i64 = 0
+        self.table: PageTable = PageTable(pages, SETTLERS)
+
+    def set(self, silent_at_ns: i64) -> None:
+        """Store the time."""
+        if self.table.get(0) is not None:
+            self.table.drop(0)
+        self.table.put(0, self)
+        self.silent_at_ns = silent_at_ns
+
+    def encode(self, out: BytesWriter) -> None:
+        """Append the record's bytes."""
+        write_i64_le(out, self.silent_at_ns)

@@ -39,7 +39,8 @@ class Resolution(Record):
         self.stage: i64 = ATTESTING
         self.round: i64 = 0
         self.price: i64 = 0
-        # When the challenge window ends, or would have ended without the dispute.
+        # When the challenge window ends, or would have ended without the dispute. Like each
+        # `now_ns` below, it is a time of the `WindowClock`.
         self.final_at: i64 = 0
         self.evidence: bytes = bytes(EVIDENCE_SIZE)
         self.attestations: list[Attestation] = []
@@ -61,6 +62,18 @@ class Resolution(Record):
         for attestation in slots:
             attestation.encode(out)
         out.write(bytes((MOST_ATTESTATIONS - len(slots)) * ATTESTATION_SIZE))
+
+    def ending_at(self, final_at: i64) -> Resolution:
+        """Return a copy with another end of the window, for the answer to a query."""
+        copy = Resolution(self.market)
+        copy.stage = self.stage
+        copy.round = self.round
+        copy.price = self.price
+        copy.final_at = 0 if self.stage == ATTESTING else final_at
+        copy.evidence = self.evidence
+        copy.attestations = self.attestations
+        copy.held_by = self.held_by
+        return copy
 
     def has_attestation_of(self, key: i64) -> bool:
         """Return whether a key has attested anything in this round."""

@@ -128,6 +128,8 @@ ARCHIVE_SEARCH: Final = 15
 """The search for markets that were paid out under older rules continues with this market."""
 PARLAY_OFFER_END: Final = 16
 """The house has not answered a parlay's bid or sale in time."""
+WINDOW_SEARCH: Final = 17
+"""The search for challenge windows that an outage has extended continues after this market."""
 DEAD_MANS_SWITCH: Final = 20
 """The dead man's switch of an account fires, because its client has not renewed it."""
 KEY_EXPIRY: Final = 21

@@ -10,7 +10,7 @@ from mypy_extensions import i32, i64
 from quorumbook.node.domain import vault_records
 from quorumbook.node.engine.records.market import Market, Pooled
 from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
-from quorumbook.node.engine.records.replica_report import ReplicaReport
+from quorumbook.node.engine.records.replica_report import ReplicaReport, Settlers
 from quorumbook.node.engine.records.vault_account import PositionChange, SlotGroup, VaultAccount
 from quorumbook.node.engine.records.vault_batch import Batch, PiecePage, Pieces
 
@@ -53,6 +53,7 @@ class Vault(Record):
         self.pieces: dict[int, Pieces] = {}
         self.piece_bytes: i64 = 0
         self.witnesses: dict[int, ReplicaReport] = {}
+        self.settlers: Settlers = Settlers(pages)
         # The contents of the next batch: accounts, number of position changes, pools, prices and
         # dates; derived.
         self.changed: list[VaultAccount] = []

@@ -32,6 +32,7 @@ from quorumbook.node.engine.settlement.pieces import (
     has_pieces,
 )
 from quorumbook.node.engine.settlement.position_changes import update_backlog
+from quorumbook.node.engine.settlement.silence import expect_next_report
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.invariants import require
@@ -48,6 +49,7 @@ def execute_replica_command(
     vault = state.vault
     if vault is None:
         return Code.VAULT_NOT_BOUND
+    expect_next_report(state)
     if kind == vault_commands.INBOX_SEEN:
         return record_inbox_entry(state, vault, key, frame, offset, result)
     if kind == vault_commands.BATCH_SIGN:
@@ -85,6 +87,7 @@ def bind(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code
     vault = Vault(state.pages, chain_id, address)
     vault.version = version
     state.vault = vault
+    expect_next_report(state)
     account = open_vault_account(state, vault, fee_owner).account
     state.touch(state.treasury_page)
     state.touch(account.page)

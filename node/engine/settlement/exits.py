@@ -16,7 +16,7 @@ from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.records.account import PASSED_PER_ITEM, Account
-from quorumbook.node.engine.records.background_job import EXIT_VAULT, BackgroundJob
+from quorumbook.node.engine.records.background_job import ANSWER_EXITS, EXIT_VAULT, BackgroundJob
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.vault import Vault
 from quorumbook.node.engine.records.vault_account import (
@@ -30,6 +30,7 @@ from quorumbook.node.engine.records.vault_account import (
 )
 from quorumbook.node.engine.risk.command_kinds import may_add_risk
 from quorumbook.node.engine.risk.order_purge import purge_account
+from quorumbook.node.engine.settlement.silence import are_settlers_silent
 from quorumbook.node.engine.settlement.withdrawals import open_withdrawal
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.state import State
@@ -54,6 +55,8 @@ def check_vault_permission(state: State, vault: Vault, account: Account | None, 
         vault_account = vault_account_of(account)
         assert vault_account is not None
         schedule_exit_job(state, vault_account)
+    if are_settlers_silent(state) and may_add_risk(kind):
+        return Code.SETTLERS_SILENT
     if not vault.is_behind:
         return Code.OK
     if may_add_risk(kind) or kind == layout.REDEEM or kind == layout.MERGE_OUTCOMES:
@@ -88,9 +91,38 @@ def answer_exit_again(state: State, vault_account: VaultAccount) -> None:
     if state.rules_version < since.EXITS_ARE_ANSWERED_AGAIN:
         return
     if vault_account.exit_state == EXITING and vault_account.cash > 0:
-        state.touch(vault_account.page)
-        vault_account.exit_state = EXIT_PENDING
-        schedule_exit_job(state, vault_account)
+        require_answer(state, vault_account)
+
+
+def answer_all_exits_again(state: State) -> None:
+    """Queue a job that gives every exiting owner another payment, if only of 0.
+
+    Rules 5 to 7 could leave an exit open in the vault, and the state does not show which.
+    """
+    if state.vault is not None:
+        state.jobs.add(ANSWER_EXITS, 0, 0)
+
+
+def process_old_exits(state: State, job: BackgroundJob, budget: i64) -> i64:
+    """Answer the exits of the vault accounts after the cursor; return the rest of the budget."""
+    vault = state.vault
+    assert vault is not None
+    while budget > 0:
+        vault_account = vault.vault_account(job.cursor + 1)
+        if vault_account is None:
+            return budget
+        if vault_account.exit_state == EXITING:
+            require_answer(state, vault_account)
+        job.cursor += 1
+        budget -= 1
+    return 0
+
+
+def require_answer(state: State, vault_account: VaultAccount) -> None:
+    """Have an exiting owner paid once more, also if it has no free cash."""
+    state.touch(vault_account.page)
+    vault_account.exit_state = EXIT_PENDING
+    schedule_exit_job(state, vault_account)
 
 
 def schedule_exit_job(state: State, vault_account: VaultAccount) -> None:

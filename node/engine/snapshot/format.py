@@ -38,6 +38,8 @@ RECORD_SIZES: dict[int, int] = {
     records.ARRIVAL: records.ARRIVAL_SIZE,
     records.ALLOCATION: records.ALLOCATION_SIZE,
     records.LATE_LIMIT: records.LATE_LIMIT_SIZE,
+    records.WINDOW_CLOCK: records.WINDOW_CLOCK_SIZE,
+    vault_records.SETTLERS: vault_records.SETTLERS_SIZE,
     records.HOUSE: records.HOUSE_SIZE,
     records.PARLAY: records.PARLAY_SIZE,
     records.HEARTBEAT: records.HEARTBEAT_SIZE,

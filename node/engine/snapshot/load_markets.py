@@ -29,6 +29,11 @@ def load_life(state: State, kind: i64, value: bytes, offset: i64) -> None:
         load_terms(state, value, offset)
     elif kind == records.EVENT_KEY:
         load_event_key(state, value, offset)
+    elif kind == records.WINDOW_CLOCK:
+        state.life_pages.window_clock.set(
+            read_i64_le(value, offset + records.WINDOW_CLOCK_BEHIND),
+            read_i64_le(value, offset + records.WINDOW_CLOCK_RECOVERY_END),
+        )
     elif kind == records.PAUSE:
         load_pause(state, value, offset)
     else:

@@ -49,6 +49,8 @@ def load_vault_record(state: State, kind: i64, value: bytes, offset: i64) -> Non
         load_signature(vault, value, offset)
     elif kind == vault_records.PIECES:
         load_pieces(vault, value, offset)
+    elif kind == vault_records.SETTLERS:
+        vault.settlers.set(read_i64_le(value, offset + vault_records.SETTLERS_SILENT_AT))
     elif kind == vault_records.SIGHTING:
         load_reported_entry(vault, value, offset)
     else:

@@ -134,7 +134,7 @@ class Loader:
             self.state.registers.late_limit.set(read_i64_le(value, offset))
         elif kind == records.PROTECTION or kind == records.VOTE or kind == records.SIGNING:
             load_protection(self.state, kind, value, offset)
-        elif kind == records.TERMS or kind == records.EVENT_KEY:
+        elif kind == records.TERMS or kind == records.EVENT_KEY or kind == records.WINDOW_CLOCK:
             load_life(self.state, kind, value, offset)
         elif records.WITHDRAWAL_TERMS <= kind <= records.WITHDRAWAL_COUNT:
             load_withdrawal_record(self.state, kind, value, offset)

@@ -69,6 +69,7 @@ _OF_REPLICAS: Final = SUBJECTS - {messages.VAULT, messages.BATCHES}
 """Queries of settlers. They reveal whose money has moved."""
 _OF_ANY_AGE: Final = frozenset(
     {messages.STATUS, messages.MEMBERS, messages.CONFIRMATION, messages.SIGNING, *SUBJECTS}
+    | {messages.SETTLERS}
 )
 """What operators and settlers must be able to ask a node that is behind, or has no leader."""
 

@@ -6,7 +6,7 @@ Canonical records, cut to the size of one answer.
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
-from quorumbook.node.domain import limits, records, since
+from quorumbook.node.domain import limits, records, since, vault_records
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import LIMIT_COUNT
 from quorumbook.node.engine.accounts.sessions import eviction_candidates
@@ -297,6 +297,10 @@ class VenueReads:
         if subject in _OF_MARKETS:
             market = venue.market(number)
             return None if market is None else _OF_MARKETS[subject](market)
+        if subject == messages.RESOLUTION:
+            market = venue.market(number)
+            pending = None if market is None else market.resolution
+            return pending and pending.ending_at(venue.state.window_end_ns(pending))
         if subject == messages.MARKET_TERMS:
             market = venue.market(number)
             return None if market is None else terms_in_force(venue.state, market)
@@ -306,6 +310,8 @@ class VenueReads:
             return venue.event(venue.state.life_pages.events_by_key.first(identifier))
         if subject == messages.EVENT:
             return venue.event(number)
+        if subject == messages.SETTLERS:
+            return venue.state.vault and venue.state.vault.settlers
         if subject == messages.TREASURY:
             return venue.state.treasury
         if subject == messages.STATUS:
@@ -486,6 +492,7 @@ _SIZES: Final = {
     messages.MARKET_TERMS: records.TERMS_SIZE,
     messages.MARKET_BY_KEY: records.MARKET_SIZE,
     messages.EVENT_BY_KEY: records.EVENT_SIZE,
+    messages.SETTLERS: vault_records.SETTLERS_SIZE,
     messages.TREASURY: records.TREASURY_SIZE,
     messages.WITHDRAWAL_TERMS: records.WITHDRAWAL_TERMS_SIZE,
     messages.STATUS: _VENUE_SIZE,
@@ -495,5 +502,4 @@ _SIZES: Final = {
 _OF_MARKETS: Final[dict[int, Callable[[Market], Record | None]]] = {
     messages.RULES: lambda market: market.rules,
     messages.MARKET_TIMES: lambda market: market.times,
-    messages.RESOLUTION: lambda market: market.resolution,
 }

@@ -51,8 +51,11 @@ def test_venue_with_a_vault_is_recognised_and_a_second_halt_changes_nothing() ->
     assert state.digests() == digests
 
 
-def test_proposed_results_can_be_disputed_for_a_day_after_a_restore(tmp_path: Path) -> None:
-    old = VenueDriver(genesis(0, NEWEST_RULES, challenge_seconds=3_600))
+@pytest.mark.parametrize("rules", [8, NEWEST_RULES])
+def test_proposed_results_can_be_disputed_for_a_day_after_a_restore(
+    tmp_path: Path, rules: int
+) -> None:
+    old = VenueDriver(genesis(0, rules, challenge_seconds=3_600))
     old.execute(c.EventCreate())
     for market in (1, 2):
         for command in (c.MarketCreate(1), c.MarketOpen(market), c.MarketClose(market)):
@@ -68,10 +71,11 @@ def test_proposed_results_can_be_disputed_for_a_day_after_a_restore(tmp_path: Pa
 
     pages = dict(read_pages(tmp_path / "node" / "state.lmdb"))
     new = old.twin(restore(old.genesis, pages.items()), pages)
-    new.apply_group(c.group([], before_ns + day_ns))
+    new.apply_group(c.group([], before_ns))
+    new.run_until(before_ns + day_ns)
     assert [new.state_of(market) for market in (1, 2)] == [terms.CLOSED, terms.CLOSED]
     new.execute(Dispute(1))
-    new.apply_group(c.group([], before_ns + day_ns + 3_600 * SECOND_NS))
+    new.run_until(before_ns + day_ns + 3_660 * SECOND_NS)
     assert [new.state_of(market) for market in (1, 2)] == [terms.CLOSED, terms.RESOLVED]
 
 

@@ -1,10 +1,12 @@
 """Commands for resolving markets, and for showing kill switches and pauses."""
 
+import time
 from collections.abc import Callable
 
 import pytest
 
 from tests.support.terminal import Terminal
+from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.integration
 
@@ -81,3 +83,24 @@ def test_active_kill_switches_pauses_and_closing_times_are_shown(
     assert [stop[:3] for stop in shown["stops"]] == [["account", account, "risk"]]
     assert shown["stops"][0][4] == 7
     assert shown["pauses"] == [["market", int(market), "cancel_only"]]
+
+
+@pytest.mark.slow
+def test_result_can_be_disputed_after_all_nodes_were_down_for_its_whole_window(
+    make_cluster: Callable[[str], Terminal],
+) -> None:
+    qb = make_cluster("cluster")
+    qb("event", "create", "Does it rain?", "--independent")
+    qb("market", "create", "1", "Rain", "--open")
+    qb("config", "limit", "challenge_seconds", "12")
+    qb("market", "close", "1")
+    qb("resolution", "propose", "1", "0")
+    first_end_ns = qb("resolution", "show", "1")["final_at_ns"]
+    qb("down")
+    wait_until(lambda: time.time_ns() > first_end_ns)
+
+    qb("up", "--detach")
+
+    assert qb("resolution", "show", "1")["final_at_ns"] > first_end_ns
+    qb("resolution", "dispute", "1")
+    assert qb("market", "show", "1")["state"] == "closed"

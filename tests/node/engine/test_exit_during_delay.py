@@ -17,7 +17,7 @@ SPENDS_ALL, LEAVES_CASH = 5_000, 6_000
 
 def exit_during_a_delay(price: int, version: int, rules: int = NEWEST_RULES) -> Any:
     """Return a venue in which several batches were sealed during the delay, and some after it."""
-    venue = bound(accounts=2, rules=rules, version=version, batch_seconds=1)
+    venue = bound(20, rules=rules, version=version, batch_seconds=1, sweep_items_per_group=16)
     venue.execute(c.Place(2, 1, 3, 5_000, 100, 1))
     venue.execute(r.TakerDelaySet(1, 5 * 10**9))
     venue.execute(c.PlaceWithTerms(1, 1, 1, price, 100, 1, flags=MAY_WAIT))
@@ -52,3 +52,16 @@ def test_payments_stop_when_the_exit_has_ended(version: int) -> None:
 def test_released_rules_still_leave_the_exit_open() -> None:
     """Their logs must replay to the same state."""
     assert exit_during_a_delay(SPENDS_ALL, 3, rules=7).vault.exits
+
+
+@VAULTS
+@pytest.mark.parametrize("switches", [(9,), (8, 9)])
+def test_switch_to_rules_9_ends_an_exit_that_older_rules_have_left_open(
+    version: int, switches: tuple[int, ...]
+) -> None:
+    venue = exit_during_a_delay(SPENDS_ALL, version, rules=7)
+    for rules in switches:
+        assert venue.vault.exits
+        venue.execute(r.RulesSet(rules))
+        settle(venue)
+    assert not venue.vault.exits

@@ -349,7 +349,7 @@ def test_session_open_with_another_rules_version_is_rejected() -> None:
     driver = VenueDriver()
     frame = c.SessionOpen(bytes(32), 16, bytes(32)).frame(0)
     stamp_ns = driver.venue.stamp_ns + 1
-    applied = driver.apply_group(c.group([c.record(0, frame)], stamp_ns, rules_version=9))
+    applied = driver.apply_group(c.group([c.record(0, frame)], stamp_ns, rules_version=99))
     assert applied.replies[0].code == Code.RULES_VERSION_MISMATCH
     assert not applied.events
 

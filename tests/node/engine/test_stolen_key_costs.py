@@ -24,7 +24,7 @@ RESOLVERS = (KEYS[Role.RESOLVER], b"second resolver".ljust(32, b"."))
 
 
 def wait(venue: ProtectedVenue, seconds: int) -> None:
-    venue.apply_group(c.group([], venue.venue.stamp_ns + seconds * SECOND_NS))
+    venue.run_until(venue.venue.stamp_ns + seconds * SECOND_NS)
 
 
 @pytest.mark.parametrize("has_subaccount", [False, True])

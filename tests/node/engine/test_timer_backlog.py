@@ -48,7 +48,7 @@ def test_dispute_after_the_challenge_window_is_rejected_despite_a_timer_backlog(
     markets = range(1, count + 1)
     venue.apply_commands([c.MarketClose(number) for number in markets])
     venue.apply_commands([life.Propose(number, 0) for number in markets])
-    venue.step_ns = 60 * SECOND_NS
+    venue.run_until(venue.venue.stamp_ns + 59 * SECOND_NS)
     disputed = venue.apply_commands([life.Dispute(number) for number in markets], ruth)
     assert Code.OK not in {reply.code for reply in disputed.replies}
 
@@ -60,7 +60,7 @@ def test_proposal_after_the_challenge_window_is_rejected_despite_a_timer_backlog
     markets = range(1, count + 1)
     venue.apply_commands([c.MarketClose(number) for number in markets])
     venue.apply_commands([life.Propose(number, 0) for number in markets])
-    venue.step_ns = 60 * SECOND_NS
+    venue.run_until(venue.venue.stamp_ns + 59 * SECOND_NS)
     commands = [life.Propose(count, 1), life.Attest(count, 1, RUTH)]
     late = venue.apply_commands(commands)
     assert [reply.code for reply in late.replies] == [Code.RESOLUTION_PENDING] * 2
@@ -76,7 +76,7 @@ def test_agent_expires_with_its_granting_key_despite_a_timer_backlog() -> None:
     venue.execute(a.AgentSet(1, bot), venue.open_session(laptop))
     session = venue.open_session(bot)
     venue.apply_commands([life.MarketTimes(number, ends) for number in range(2, BUDGET + 2)])
-    venue.step_ns = 60 * SECOND_NS
+    venue.run_until(venue.venue.stamp_ns + 59 * SECOND_NS)
     assert venue.try_execute(c.buy_yes(1, 1, 100, 1, 1), session)[0].code == Code.KEY_REVOKED
 
 
@@ -84,7 +84,7 @@ def test_passed_closing_time_cannot_be_extended_during_a_timer_backlog() -> None
     venue = with_markets(BUDGET + 1)
     ends = venue.venue.stamp_ns + 60 * SECOND_NS
     venue.apply_commands([life.MarketTimes(number, 0, ends) for number in range(1, BUDGET + 2)])
-    venue.step_ns = 60 * SECOND_NS
+    venue.run_until(venue.venue.stamp_ns + 59 * SECOND_NS)
     late = life.MarketTimes(BUDGET + 1, 0, ends + 900 * SECOND_NS)
     assert venue.try_execute(late)[0].code == Code.MARKET_STATE_INVALID
     venue.apply_records([])

@@ -79,7 +79,7 @@ def fall_behind(venue: Any) -> None:
 
 def wait(venue: BoundVenue, seconds: int = 61) -> Applied:
     """Let time pass."""
-    return venue.apply_group(c.group([], venue.venue.stamp_ns + seconds * SECOND_NS))
+    return venue.run_until(venue.venue.stamp_ns + seconds * SECOND_NS)
 
 
 def kinds(applied: Applied) -> list[EventType]:

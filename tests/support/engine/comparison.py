@@ -9,6 +9,7 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import AccountMode, CloseReason, MarketState, Role, Side
+from quorumbook.node.engine.markets.outages import LONGEST_GAP_NS
 from quorumbook.node.engine.records.account import others_of_owner
 from quorumbook.node.engine.records.order import is_tiny
 from quorumbook.node.engine.records.position import TinyOrders, find_tiny_orders
@@ -160,7 +161,18 @@ class VenuePair:
         return in_order(facts)
 
     def pass_time(self, span_ns: int) -> None:
-        """Advance time without a command, and compare the resulting events."""
+        """Advance time without a command, and compare the resulting events.
+
+        While a result is pending, the leader writes entries for a minute. The rest is an outage.
+        """
+        for _ in range(20):
+            if span_ns <= LONGEST_GAP_NS or not self.engine.venue.state.has_windows_to_guard():
+                break
+            self._apply_empty_entry(LONGEST_GAP_NS)
+            span_ns -= LONGEST_GAP_NS
+        self._apply_empty_entry(span_ns)
+
+    def _apply_empty_entry(self, span_ns: int) -> None:
         step_ns, self.engine.step_ns = self.engine.step_ns, span_ns
         facts = self.model.begin_group(self.engine.venue.stamp_ns + span_ns)
         self.model.end_group()

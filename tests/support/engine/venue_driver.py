@@ -16,6 +16,7 @@ from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MatchKind, Side
+from quorumbook.node.engine.markets.outages import LONGEST_GAP_NS
 from quorumbook.node.engine.queries import depth_bytes, queue_bytes, ticker_bytes
 from quorumbook.node.engine.venue import Venue, restore
 from tests.support.commands import basic as c
@@ -213,10 +214,13 @@ class VenueDriver:
 
     def apply_group(self, group: bytes) -> Applied:
         """Apply the bytes of one log entry at the next index."""
+        with touched_before_changed(self.venue.state):
+            return self._apply(group)
+
+    def _apply(self, group: bytes) -> Applied:
         index = self.venue.log_index + 1
         self.log.append((index, group))
-        with touched_before_changed(self.venue.state):
-            self.venue.apply(index, group)
+        self.venue.apply(index, group)
         applied = Applied(read_replies(self.venue.replies), read_events(self.venue.events))
         ordinals = [event.ordinal for event in applied.events]
         assert ordinals == list(range(len(ordinals)))
@@ -230,6 +234,15 @@ class VenueDriver:
         return self.apply_group(
             c.group(records, self.venue.stamp_ns + self.step_ns, shard=self.venue.genesis.shard)
         )
+
+    def run_until(self, stamp_ns: int) -> Applied:
+        """Let time pass without an outage, and return the events of all entries."""
+        venue, shard = self.venue, self.genesis.shard
+        events: list[Event] = []
+        while venue.state.has_windows_to_guard() and venue.stamp_ns + LONGEST_GAP_NS < stamp_ns:
+            # Watching the pages of each would make a window of a day take many seconds.
+            events += self._apply(c.group([], venue.stamp_ns + LONGEST_GAP_NS, shard=shard)).events
+        return Applied([], events + self.apply_group(c.group([], stamp_ns, shard=shard)).events)
 
     def open_session(self, public_key: bytes, window: int = 1024) -> int:
         """Open a session for a key and return its number."""

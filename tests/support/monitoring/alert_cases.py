@@ -85,6 +85,9 @@ CASES: Final[dict[str, Case]] = {
         f'quorumbook_trading_restricted{{{_NODE},restriction="post_only"}}': gauge(1, 0),
         f"quorumbook_is_leader{{{_NODE}}}": gauge(1, 1),
     },
+    "QuorumbookResultsDelayed": {
+        f"quorumbook_results_delayed_seconds_total{{{_NODE}}}": counter(0, 8)
+    },
     "QuorumbookProgramStuck": {f"quorumbook_program_stuck{{{_SETTLER}}}": gauge(0, 1)},
     "QuorumbookNodeRecovers": {f"quorumbook_recovering{{{_NODE}}}": gauge(0, 1)},
     "QuorumbookFrequentElections": {f"quorumbook_elections_total{{{_NODE}}}": counter(0, 1)},

@@ -186,6 +186,20 @@ def suspended_follower(watched: Watched) -> Iterator[None]:
 
 
 @contextmanager
+def outage_during_a_challenge_window(watched: Watched) -> Iterator[None]:
+    """All nodes stand still while a result waits for its payout."""
+    event = watched.cluster("event", "create", "Delayed?", "--independent")["event"]
+    market = str(watched.cluster("market", "create", str(event), "Delayed")["market"])
+    watched.cluster("market", "terms", market, "--challenge", "20s")
+    watched.cluster("market", "close", market)
+    watched.cluster("resolution", "propose", market, "1")
+    with suspended(watched, 1), suspended(watched, 2), suspended(watched, 3):
+        time.sleep(6)
+    yield
+    wait_until(lambda: watched.cluster("market", "show", market)["state"] == "resolved", 120)
+
+
+@contextmanager
 def new_node_that_never_starts(watched: Watched) -> Iterator[None]:
     """A replacement waits for its new node; `members cancel` gives it up."""
     wish = Wish(Change.REPLACE, (watched.followers()[0],), Place(LOCAL_HOST))

@@ -89,6 +89,7 @@ RECORDS = {
     Subject.LANES: "LANE",
     Subject.SIGHTINGS: "SIGHTING",
     Subject.REPLICAS: "REPLICA",
+    Subject.SETTLERS: "SETTLERS",
 }
 """What each subject's answer is made of."""
 

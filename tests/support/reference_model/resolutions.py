@@ -22,6 +22,22 @@ from tests.support.reference_model.records import (
 class ModelResolutions(ModelOutcomes):
     """Decides the final price of a closed market, and when it becomes final."""
 
+    recovered_at_ns = 0
+
+    def _note_outage(self, now_ns: int) -> None:
+        """Extend each window by a gap of over 3 s, and by the time that clients need to return."""
+        gap_ns = now_ns - self.now_ns
+        if self.rules < 9 or not self.resolutions or gap_ns <= 3 * SECOND_NS:
+            return
+        still_given_ns = max(0, self.recovered_at_ns - self.now_ns)
+        added_ns = max(0, min(gap_ns, 60 * SECOND_NS) - still_given_ns)
+        self.recovered_at_ns = now_ns + still_given_ns + added_ns
+        for known in self.resolutions.values():
+            if known.stage != ResolutionStage.ATTESTING:
+                known.final_at_ns += gap_ns + added_ns
+            if known.stage == ResolutionStage.PROPOSED and known.final_at_ns > now_ns:
+                known.due_ns = known.final_at_ns
+
     def _resolution(self, number: int) -> ModelResolution:
         return self.resolutions.setdefault(number, ModelResolution())
 

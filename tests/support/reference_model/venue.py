@@ -54,6 +54,7 @@ class ModelVenue(ModelAuctions, ModelOwners, ModelArchive):
 
     def begin_group(self, now_ns: int) -> list[Fact]:
         """Let time pass; return the facts of what expires, earliest and oldest first."""
+        self._note_outage(now_ns)
         self.now_ns = now_ns
         self.facts, self.fills = [], []
         expired = [order for order in self.orders.values() if 0 < order.expiry_ns <= now_ns]

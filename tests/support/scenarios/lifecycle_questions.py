@@ -57,7 +57,8 @@ def resolution_of(transcript: Transcript, market: str) -> str:
         return "none"
     if known.stage == ResolutionStage.PROPOSED:
         # In whole seconds, because a scenario's log entries are a nanosecond apart.
-        return f"{price(known.price)} is final at {known.final_at // SECOND_NS}"
+        ends_at = transcript.driver.venue.state.window_end_ns(known)
+        return f"{price(known.price)} is final at {ends_at // SECOND_NS}"
     word = ResolutionStage(known.stage).name.lower()
     return f"{word} in round {known.round}, attested by {len(known.attestations)}"
 

@@ -300,11 +300,16 @@ class Transcript:
         """Set the log's time in seconds. Describe what timers did."""
         stamp_ns = parse(seconds, TIME_DIGITS)
         assert stamp_ns >= self.driver.venue.stamp_ns, "time does not go back"
-        applied = self.driver.apply_group(
-            c.group([], stamp_ns, shard=self.driver.venue.genesis.shard)
-        )
+        applied = self.driver.run_until(stamp_ns)
         numbers = {number: name for name, number in self.names.accounts.items()}
         return ", ".join(OutcomeText(numbers, 0, applied).phrases()) or "nothing"
+
+    def end_outage(self, seconds: str) -> str:
+        """Log the first entry after an outage. Describe what timers did."""
+        group = c.group([], parse(seconds, TIME_DIGITS), shard=self.driver.venue.genesis.shard)
+        numbers = {number: name for name, number in self.names.accounts.items()}
+        outcome = OutcomeText(numbers, 0, self.driver.apply_group(group))
+        return ", ".join(outcome.phrases()) or "nothing"
 
     def pending(self) -> str:
         """Describe whether background jobs are pending."""
@@ -333,6 +338,7 @@ QUESTIONS: list[tuple[re.Pattern[str], Callable[..., str]]] = [
     (re.compile(r"state of (\w+)"), Transcript.state_of),
     (re.compile(r"an empty group"), Transcript.pass_time),
     (re.compile(r"at (\S+) seconds"), Transcript.set_clock),
+    (re.compile(r"an outage lasts until (\S+) seconds"), Transcript.end_outage),
     (re.compile(r"work pending"), Transcript.pending),
     (re.compile(r"(\w+)'s client is gone( before it spoke)?"), Transcript.lose),
     (re.compile(r"another node leads"), Transcript.change_leader),

@@ -4557,6 +4557,8 @@ export interface components {
      *     `pause` is the level of a pause of the whole exchange, or `stopped` for its kill switch. Unless
      *     it is null or `post_only`, `accepts_orders` is false.
      *
+     *     With `settlers_silent`, orders are refused because no settler has reported for two days.
+     *
      *     With `history_loading`, the history is being restored, and requests for it get `history_behind`.
      */
     Status: {
@@ -4577,6 +4579,8 @@ export interface components {
       history_loading: boolean;
       /** @default null */
       pause: ('cancel_only' | 'halted' | 'post_only' | 'stopped') | null;
+      /** @default false */
+      settlers_silent: boolean;
     };
     /**
      * VaultView
