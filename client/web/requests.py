@@ -61,12 +61,16 @@ class ApiKey:
         return hmac.digest(self.secret.encode(), message, "sha256").hex()
 
 
-def signed_headers(key: ApiKey | None, method: str, target: str, body: bytes) -> dict[str, str]:
+def signed_headers(
+    key: ApiKey | None, method: str, target: str, body: bytes, idempotency_key: str = ""
+) -> dict[str, str]:
     """Return the headers with which a key sends a request now."""
     if key is None:
         return {}
     stamp = str(time.time_ns() // 1_000_000)
-    signature = key.sign(f"{stamp}{method}{target}".encode() + body)
+    # A signature runs once, and only their idempotency keys tell equal writes apart.
+    first_line = f"{idempotency_key}\n" if idempotency_key else ""
+    signature = key.sign(f"{first_line}{stamp}{method}{target}".encode() + body)
     return {"X-API-Key": key.id, "X-Timestamp": stamp, "X-Signature": signature}
 
 
@@ -177,7 +181,7 @@ class WebApi:
         headers = {"Content-Type": "application/json"} if body else {}
         if idempotency_key:
             headers["Idempotency-Key"] = idempotency_key
-        headers |= signed_headers(self.key, method, target, body)
+        headers |= signed_headers(self.key, method, target, body, idempotency_key)
         is_write = bool(idempotency_key)
         try:
             # The pool's own limit holds for each read, and an answer can come byte by byte.

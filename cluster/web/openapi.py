@@ -84,7 +84,8 @@ def make_document(operations: Iterable[Operation], version: str) -> dict[str, An
                     "in": "header",
                     "name": "X-API-Key",
                     "description": "With X-Timestamp and X-Signature, the HMAC-SHA256 of "
-                    "timestamp, method, path with query, and body",
+                    "timestamp, method, path with query, and body. Put a write's Idempotency-Key "
+                    "and a line break first",
                 },
                 "cookie": {"type": "apiKey", "in": "cookie", "name": "quorumbook_login"},
             },

@@ -244,14 +244,17 @@ class Logins:
         name = headers[b"x-api-key"].decode("latin-1")
         sent_at = headers.get(b"x-timestamp", b"")
         signature = headers.get(b"x-signature", b"")
-        signer = self._signer(name[:_KEY_NAME_MAX]).copy()
-        signer.update(sent_at + method.encode() + target + body)
-        if not hmac.compare_digest(hexlify(signer.finalize()), signature.lower()):
+        message = sent_at + method.encode() + target + body
+        key = headers.get(b"idempotency-key")
+        # No header can contain a line break, so nobody can move the key into another part.
+        covers_key = key is not None and self._has_signed(name, key + b"\n" + message, signature)
+        if not (covers_key or self._has_signed(name, message, signature)):
             raise Problem(
                 401,
                 "signature_invalid",
                 "X-Signature is not the HMAC-SHA256, with the key's secret, of X-Timestamp, "
-                "method, path with query, and body",
+                "method, path with query, and body. Idempotency-Key and a line break may "
+                "come first",
             )
         is_number = sent_at.isdigit() and len(sent_at) <= _TIME_DIGITS_MAX
         if not is_number or abs(int(sent_at) - time.time() * 1_000) > CLOCK_MS_MAX:
@@ -259,6 +262,11 @@ class Logins:
                 401, "timestamp_invalid", "X-Timestamp is in ms, and within 30 s of GET /v1/time"
             )
         return name
+
+    def _has_signed(self, name: str, message: bytes, signature: bytes) -> bool:
+        signer = self._signer(name[:_KEY_NAME_MAX]).copy()
+        signer.update(message)
+        return hmac.compare_digest(hexlify(signer.finalize()), signature.lower())
 
     def just_accepted(self, name: str, peer: str) -> Caller | None:
         """Return what `of_key` has returned a moment ago, if that still holds."""

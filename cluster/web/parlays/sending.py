@@ -87,10 +87,10 @@ async def parlays_of_owner(call: Call, *, to_send: bool) -> list[ParlayRecord]:
 async def send_once(call: Call, order: HouseOrder) -> ParlayTrade:
     """Return the trade, also to a retry. Raises ClientError, DatabaseError, Problem."""
     services, retries, accept_by_ns = call.services, call.services.retries, _deadline(call)
-    if call.signature:  # It does not cover the idempotency key, so a copy may have another one.
+    if call.signature:  # It need not cover the idempotency key, so a copy may have another one.
         # Giving up early would gain nothing: sending a parlay waits for the database too.
         first_key = await retries.shared_key(call.signature, is_patient=True)
-        call.idempotency_key = first_key or call.idempotency_key
+        call.use_first_key(first_key or call.idempotency_key)
         retries.share_key(call.signature, call.idempotency_key)
     name = default_client_order_id(call)
     if call.span is not None:

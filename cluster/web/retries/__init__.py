@@ -7,10 +7,11 @@ A retry is found in the first of these places that knows it:
 3. the account's recent events, if it is an order (`earlier_orders`, `recent_orders`),
 4. the exchange, which rejects a client order id that is in use.
 
-A copy of a signed request first gets the idempotency key of its original (`order_copies`).
+A copy of a signed request first gets the idempotency key of its original (`order_copies`). If
+it names another key, it is not answered as a retry: see `signature_reused`.
 """
 
-from quorumbook.cluster.web.retries.answers import key_reused
+from quorumbook.cluster.web.retries.answers import key_reused, signature_reused
 from quorumbook.cluster.web.retries.earlier_orders import EarlierOrders, order_since
 from quorumbook.cluster.web.retries.entry import Retries
 from quorumbook.cluster.web.retries.order_feed import OrderFeed, follow_orders
@@ -27,4 +28,5 @@ __all__ = [
     "key_reused",
     "order_id_for_key",
     "order_since",
+    "signature_reused",
 ]

@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable
 from typing import Final, Generic, TypeVar
 
 from quorumbook.cluster.web.fairness.waits import Stage, WaitingFor
-from quorumbook.cluster.web.http.problems import REJECTED, Problem
+from quorumbook.cluster.web.http.problems import REJECTED, UNKNOWN, Problem
 
 WINDOW_SECONDS: Final = 130.0
 """How long a request is remembered at least. The longest-lived signature is valid for 120 s."""
@@ -69,6 +69,19 @@ def key_reused() -> Problem:
     return Problem(422, "idempotency_key_reused", "this Idempotency-Key belongs to another request")
 
 
+def signature_reused() -> Problem:
+    """Return the answer to a request whose signature has come with another idempotency key.
+
+    It may be a copy, which must not run, or an equal request of the same millisecond, which must
+    not be lost. Only its sender can tell, by signing it again.
+    """
+    message = (
+        "a request with this signature came with another Idempotency-Key: sign this one again, "
+        "and let the signature cover its key"
+    )
+    return Problem(504, "signature_reused", message, status=UNKNOWN)
+
+
 def as_repeated(answer: bytes) -> bytes:
     """Return an earlier answer with `repeated` set to true."""
     return answer.replace(b'"repeated":false', b'"repeated":true')
@@ -89,7 +102,7 @@ class Idempotency:
         self._rejections: _Recent[str, Problem] = _Recent(0, clock)
 
     def first_key(self, signature: str, key: str) -> str:
-        """Return the idempotency key with which a signature came first; it does not cover the key.
+        """Return the idempotency key with which a signature came first; it may not cover it.
 
         Raises the Problem of `note_rejection`.
         """

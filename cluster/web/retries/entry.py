@@ -10,7 +10,13 @@ from quorumbook.client import ClientError, OutcomeUnknownError, RejectedError
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.fairness.waits import Stage, WaitingFor
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, problem_of
-from quorumbook.cluster.web.retries.answers import Idempotency, Name, as_repeated, key_reused
+from quorumbook.cluster.web.retries.answers import (
+    Idempotency,
+    Name,
+    as_repeated,
+    key_reused,
+    signature_reused,
+)
 from quorumbook.cluster.web.retries.earlier_orders import EarlierOrders, answer_since
 from quorumbook.cluster.web.retries.order_copies import Signed, original_key
 from quorumbook.cluster.web.retries.order_feed import OrderFeed
@@ -75,8 +81,7 @@ class Retries:
         With `is_shared`, other processes give that answer too. Raises Problem, ClientError.
         """
         if is_shared:
-            names = [f"{name[0]} {name[1]}", *filter(None, [signature])]
-            work = partial(self._once_everywhere, names, request, work)
+            work = partial(self._once_everywhere, name, signature, request, work)
         try:
             return await self._answers.run(name, request, work)
         except RejectedError as error:
@@ -127,15 +132,19 @@ class Retries:
             raise
 
     async def _once_everywhere(
-        self, names: Sequence[str], request: tuple[object, ...], work: Work
+        self, name: Name, signature: str, request: tuple[object, ...], work: Work
     ) -> bytes:
+        account, key = name
+        names = [f"{account} {key}", *filter(None, [signature])]
         digest = blake3(repr(request).encode()).hexdigest(16)
         earlier = await self._shared.find(names)
         if earlier is not None:
             if not earlier.startswith(digest):
                 raise key_reused()
+            if signature not in {"", key} and await self._shared.find(names[:1]) is None:
+                raise signature_reused()
             return as_repeated(earlier.removeprefix(digest).encode())
         answer = await work()
-        for name in names:
-            self._shared.add(name, digest + answer.decode())
+        for shared_name in names:
+            self._shared.add(shared_name, digest + answer.decode())
         return answer

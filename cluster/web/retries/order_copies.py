@@ -1,6 +1,6 @@
 """Recognises a copy of a signed order that has come to another process before.
 
-The idempotency key determines the client order id, and the signature does not cover that key. So a
+The idempotency key determines the client order id, and a signature need not cover that key. So a
 copy with another key would be a new order to a process that has not seen the original.
 """
 

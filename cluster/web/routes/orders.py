@@ -283,9 +283,10 @@ async def use_first_key(call: Call, orders: Sequence[OrderRequest]) -> None:
     # The signature covers ids in the body.
     if call.signature and not all(one.client_order_id for one in orders):
         time_ms = int(call.headers[b"x-timestamp"])
-        call.idempotency_key = await call.services.retries.key_of_orders(
+        first_key = await call.services.retries.key_of_orders(
             call.account, call.signature, call.idempotency_key, time_ms, orders
         )
+        call.use_first_key(first_key)
 
 
 def _terms(call: Call, body: OrderRequest, client_order_id: int | None = None) -> NewOrder:

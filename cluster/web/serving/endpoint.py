@@ -208,7 +208,7 @@ class Endpoint:
         account, operation = call.caller.account, self.operation
         retries = self.services.retries
         if call.signature:  # A copy runs once, whatever its unsigned headers say.
-            call.idempotency_key = retries.first_key(call.signature, call.idempotency_key)
+            call.use_first_key(retries.first_key(call.signature, call.idempotency_key))
         if self._is_cancel:
             with WaitingFor(Stage.WAITING):
                 await self.services.unsent_orders.wait(account, call.socket)

@@ -16,6 +16,7 @@ from quorumbook.cluster.web.fairness.shares import Quota
 from quorumbook.cluster.web.fairness.unsent_orders import Unsent
 from quorumbook.cluster.web.http.callers import Access, Caller, Weight
 from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.web.retries import signature_reused
 from quorumbook.cluster.web.tracing import RequestSpan
 
 if TYPE_CHECKING:
@@ -71,6 +72,12 @@ class Call:
                 409, "account_missing", "this wallet has no account yet: its first deposit opens it"
             )
         return self.caller.account
+
+    def use_first_key(self, key: str) -> None:
+        """Take the idempotency key with which the signature came first. Raises Problem."""
+        if self.headers.get(b"idempotency-key") not in {None, key.encode()}:
+            raise signature_reused()
+        self.idempotency_key = key
 
     def use(self, quota: Quota, count: float = 1) -> None:
         """Count more towards a quota of the caller's owner or address. Raises Problem."""

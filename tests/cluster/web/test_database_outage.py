@@ -117,7 +117,10 @@ def test_copy_of_a_signed_order_does_not_run_without_the_database(
         try:
             plain = SignedRequest(bot, "POST", "/v1/orders", ORDER)
             first = plain.send(site.url)
-            assert plain.send(other.url, {"Idempotency-Key": "a"}) == {**first, "repeated": True}
+            assert plain.send(other.url) == {**first, "repeated": True}
+            copied = SignedRequest(bot, "POST", "/v1/orders", ORDER)
+            copied.send(site.url)
+            assert copied.send(other.url, {"Idempotency-Key": "a"})["code"] == "signature_reused"
             keyed = SignedRequest(bot, "POST", "/v1/orders", ORDER)
             second = keyed.send(site.url, {"Idempotency-Key": "b"})
             assert keyed.send(other.url, {"Idempotency-Key": "c"})["status"] == "refused"
@@ -125,7 +128,7 @@ def test_copy_of_a_signed_order_does_not_run_without_the_database(
             retry = elsewhere("POST", "/v1/orders", ORDER, Idempotency_Key="b").json
             assert retry == {**second, "repeated": True}
             assert elsewhere("POST", "/v1/orders", ORDER).json["repeated"] is False
-            assert elsewhere("DELETE", "/v1/orders").json["cancelled"] == 3
+            assert elsewhere("DELETE", "/v1/orders").json["cancelled"] == 4
         finally:
             site.server.start()
 

@@ -1,13 +1,20 @@
 """A repeated request runs once, and different requests are never taken for repeats."""
 
 import asyncio
+import json
+import time
 from collections.abc import Iterator
 from contextlib import closing
+from types import SimpleNamespace
+from unittest.mock import patch
 
 import pytest
 
+from quorumbook import WebClient
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
+from quorumbook.client.web.requests import ApiKey, signed_headers
+from quorumbook.client.web.web_client import Quote
 from quorumbook.cluster.web.http.problems import Problem, refused
 from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS, Idempotency
 from tests.cluster.web.conftest import Venue
@@ -83,8 +90,9 @@ def test_replayed_signed_order_does_not_run_again(
     capitals = {"X-Signature": signed.headers["X-Signature"].upper()}
     wait_until(lambda: is_stored(venue, signed.headers["X-Signature"]))
     for url in (venue.url, second_url):
-        for changes in ({"Idempotency-Key": "added"}, capitals, {}, first_headers):
+        for changes in (first_headers, capitals, {}):
             assert signed.send(url, changes) == {**first, "repeated": True}
+        assert signed.send(url, {"Idempotency-Key": "added"})["code"] == "signature_reused"
     assert open_orders(client) == 1
     client("DELETE", "/v1/orders")
 
@@ -103,7 +111,7 @@ def test_amendment_and_cancel_all_do_not_run_again_in_another_process(
     client("PATCH", path, {"shares": "5"})
     before = client("GET", path).json
     wait_until(lambda: is_stored(venue, amend.headers["X-Signature"]))
-    assert cancel.send(second_url, {"Idempotency-Key": "other"}) == cancelled
+    assert cancel.send(second_url, {"Idempotency-Key": "other"})["code"] == "signature_reused"
     assert amend.send(second_url) == {**amended, "repeated": True}
     elsewhere = through(second_url, client)
     other = elsewhere("DELETE", "/v1/orders?market=1", Idempotency_Key="amend")
@@ -111,6 +119,65 @@ def test_amendment_and_cancel_all_do_not_run_again_in_another_process(
     assert elsewhere("DELETE", "/v1/orders", {}, Idempotency_Key="cancel").json == cancelled
     assert client("GET", path).json == before
     assert elsewhere("DELETE", "/v1/orders").json["cancelled"] == 1
+
+
+@pytest.mark.parametrize("is_elsewhere", [False, True])
+def test_equal_order_with_the_same_signature_is_told_to_sign_again_and_then_runs(
+    venue: Venue, second_url: str, is_elsewhere: bool
+) -> None:
+    client, order = program(venue), {**ORDER, "market": venue.market, "price": "0.01"}
+    signed = SignedRequest(client, "POST", "/v1/orders", order)
+    assert signed.send(venue.url, {"Idempotency-Key": "first"})["repeated"] is False
+    wait_until(lambda: is_stored(venue, signed.headers["X-Signature"]))
+    url = second_url if is_elsewhere else venue.url
+
+    second = signed.send(url, {"Idempotency-Key": "second"})
+
+    assert (second["status"], second["code"]) == ("unknown", "signature_reused")
+    assert open_orders(client) == 1
+    again = through(url, client)("POST", "/v1/orders", order, Idempotency_Key="second")
+    assert again.json["repeated"] is False
+    assert client("DELETE", "/v1/orders").json["cancelled"] == 2
+
+
+def test_equal_calls_of_one_millisecond_each_act_once(venue: Venue) -> None:
+    """The clock of the client stands still, so only their idempotency keys differ."""
+    client, market = program(venue), venue.open_market("Equal calls")
+    assert client.key is not None
+    key, now_ns = ":".join(client.key), time.time_ns()
+    clock = SimpleNamespace(time_ns=lambda: now_ns, monotonic=time.monotonic)
+
+    async def scenario() -> list[str]:
+        async with WebClient(venue.url, key, retry_seconds=0) as web:
+            placed = await asyncio.gather(
+                *(web.place(market, "buy", "yes", "0.01", 10) for _ in range(40))
+            )
+            bid = Quote(market, "buy", "yes", "0.02", 10)
+            quotes = await asyncio.gather(*(web.quote([bid]) for _ in range(5)))
+            assert len({order.order_id for [order] in quotes}) == 5
+            for _ in range(2):
+                await web.place(market, "buy", "yes", "0.01", 10, idempotency_key="retried")
+            return [order.order_id for order in placed]
+
+    with patch("quorumbook.client.web.requests.time", clock):
+        assert len(set(asyncio.run(scenario()))) == 40
+    assert client("DELETE", "/v1/orders").json["cancelled"] == 46
+
+
+def test_signature_that_covers_the_idempotency_key_works_with_no_other(venue: Venue) -> None:
+    client = program(venue)
+    assert client.key is not None
+    body = json.dumps({**ORDER, "market": venue.market, "price": "0.01"}).encode()
+    signed = signed_headers(ApiKey(*client.key), "POST", "/v1/orders", body, "own")
+    signed["Content-Type"] = "application/json"
+
+    for changed in ({}, {"Idempotency-Key": "other"}):
+        answer = client.send("POST", "/v1/orders", body, signed | changed)
+        assert answer.json["code"] == "signature_invalid"
+    assert (
+        client.send("POST", "/v1/orders", body, signed | {"Idempotency-Key": "own"}).status == 200
+    )
+    assert client("DELETE", "/v1/orders").json["cancelled"] == 1
 
 
 def test_identical_orders_with_different_signatures_all_run(venue: Venue, second_url: str) -> None:

@@ -99,7 +99,7 @@ export class Client {
   }
 
   async #send(method: string, url: URL, body: string | undefined, name: string | undefined): Promise<unknown> {
-    const headers = new Headers(this.#key && sign(this.#key, method, url, body));
+    const headers = new Headers(this.#key && sign(this.#key, method, url, body, name));
     if (body) headers.set('Content-Type', 'application/json');
     if (name) headers.set('Idempotency-Key', name);
     const status = name ? 'unknown' : 'refused';

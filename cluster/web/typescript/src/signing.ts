@@ -6,14 +6,12 @@ export interface ApiKey {
   secret: string;
 }
 
-let lastWrite = 0;
-
 /** Returns the three headers of a request. */
-export function sign(key: ApiKey, method: string, url: URL, body = ''): Record<string, string> {
-  let time = Date.now();
-  // The server runs a signature once, so two equal orders need different times. A clock that was set back wins.
-  if (method !== 'GET') time = lastWrite = lastWrite >= time && lastWrite < time + 10_000 ? lastWrite + 1 : time;
-  const content = `${time}${method}${url.pathname}${url.search}${body}`;
+export function sign(key: ApiKey, method: string, url: URL, body = '', idempotencyKey = ''): Record<string, string> {
+  const time = Date.now();
+  // A signature runs once, and only their idempotency keys tell equal writes apart.
+  const firstLine = idempotencyKey && `${idempotencyKey}\n`;
+  const content = `${firstLine}${time}${method}${url.pathname}${url.search}${body}`;
   return {
     'X-API-Key': key.id,
     'X-Timestamp': String(time),

@@ -75,7 +75,8 @@ def test_parlay_is_placed_once_and_cashed_out_once_across_a_restart(site: Bookma
         slow_database.execute("LOCK TABLE web_requests")
         copy = pool.submit(signed.send, site.url, {"Idempotency-Key": "copy"})
         time.sleep(2 * READ_SECONDS)
-    assert copy.result() == second | {"repeated": True}
+    assert copy.result()["code"] == "signature_reused"
+    assert user(*PLACE, bet, Idempotency_Key="2").json == second | {"repeated": True}
     assert user(*PLACE, bet, Idempotency_Key="bet").json == placed | {"repeated": True}
     assert user("GET", "/v1/placed-parlay?idempotency_key=sale&from=1").json == sold | {
         "repeated": True
