@@ -3,7 +3,7 @@
 Run it on the day of the release; it takes some minutes. Before that, add to `filling` what the
 state can hold now, to `quorumbook.__all__` what users may import now, to the package `web` what
 is new in the web APIs, and to `exchange` what is new in markets files, tools and backups. It needs
-PostgreSQL and NATS. Later versions are checked with these files, which never change.
+PostgreSQL, NATS and anvil. Later versions are checked with these files, which never change.
 Then name the release as the newest in `.ci/run`.
 """
 
@@ -35,6 +35,7 @@ from tests.released.installed import (
 )
 from tests.released.kinds.play import add_play
 from tests.released.kinds.real import add_real
+from tests.released.launched import add_launch
 from tests.released.release import RELEASES, Release, releases
 from tests.released.web.adding import add_web
 from tests.support.cookbook import read_cookbook
@@ -102,6 +103,7 @@ class Addition:
         add_exchange(release, self._installed, self._work)
         add_play(release, self._installed, self._work)
         add_real(release, self._installed, self._work)
+        add_launch(release, self._installed, self._work)
         words = ("-m", "tests.released.surface")
         surface = json.loads(self._installed.python(*words, variables={"QUORUMBOOK_PURE": "1"}))
         with Cluster(self._installed, self._work / "new") as cluster:

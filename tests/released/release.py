@@ -15,6 +15,8 @@
     real-data.tar.xz     the folder of an exchange with signed commands and a backup store
     play-data.tar.xz     the folder of an exchange with play money, a match and rewards
     real.json.xz, play.json.xz   their API keys and digests
+    launch-data.tar.xz   since 0.8.0: the folders, safes and backups of an exchange from `launch`
+    launch.json.xz       its agreements and digests
     histories.tar.xz     whole logs
     backup.tar.xz        a backup of node 1
 
