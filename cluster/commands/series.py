@@ -224,8 +224,9 @@ def run(
         # It sells new markets, so only a file that `up` has accepted before may be ambiguous.
         is_in_use = is_copy(data, file) or is_remembered(data, record_of(file.absolute()))
         content = read_file_in_use(data, file) if is_in_use else read_markets_file(file)
-        if not content.templates:
+        if not content.templates and file.suffix.lower() != ".toml":
             raise DeploymentError(f"{file} has no [[series]] or [[matches]]")
+        # After the last series was removed, a scheduler must still keep its periods shut.
         scheduler = Scheduler(content, _connector(data, nodes, key, authorities), catalogue)
         asyncio.run(until_stopped(scheduler.run, scheduler, metrics))
 

@@ -51,6 +51,7 @@ from quorumbook.cluster.markets.programs import (
 )
 from quorumbook.cluster.markets.resolvers.sources import check_readable
 from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.markets.unserved_markets import shut_unserved
 from quorumbook.cluster.output.console import currency_in, print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.progress import Progress
@@ -117,6 +118,9 @@ def _accept(deployment: Deployment, file: MarketsFile) -> list[str]:
     if record_of(file.path) != file.record:  # The programs read the file themselves.
         raise DeploymentError(f"{file.path} has changed during its import: run `up` again")
     _stop_outdated(root, file.record)
+    # Only now, because the old scheduler may have created more.
+    if shut := trade(root, lambda client: shut_unserved(client, file, before), CREATOR):
+        lines[-1:-1] = [f"note: markets that are not in the file, and will not open: {len(shut)}"]
     keep_copy(root, file.path, content, kept)
     replace(root / RECORD, file.record)
     return lines

@@ -1,4 +1,4 @@
-"""Names the rows of a markets file whose edits, or whose removal, the exchange does not follow."""
+"""Names or refuses the edits and removals of a file's rows that the exchange does not follow."""
 
 import time
 from collections.abc import AsyncIterator, Sequence
@@ -9,7 +9,7 @@ from quorumbook.client import Client
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.markets.directory import Directory
 from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.listing import Listing, market_key
+from quorumbook.cluster.markets.listing import Listing, event_key, market_key
 from quorumbook.cluster.markets.model import EventPlan, MarketPlan
 from quorumbook.cluster.output.market_table import RESOLVED
 from quorumbook.node.domain.terms import MarketState
@@ -58,6 +58,43 @@ async def ignored_edits(
                 yield f"{where} has no `liquidity` any more, so the market maker leaves it"
 
 
+def refuse_edited_curves(listings: Sequence[Listing], before: MarketsFile | None) -> None:
+    """Raise MarketsFileError for an edit that would make the maker leave a market that has traded.
+
+    The maker itself refuses new terms too, also where the earlier file is not known.
+    """
+    earlier = {event_key(event): event for event in (before.events if before else ())}
+    for listing in listings:
+        event, old_event = listing.plan, earlier.get(event_key(listing.plan))
+        if old_event is None or not _has_liquidity(old_event.markets):
+            continue
+        old_terms = {market_key(event, plan): plan.terms for plan in old_event.markets}
+        trading = {
+            name: found for name, found in listing.markets.items() if found.state not in _OVER
+        }
+        for plan in event.markets:
+            old, sharing = (
+                old_terms.get(market_key(event, plan)),
+                event.markets if event.exclusive else (plan,),
+            )
+            if old is None or not _has_liquidity(sharing) or not (event.exclusive or old.liquidity):
+                continue
+            if (old.price, old.liquidity) == (plan.terms.price, plan.terms.liquidity):
+                continue
+            if any(trading[other.name].volume for other in sharing if other.name in trading):
+                raise plan.place.error(
+                    "price" if old.liquidity == plan.terms.liquidity else "liquidity",
+                    "the market maker has traded with other terms, and new ones would give money "
+                    "away: undo the edit. To stop its quotes, set `liquidity` to 0"
+                    + " for all outcomes"
+                    * event.exclusive,
+                )
+
+
+def _has_liquidity(plans: Sequence[MarketPlan]) -> bool:
+    return any(plan.terms.liquidity for plan in plans)
+
+
 def _times(plan: MarketPlan) -> dict[str, int]:
     return {"opens": plan.opens_ns, "closes": plan.closes_ns, "starts": plan.starts_ns}
 
@@ -99,7 +136,10 @@ async def removed_rows(
     for one in (old.listed[number] for number in sorted(old.listed.keys() - new.listed.keys())):
         plan, where = one.plan, f'market {one.number}, "{one.plan.title}", is not in the file'
         if plan.rule or plan.match or one.event.period:
-            notes.append(f"{where}, so no program serves it: put it back, or resolve it by hand")
+            if one.record.state != MarketState.CREATED:  # `shut_unserved` keeps the others shut.
+                notes.append(
+                    f"{where}, so no program serves it: put it back, or resolve it by hand"
+                )
         elif plan.terms.liquidity and one.record.state not in _OVER:
             if keeps_quotes:
                 kept.append(replace(one.event, markets=(plan,)))

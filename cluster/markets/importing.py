@@ -11,7 +11,7 @@ from quorumbook.cluster.catalogue.questions import is_question
 from quorumbook.cluster.catalogue.tables import Entry, Key, Kind, Subjects
 from quorumbook.cluster.markets import listing as steps
 from quorumbook.cluster.markets.corrected_titles import refuse_typo, unserved_rows
-from quorumbook.cluster.markets.edited_rows import ignored_edits
+from quorumbook.cluster.markets.edited_rows import ignored_edits, refuse_edited_curves
 from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.listing import Listing
@@ -69,6 +69,7 @@ async def plan_import(
     if any(one.event is None for one in listings):
         await _find_by_title(client, planned, catalogue)
     entries = await _match_titles(client, planned, catalogue)
+    refuse_edited_curves(listings, before)
     planned.unserved = list(unserved_rows(listings))
     for one in listings:
         _check_event(one, status)

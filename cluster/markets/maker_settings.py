@@ -21,7 +21,7 @@ class MakerSettings(NamedTuple):
     withdraw_ns: int | None = None
     """How long before the close it leaves a market."""
     follow: bool = False
-    """Whether it follows the sources of markets on a price, and leaves when a game starts."""
+    """Whether it follows the sources of markets on a price."""
     spread: int = 800
     """Between its best bid and ask around a fair value."""
     poll_ns: int = NANOSECONDS_PER_SECOND

@@ -33,6 +33,7 @@ from quorumbook.cluster.markets.resolvers.trials import Trials
 from quorumbook.cluster.markets.series import Series
 from quorumbook.cluster.markets.subsidy_warnings import subsidy_warnings
 from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.markets.unserved_markets import shut_unserved
 from quorumbook.cluster.output.error_hints import advised
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.venue.roles import require_rules
@@ -138,7 +139,7 @@ class Scheduler(Collector):
         Raises MarketsFileError if the file has edited a rule: no file would then suit both the
         markets that exist and the new ones.
         """
-        await self._refuse_edited_rules()
+        await self._compare_with_file()
         try:
             async with aclosing(self._trials), asyncio.TaskGroup() as tasks:
                 tasks.create_task(self._keep_describing())
@@ -148,13 +149,15 @@ class Scheduler(Collector):
         finally:
             await self._sources.close()
 
-    async def _refuse_edited_rules(self) -> None:
+    async def _compare_with_file(self) -> None:
         catalogue: CatalogueAccess | None = self._catalogue
         while True:
             try:
                 async with self._connect() as client:
                     await require_rules(client, "a series")
                     await refuse_edited_rules(client, self._file, catalogue)
+                    for number in await shut_unserved(client, self._file):
+                        _log.warning("market_stays_shut", market=number, reason="not in the file")
                     rules = (await client.queries.status()).rules_version
                 for note in subsidy_warnings(self._file, (), rules):
                     _log.warning("markets_file_note", note=note)

@@ -137,18 +137,19 @@ async def nodes_in_process(count: int = 3, seconds: float | None = 60) -> AsyncI
         yield exchange
 
 
-def with_exchange(test: Callable[[Exchange], Awaitable[None]]) -> Callable[[], None]:
-    """Run an asynchronous test against a new exchange."""
+def with_exchange(test: Callable[..., Awaitable[None]]) -> Callable[..., None]:
+    """Run an asynchronous test, whose first argument is a new exchange."""
 
     @wraps(test)
-    def run() -> None:
+    def run(**others: object) -> None:
         async def body() -> None:
             async with nodes_in_process() as exchange:
-                await test(exchange)
+                await test(exchange, **others)
 
         asyncio.run(body())
 
-    run.__signature__ = Signature()  # type: ignore[attr-defined] # Its argument is no fixture.
+    given = Signature.from_callable(test)
+    run.__signature__ = given.replace(parameters=list(given.parameters.values())[1:])  # type: ignore[attr-defined] # The first is no fixture.
     return run
 
 

@@ -7,7 +7,7 @@ at most b ln(1 / smallest w), and b is chosen to make that the liquidity.
 
 import math
 from collections.abc import Mapping, Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
 from quorumbook.cluster.markets.maker.ladder import Curve, logit
 from quorumbook.cluster.markets.model import Terms
@@ -17,23 +17,43 @@ _SHARE_MIN: Final = 0.001
 """For an outcome without a price, if the others leave nothing."""
 
 
+class Basis(NamedTuple):
+    """What a file's terms fix of a curve."""
+
+    start: float
+    """The price before the first trade, from 0 to 1."""
+    depth: float
+
+
+def single_basis(terms: Terms) -> Basis:
+    """Return that of a market that does not depend on others."""
+    start = (terms.price or PRICE_SCALE // 2) / PRICE_SCALE
+    return Basis(start, _depth(terms.liquidity, min(start, 1 - start)))
+
+
+def exclusive_bases(outcomes: Sequence[Terms]) -> list[Basis]:
+    """Return those of an exclusive event. The bound is the sum of all outcomes' liquidity."""
+    shares = _starting_shares(outcomes)
+    depth = _depth(sum(one.liquidity for one in outcomes), min(shares))
+    return [Basis(share, depth) for share in shares]
+
+
 def single_curve(terms: Terms, sold: int) -> Curve:
     """Return the curve of YES in a market that does not depend on others."""
-    start = (terms.price or PRICE_SCALE // 2) / PRICE_SCALE
-    depth = _depth(terms.liquidity, min(start, 1 - start))
+    start, depth = single_basis(terms)
     return Curve(logit(start) + sold / depth, depth)
 
 
 def exclusive_curves(outcomes: Sequence[Terms], sold: Mapping[int, int]) -> dict[int, Curve]:
-    """Return curves whose prices add up to 1. The bound is the sum of all outcomes' liquidity.
+    """Return curves whose prices add up to 1.
 
     `sold` has the outcomes that can still win, by their place in `outcomes`.
     """
     if len(sold) < 2:
         return {}
-    shares = _starting_shares(outcomes)
-    depth = _depth(sum(one.liquidity for one in outcomes), min(shares))
-    scores = {place: math.log(shares[place]) + lots / depth for place, lots in sold.items()}
+    bases = exclusive_bases(outcomes)
+    depth = bases[0].depth
+    scores = {place: math.log(bases[place].start) + lots / depth for place, lots in sold.items()}
     curves = {}
     for place, score in scores.items():
         others = [one for other, one in scores.items() if other != place]

@@ -22,6 +22,7 @@ from quorumbook.cluster.markets.maker.following import Follower
 from quorumbook.cluster.markets.maker.house.status import HouseStatus
 from quorumbook.cluster.markets.maker.leg_values import LegValues
 from quorumbook.cluster.markets.maker.match_starts import MatchStarts
+from quorumbook.cluster.markets.maker.memory import Memory
 from quorumbook.cluster.markets.maker.odds_feed import OddsFeed
 from quorumbook.cluster.markets.maker.quoting import Group, Outcome, Quoter
 from quorumbook.cluster.markets.maker_settings import maker_settings
@@ -29,6 +30,7 @@ from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.service.steps import watched_step
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.terms import CloseReason
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.protocol.refusals import Refusal
 
@@ -69,6 +71,8 @@ class MakerStatus:
     fills: int = 0
     failing_sources: list[str] = field(default_factory=list)
     """What is wrong with each source that gives no fair value."""
+    edited: list[int] = field(default_factory=list)
+    """Rows that it has left, because they have traded with another price or liquidity."""
     loss_today: int = 0
     is_stopped: bool = False
     """Whether today's loss has reached its limit."""
@@ -100,18 +104,24 @@ class Maker:
     ) -> None:
         """Trade with `client`, whose key is the only one that trades for its account.
 
-        `follow`, `daily_loss` and outside odds need the file `ledger`. Raises DeploymentError if it
-        is damaged. A `directory` finds other markets than those of the file.
+        `follow`, `daily_loss` and outside odds need the file `ledger`. The maker's memory is kept
+        beside it. Raises DeploymentError if one is damaged. A `directory` finds other markets than
+        those of the file.
         """
         self._client = client
         self._status = status
         self._settings = settings = maker_settings(file.maker)
         self._sources = Sources(chain_urls(file.resolvers) if settings.follow else ())
         tables = tuple(one for one in file.matches if one.terms.liquidity)
-        self._odds = {one.name: OddsFeed(self._sources, one) for one in tables if one.odds}
+        self._memory = memory = Memory(ledger and ledger.with_suffix(".memory.json"))
+        self._odds = {
+            table.name: OddsFeed(self._sources, table, memory.leads_of(table.name))
+            for table in tables
+            if table.odds
+        }
         without_odds = tuple(one for one in tables if not one.odds)
         self._matches = MatchStarts(client, self._sources, without_odds)
-        self._quoter = Quoter(client, settings, self._matches)
+        self._quoter = Quoter(client, settings, self._matches, memory)
         self._books: Bookkeeper | None = None
         self._follower: Follower | None = None
         self._followed: dict[int, Listed] = {}
@@ -144,8 +154,9 @@ class Maker:
                 await asyncio.sleep(LOOK_SECONDS)
 
     async def close(self) -> None:
-        """Save the ledger, and close the connections to sources."""
+        """Save its files, and close the connections to sources."""
         await self._sources.close()
+        await self._memory.save()
         if self._books is not None and self._books.ledger.account:
             await self._books.save()
 
@@ -158,6 +169,7 @@ class Maker:
         # A session's commands are executed in order. After this reply, none is still on its way.
         with suppress(RejectedError):
             await self._client.orders.cancel(0, client_order_id=1)
+        await self._memory.forget_ended(self._client.queries)
         books = self._books
         executions = await (books.resume() if books else self._client.market_data.executions())
         following = asyncio.create_task(self._follow(executions))
@@ -204,6 +216,12 @@ class Maker:
                 self._books.take(event)
             if isinstance(event, OrderFilled | OrderClosed):
                 self._status.fills += isinstance(event, OrderFilled)
+                is_start = (
+                    isinstance(event, OrderClosed) and event.reason == CloseReason.GAME_STARTED
+                )
+                if is_start and (listed := self._known.get(event.market)):
+                    # An operator may have set the start since the maker's last look at the market.
+                    self._memory.note_start(listed.record)
                 if entry := self._entries.get(event.market):
                     self._schedule(entry, 0)
             elif isinstance(event, Deposited):
@@ -236,6 +254,7 @@ class Maker:
             await self._check_follower(self._follower)
             failing += self._follower.troubles()
         self._status.failing_sources = failing
+        await self._memory.save()
 
     async def _check_loss(self, books: Bookkeeper) -> None:
         await books.look()
@@ -251,6 +270,7 @@ class Maker:
         for number in await follower.assign(self._followed.values()):
             self._directory.forget(number)
             self._known.pop(number, None)
+            self._memory.forget([number])
             del self._followed[number]
         self._status.rejections.update(follower.rejections)
         follower.rejections.clear()
@@ -264,6 +284,7 @@ class Maker:
             has_odds = one.plan.match is not None and one.plan.match.table in self._odds
             if has_odds or self._settings.follows(one.event, one.plan):
                 self._followed[one.number] = one
+                self._memory.note_fair_value(one.record)
             elif any(plan.terms.liquidity for plan in plans):
                 members[one.event_number, 0 if one.event.exclusive else one.number].append(one)
             else:
@@ -318,6 +339,9 @@ class Maker:
         self._status.rejections.update(outcome.rejections)
         for code in outcome.rejections.keys() - entry.last.rejections.keys():
             _log.info("maker_order_rejected", market=entry.group.members[0].number, code=code.name)
+        if outcome.is_edited and not entry.last.is_edited:
+            reason = "it has traded with another price, liquidity or way of quoting"
+            _log.warning("maker_left_market", market=entry.group.members[0].number, reason=reason)
         entry.last = outcome
         least, most = _RETRY_SECONDS
         if outcome.is_over:
@@ -342,6 +366,13 @@ class Maker:
             entry.last
             for number, entry in self._entries.items()
             if number == entry.group.members[0].number
+        ]
+        # A series or a table of matches goes on with the new terms in its later markets.
+        self._status.edited = [
+            number
+            for number, entry in self._entries.items()
+            if entry.last.is_edited
+            if not ((first := entry.group.members[0]).event.period or first.plan.match)
         ]
         last += self._follower.outcomes.values() if self._follower else ()
         self._status.placed = self._quoter.placed

@@ -33,7 +33,11 @@ class MakerMetrics:
         stop = "the daily loss limit is reached; it trades again at 00:00 UTC" * now.is_stopped
         sources = (f"no fair value from {one}" for one in now.failing_sources)
         house = now.house.trouble and f"the house: {now.house.trouble}"
-        return now.trouble or stop or next(reasons, "") or next(sources, "") or house
+        edited = "".join(
+            f"market {number} has traded with other terms than the file has"
+            for number in now.edited[:1]
+        )
+        return now.trouble or stop or next(reasons, "") or edited or next(sources, "") or house
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; docs/reference/metrics.md is made from their help texts."""
@@ -44,8 +48,8 @@ class MakerMetrics:
             ("markets", "Markets that should have a ladder now", now.quoted),
             (
                 "hindered_markets",
-                "Those where it lacks cash, or a limit stops it",
-                now.hindered.total(),
+                "Those where it lacks cash, or a limit or an edit of the file stops it",
+                now.hindered.total() + len(now.edited),
             ),
             ("free_micro_usdc", "Free cash of the maker's account", now.cash_free),
             ("locked_micro_usdc", "Cash that its orders lock", now.cash_locked),

@@ -19,6 +19,7 @@ _POLLS_IN_PLAY: Final = 2
 """For so many polls, the last list of matches says enough about the status and the score."""
 _ANSWER_NS: Final = 2 * SECOND_NS
 """An answer may take this long without counting as late."""
+_FORGET_NS: Final = 3_600 * SECOND_NS
 _WIDENINGS: Final = 4
 """The spread of ageing odds grows in so many steps, each by half of the usual spread."""
 _JUMP: Final = 0.15
@@ -55,15 +56,17 @@ class _Course:
     """When the last answer was asked for that had usable chances, and was not an old copy."""
     updated_ns: int = 0
     """The latest time that the source has given them."""
-    largest_lead: float = 0.0
-    """The farthest from 0.50 that a chance has been."""
 
 
 class OddsBoard:
     """The fair values of one table's matches. It reads nothing itself, and has no clock."""
 
-    def __init__(self, table: Matches) -> None:
-        """Serve a table that has `[matches.odds]`."""
+    def __init__(self, table: Matches, leads: dict[str, float] | None = None) -> None:
+        """Serve a table that has `[matches.odds]`.
+
+        In `leads`, it keeps the farthest from 0.50 that each match's chances have been.
+        """
+        self._leads = {} if leads is None else leads
         assert table.odds is not None
         self._table, self._odds = table, table.odds
         self.usual_spread: Final = table.odds.spread
@@ -71,6 +74,8 @@ class OddsBoard:
         self._fixtures: Mapping[str, Fixture] = {}
         self._fixtures_ns = 0
         self._courses: dict[str, _Course] = {}
+        self._known_at: dict[str, int] = {}
+        """When each match was last in the provider's list."""
         self.lines: list[Line] = []
         self.lines_ns = 0
         """When the last odds were asked for, by the maker or by the cache that has answered."""
@@ -83,6 +88,12 @@ class OddsBoard:
         self._answers.take(fixtures, now_ns)
         self._fixtures, self._fixtures_ns = fixtures, now_ns
         self._courses = {name: self._courses.get(name) or _Course() for name in fixtures}
+        # A match that is missing from some answers keeps its lead.
+        self._known_at |= dict.fromkeys(fixtures, now_ns)
+        for name in list(self._leads):
+            if now_ns - self._known_at.setdefault(name, now_ns) > _FORGET_NS:
+                del self._leads[name]
+        self._known_at = {name: self._known_at[name] for name in (*self._leads, *fixtures)}
         for name, one in fixtures.items():
             course, standing = self._courses[name], (one.status, one.score[:: _direction(one)])
             if standing != course.standing:
@@ -139,9 +150,9 @@ class OddsBoard:
         if self._table.odds_conflict or not course.chances:
             return self._table.odds_conflict
         lead = round(abs(course.chances[0] - course.chances[1]) / 2, 6)
-        course.largest_lead = max(course.largest_lead, lead)
+        largest = self._leads[fixture.id] = max(self._leads.get(fixture.id, 0.0), lead)
         is_live = fixture.status is Status.PLAYING
-        is_doubtful = self._odds.pays.may_expect_half(lead, course.largest_lead, is_live=is_live)
+        is_doubtful = self._odds.pays.may_expect_half(lead, largest, is_live=is_live)
         return MAY_BE_WALKOVER if is_doubtful else ""
 
     def fair_value(self, match: Match, now_ns: int) -> FairValue | None:

@@ -32,11 +32,11 @@ _log = structlog.get_logger()
 class OddsFeed:
     """Keeps a board current. Slow odds do not delay the score."""
 
-    def __init__(self, sources: Sources, table: Matches) -> None:
-        """Serve a table that has `[matches.odds]`; `run` does the reading."""
+    def __init__(self, sources: Sources, table: Matches, leads: dict[str, float]) -> None:
+        """Serve a table that has `[matches.odds]`; `run` does the reading. See `OddsBoard`."""
         assert table.odds is not None
         self._sources, self._table, self._odds = sources, table, table.odds
-        self.board: Final = OddsBoard(table)
+        self.board: Final = OddsBoard(table, leads)
         self.news = asyncio.Event()
         """Is set and replaced when an answer arrives."""
         self.doubts: list[str] = []

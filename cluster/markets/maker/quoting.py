@@ -1,4 +1,4 @@
-"""Brings the maker's orders in line with its positions. It keeps no state of its own.
+"""Brings the maker's orders in line with its positions.
 
 Orders fill at any moment, also while this reads and writes. Three rules keep the bound on the loss:
 
@@ -22,9 +22,16 @@ from quorumbook.client.record_types.records import MarketRecord, OrderRecord, Po
 from quorumbook.cluster.markets.directory import Listed
 from quorumbook.cluster.markets.maker.blocking import behind, outbid_orders
 from quorumbook.cluster.markets.maker.changes import Changes, Placement, Wanted, changes
-from quorumbook.cluster.markets.maker.curves import exclusive_curves, single_curve
+from quorumbook.cluster.markets.maker.curves import (
+    Basis,
+    exclusive_bases,
+    exclusive_curves,
+    single_basis,
+    single_curve,
+)
 from quorumbook.cluster.markets.maker.ladder import Curve, Grid
 from quorumbook.cluster.markets.maker.match_starts import MatchStarts
+from quorumbook.cluster.markets.maker.memory import Memory
 from quorumbook.cluster.markets.maker_settings import MakerSettings
 from quorumbook.cluster.markets.model import Terms
 from quorumbook.node.domain.codes import Code
@@ -51,6 +58,8 @@ class Outcome:
     next_ns: int = 0
     """When the first of them opens by itself."""
     rejections: Counter[Code] = field(default_factory=Counter)
+    is_edited: bool = False
+    """Whether the file has other terms than those with which the markets have traded."""
     parlays_until_ns: int = 0
     """Until when the engine takes a quoted market of a match as a leg."""
 
@@ -70,7 +79,11 @@ class Quoter:
     """Reads and changes the orders of one account. Every call may raise ClientError."""
 
     def __init__(
-        self, client: Client, settings: MakerSettings, matches: MatchStarts | None = None
+        self,
+        client: Client,
+        settings: MakerSettings,
+        matches: MatchStarts | None = None,
+        memory: Memory | None = None,
     ) -> None:
         """Trade with `client`, which is open. Markets of matches need `matches`."""
         self._matches = matches
@@ -79,8 +92,7 @@ class Quoter:
         self._settings = settings
         self._not_freed: set[int] = set()
         """Events that refuse conversions, such as those with an unnamed outcome."""
-        self._with_start: set[int] = set()
-        """Markets that had a start. The log forgets it when the game begins."""
+        self._memory = memory or Memory()
         self._delayed: set[int] = set()
         """Markets in which an order waited when this pass began."""
         self.placed = 0
@@ -154,15 +166,18 @@ class Quoter:
         positions: Mapping[int, PositionRecord],
         now_ns: int,
     ) -> Outcome:
-        markets, curves = await self._curves(group, positions)
+        markets, curves, bases = await self._curves(group, positions)
         states = [markets[one.number].state for one in group.members if one.number in markets]
         outcome = Outcome(is_over=all(state in _OVER for state in states))
         # No event tells the maker when an outcome is eliminated, which raises the others' prices.
         outcome.waiting = states.count(MarketState.CLOSED)
         if outcome.is_over:
-            self._with_start.difference_update(one.number for one in group.members)
+            self._memory.forget(markets)
             self._not_freed.discard(group.members[0].event_number)
             return outcome
+        if not self._memory.accept(markets.values(), bases):
+            curves, outcome.is_edited = {}, True
+        await self._memory.save_new_bases()
         if group.is_exclusive and await self._free_collateral(group, markets, positions):
             return Outcome(changed=True)
         todo = Changes([], [])
@@ -188,18 +203,19 @@ class Quoter:
 
     async def _curves(
         self, group: Group, positions: Mapping[int, PositionRecord]
-    ) -> tuple[dict[int, MarketRecord], dict[int, Curve]]:
-        """Return the group's markets, and the curves of those that can have a ladder."""
+    ) -> tuple[dict[int, MarketRecord], dict[int, Curve], dict[int, Basis]]:
+        """Return the group's markets, and the curves and bases of those that can have a ladder."""
         first = group.members[0]
         if not group.is_exclusive:
             market = await self._queries.market(first.number)
             curve = single_curve(first.plan.terms, _sold(positions, first.number))
-            return ({first.number: market} if market else {}), {first.number: curve}
+            found = {first.number: market} if market else {}
+            return found, {first.number: curve}, {first.number: single_basis(first.plan.terms)}
         # All outcomes count, also those that the file lacks: one of them may win.
         markets = await self._queries.markets(first.event_number)
         by_number = {one.number: one for one in markets}
         if any(one.state in _SETTLED and one.price for one in markets):
-            return by_number, {}  # The others no longer add up to 1.
+            return by_number, {}, {}  # The others no longer add up to 1.
         plans = first.event.markets
         outcomes = [one.terms for one in plans] + [Terms()] * (len(markets) - len(plans))
         named = {plans.index(one.plan): one.number for one in group.members}
@@ -211,8 +227,12 @@ class Quoter:
             if one.state not in _SETTLED
         }
         sold = {place: _sold(positions, number) for place, number in alive.items()}
-        curves = exclusive_curves(outcomes, sold)
-        return by_number, {alive[place]: curve for place, curve in curves.items()}
+        curves, bases = exclusive_curves(outcomes, sold), exclusive_bases(outcomes)
+        return (
+            by_number,
+            {alive[place]: curve for place, curve in curves.items()},
+            {number: bases[place] for place, number in alive.items()},
+        )
 
     async def _wanted(
         self, listed: Listed, market: MarketRecord, curve: Curve, now_ns: int, outcome: Outcome
@@ -228,7 +248,7 @@ class Quoter:
             # The engine's start is 0 once it has passed, and while a match is postponed.
             starts_ns = (times and times.starts_at_ns) or 1
             expiry_ns = min(expiry_ns, starts_ns, await self._matches.start_of(listed)) or 1
-        elif self._settings.follow and (starts_ns := self._start(listed, times)):
+        elif starts_ns := self._start(listed, times):
             expiry_ns = min(expiry_ns or starts_ns, starts_ns)
         rules = None
         if market.state == MarketState.OPEN and not 0 < expiry_ns <= now_ns:
@@ -251,10 +271,10 @@ class Quoter:
         if plan.rule is not None and plan.rule.above is None:
             return 0  # Here, `starts` is the first of two times whose values are compared.
         if times is not None and times.starts_at_ns:
-            self._with_start.add(listed.number)
+            self._memory.note_start(listed.record)
             return times.starts_at_ns
         if times is None or plan.starts_ns in {0, plan.closes_ns}:
-            return 1 if listed.number in self._with_start else plan.starts_ns
+            return 1 if self._memory.has_start(listed.record) else plan.starts_ns
         return 1
 
     async def _cancel(self, order_ids: list[int], outcome: Outcome) -> None:

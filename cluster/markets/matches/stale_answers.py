@@ -36,6 +36,8 @@ class BelievedFixtures:
         """In all, not in a row: old copies must not keep a finished match open."""
         self._placeholders: dict[str, tuple[int, ...]] = {}
         """The scores of matches that were shown as finished without a winner before their start."""
+        self._watched: set[str] = set()
+        """The matches that were listed before they could end. A placeholder would have shown."""
 
     def take(self, answer: Mapping[str, Fixture], now_ns: int) -> None:
         """Take the answer to one poll."""
@@ -51,6 +53,7 @@ class BelievedFixtures:
                 self._starts.pop(name, None)
                 self._early_ends.pop(name, None)
                 self._placeholders.pop(name, None)
+                self._watched.discard(name)
             elif new and not new.fault:
                 old, starts = self.believed.get(name), self._starts.setdefault(name, set())
                 is_news = new.starts_ns not in starts and _is_put_off(old, new, now_ns)
@@ -62,16 +65,22 @@ class BelievedFixtures:
         """Return a match as upcoming if it is shown as finished, but cannot have been played.
 
         Riot has shown matches as completed at 0:0 a day early. Such an entry does not become true
-        when the start passes, but only when it changes or the match was seen in play.
+        when the start passes, but only when it changes or the match was seen in play. A process
+        that has started since then cannot tell such an entry from a result.
         """
-        if new is None or new.fault or new.status is not Status.FINISHED:
+        if new is None or new.fault:
+            return new
+        is_too_soon = not new.starts_ns or now_ns < new.starts_ns + _GOALLESS_NS
+        if is_too_soon:
+            self._watched.add(new.id)
+        if new.status is not Status.FINISHED:
             return new
         old = self.believed.get(new.id)
         if old is not None and old.status in _BEGUN:
             return new
         is_early, is_level = new.ends_before_start(now_ns), new.result in {"", DRAW}
-        is_too_soon = not new.starts_ns or now_ns < new.starts_ns + _GOALLESS_NS
-        if (is_early and is_level) or (new.may_be_placeholder and is_too_soon):
+        is_unseen = is_too_soon or new.id not in self._watched
+        if (is_early and is_level) or (new.may_be_placeholder and is_unseen):
             self._placeholders[new.id] = new.score
         if is_early or (is_level and self._placeholders.get(new.id) == new.score):
             return new._replace(status=Status.UPCOMING, result="", doubt="", may_go_on=False)

@@ -47,6 +47,11 @@ LISTINGS_MAX: Final = 9
 _PERCENT: Final = 100
 
 
+def is_match(name: str) -> bool:
+    """Return whether the name of an event is one that a table of matches gives."""
+    return _EVENT_NAME.fullmatch(name) is not None
+
+
 @dataclass(frozen=True, slots=True)
 class Matches:
     """What a table says."""

@@ -1,6 +1,7 @@
 """The scheduler holds back or reports a market of a series that one key has changed."""
 
 import time
+from dataclasses import replace
 from tempfile import gettempdir
 from typing import Final
 from unittest.mock import patch
@@ -15,6 +16,7 @@ from quorumbook.cluster.markets import scheduler as scheduling
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.scheduler import Scheduler
 from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.markets.unserved_markets import shut_unserved
 from quorumbook.node.domain.terms import FeeShape, MarketState, Role
 from tests.support.markets import Exchange, file_of, with_exchange
 
@@ -136,3 +138,24 @@ async def test_higher_fees_in_the_file_leave_existing_markets_alone(exchange: Ex
 
     assert (scheduler.trouble(), alerts(scheduler)) == ("", False)
     assert (await times_of(client, 2))[0] == start * SECOND_NS + HOUR_NS
+
+
+@pytest.mark.parametrize("has_other_series", [True, False])
+@with_exchange
+async def test_periods_of_a_removed_series_stay_shut(
+    exchange: Exchange, has_other_series: bool
+) -> None:
+    start, client = int(time.time()) + 3_600, exchange.operator
+    before = hourly(start, 2)
+    await scheduler_of(before, client).round(client)
+    other = tuple(replace(series, name="eth") for series in before.series) * has_other_series
+    file = replace(before, series=other)
+    await scheduler_of(file, client).round(client)
+
+    assert await shut_unserved(client, file) == [1, 2]
+
+    opens = [
+        (await times_of(client, market.number))[0] for market in await client.queries.markets()
+    ]
+    assert opens == [0, 0] + [start * SECOND_NS, start * SECOND_NS + HOUR_NS] * has_other_series
+    assert await shut_unserved(client, file) == []

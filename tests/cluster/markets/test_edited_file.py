@@ -107,3 +107,16 @@ def test_changed_row_that_creates_nothing_is_named(exchange: Running) -> None:
         assert f'line 3: market 2, "Red", keeps what it has as {column}' in notes
     assert 'line 6: market 5, "Do we win?", is paid out, so this row creates nothing' in notes
     assert notes.count(", line ") == 4
+
+
+def test_new_liquidity_of_a_traded_market_is_refused(exchange: Running) -> None:
+    exchange.up(GOOD)
+    exchange.await_quotes()
+    exchange.terminal("account", "create", "holder", "--deposit", "100")
+    bid = ("--market", "1", "--buy", "yes", "--price", "0.6", "--shares", "5")
+    exchange.terminal("order", "place", "holder", *bid)
+
+    said = exchange.up(GOOD.replace("30d,,50", "30d,,5"))
+
+    assert "line 2, column liquidity: the market maker has traded with other terms" in said
+    assert "has no `liquidity` any more" in exchange.up(GOOD.replace("30d,,50", "30d,,0"))

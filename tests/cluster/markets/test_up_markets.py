@@ -245,3 +245,19 @@ def test_series_goes_on_while_each_process_is_killed_in_turn(
         numbers = {one["market"] for one in listed()}
         held = read(terminal.data, lambda client: client.queries.positions(), "alice")
         assert not [one for one in held if one.market in numbers and (one.yes_free or one.no_free)]
+
+
+@pytest.mark.slow
+def test_up_keeps_the_periods_of_a_removed_series_shut(tmp_path: Path) -> None:
+    file = tmp_path / "markets.toml"
+    file.write_text(SERIES.format(seconds=3_600, ahead=7_200))
+    with started(tmp_path, file) as terminal:
+        file.write_text('[[markets]]\nevent = "Weather"\nmarket = "Rain"\n')
+
+        report = terminal("up", "--detach")["markets"]["report"]
+
+        assert "note: markets that are not in the file, and will not open: 2" in report
+        for number in (2, 3):
+            times = read(terminal.data, lambda client, n=number: client.queries.market_times(n))
+            assert times is not None
+            assert not times.opens_at_ns

@@ -3,6 +3,7 @@
 import pytest
 
 from quorumbook.cluster.markets.directory import Directory
+from quorumbook.cluster.markets.maker.memory import Memory
 from quorumbook.cluster.markets.maker.quoting import Group, Quoter
 from quorumbook.cluster.markets.maker_settings import MakerSettings
 from tests.cluster.markets.maker.test_bound import Setup, markets_text
@@ -17,10 +18,13 @@ async def test_only_the_market_that_is_over_is_forgotten(exchange: Exchange) -> 
     await exchange.create(file)
     maker, directory = await exchange.trader(USDC), Directory(file)
     await directory.refresh(maker.queries)
-    quoter = Quoter(maker, MakerSettings(10))
-    quoter._with_start, quoter._not_freed = {1, 2}, {1, 2}
+    memory, record = Memory(), directory.listed[1].record
+    for number in (1, 2):
+        memory.note_start(record._replace(number=number))
+    quoter = Quoter(maker, MakerSettings(10), memory=memory)
+    quoter._not_freed = {1, 2}
     await exchange.operator.admin.close_market(1)
 
     await quoter.requote([Group(tuple(directory.listed.values()))])
 
-    assert quoter._with_start == quoter._not_freed == {2}
+    assert memory._content.markets.keys() == quoter._not_freed == {2}

@@ -259,15 +259,15 @@ async def test_quotes_widen_as_a_chainlink_answer_ages(world: World, tmp_path: P
 
 @pytest.mark.parametrize("follows", [True, False])
 @with_world
-async def test_maker_that_follows_leaves_when_a_match_starts(
+async def test_maker_leaves_when_a_match_starts(
     world: World, tmp_path: Path, *, follows: bool
 ) -> None:
     venue = await Venue(world, tmp_path, row(f"starts = {at(5)}") + FOLLOW * follows).open()
     assert await venue.best(4) == [4_900, 5_100]
-    assert (await venue.best(7) == []) == follows
+    assert await venue.best(7) == []
     await venue.stop()
     venue.start()
-    assert (await venue.best(10) == []) == follows
+    assert await venue.best(10) == []
 
 
 @with_world
@@ -289,6 +289,6 @@ async def test_maker_ends_if_it_cannot_keep_its_ledger(
     (tmp_path / "ledger.json").write_text("{")
     folder = tmp_path if problem == "read" else tmp_path / "missing"
     venue = await Venue(world, folder, on_price(SIMULATED) + FOLLOW).open()
-    with pytest.raises(DeploymentError, match=f"ledger.json cannot be {problem}"):
+    with pytest.raises(DeploymentError, match=f"ledger(.memory)?.json cannot be {problem}"):
         await venue.until(5)
     assert await venue.best(6) == []

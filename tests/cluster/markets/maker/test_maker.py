@@ -2,6 +2,7 @@
 
 import asyncio
 import time
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -39,9 +40,13 @@ def row(market: str = "Rain", more: str = "liquidity = 100", event: str = "Weath
     return f'[[markets]]\nevent = "{event}"\nmarket = "{market}"\n{more}\n'
 
 
-def start(exchange: Exchange, file: MarketsFile) -> tuple[MakerStatus, asyncio.Task[None]]:
+def start(
+    exchange: Exchange, file: MarketsFile, folder: Path | None = None
+) -> tuple[MakerStatus, asyncio.Task[None]]:
     status, place = MakerStatus(), running.Exchange(exchange.addresses, None, (0, NO_VAULT))
-    return status, exchange.start(make_markets(place, WALLET, file, status))
+    return status, exchange.start(
+        make_markets(place, WALLET, file, status, folder and folder / "ledger.json")
+    )
 
 
 async def funded(exchange: Exchange, text: str, *, opens: bool = True) -> MarketsFile:
@@ -250,3 +255,82 @@ async def test_tiny_fills_do_not_multiply_the_orders(exchange: Exchange) -> None
 
         await exchange.until(is_replaced)
     assert len(await exchange.operator.queries.open_orders(1)) <= 24
+
+
+CUP = row("Red", "exclusive = true\nliquidity = 100", "Cup") + row(
+    "Blue", "exclusive = true\nliquidity = 101", "Cup"
+)
+
+
+@pytest.mark.parametrize(
+    ("text", "old", "new"),
+    [
+        (row(), "liquidity = 100", "liquidity = 10"),
+        (row(), "liquidity = 100", "liquidity = 100\nprice = 0.7"),
+        (CUP, "liquidity = 101", "liquidity = 0"),
+    ],
+    ids=["liquidity", "price", "one outcome"],
+)
+@with_exchange
+async def test_maker_leaves_a_traded_market_until_its_edit_is_undone(
+    exchange: Exchange, tmp_path: Path, text: str, old: str, new: str
+) -> None:
+    file = await funded(exchange, text)
+    _, process = start(exchange, file, tmp_path)
+    await until_best(exchange, 4_900, 5_100)
+    trader = await exchange.trader(1_000 * USDC)
+    await trader.orders.place(1, Intent.BUY_YES, 5_500, 10**5, time_in_force=IOC)
+    await exchange.stop(process)
+
+    for _ in range(2):  # The refused terms are not remembered.
+        status, process = start(exchange, file_of(text.replace(old, new)), tmp_path)
+        await exchange.until(lambda status=status: status.edited and not status.trouble)
+        assert await book(exchange) == ({}, {})
+        assert MakerMetrics(status).trouble().startswith("market 1 has traded with other terms")
+        await exchange.stop(process)
+
+    status, _ = start(exchange, file, tmp_path)
+    await exchange.until(lambda: status.quoted)
+    assert not status.edited
+
+
+@with_exchange
+async def test_market_that_has_not_traded_takes_new_terms(
+    exchange: Exchange, tmp_path: Path
+) -> None:
+    _, process = start(exchange, await funded(exchange, row()), tmp_path)
+    await until_best(exchange, 4_900, 5_100)
+    await exchange.stop(process)
+
+    start(exchange, file_of(row(more="liquidity = 50\nprice = 0.3")), tmp_path)
+
+    await until_best(exchange, 2_900, 3_100)
+
+
+@with_exchange
+async def test_maker_stays_out_of_a_game_whose_start_was_set_by_hand_also_after_a_restart(
+    exchange: Exchange, tmp_path: Path
+) -> None:
+    file = await funded(exchange, row() + row("Snow"))
+    status, process = start(exchange, file, tmp_path)
+    await exchange.until(lambda: status.quoted == 2)
+    await until_best(exchange, 4_900, 5_100)
+
+    await exchange.operator.admin.set_market_times(1, starts_at_ns=time.time_ns() + SECOND_NS)
+
+    await exchange.until(lambda: status.quoted == 1)
+    assert await book(exchange) == ({}, {})
+    await exchange.stop(process)
+    status, _ = start(exchange, file, tmp_path)
+    await until_best(exchange, 4_900, 5_100, market=2)
+    await exchange.until(lambda: not status.trouble)
+    assert (status.quoted, await book(exchange)) == (1, ({}, {}))
+
+
+@with_exchange
+async def test_damaged_memory_is_named(exchange: Exchange, tmp_path: Path) -> None:
+    (tmp_path / "ledger.memory.json").write_text("{")
+    start(exchange, await funded(exchange, row()), tmp_path)
+
+    with pytest.raises(DeploymentError, match=r"ledger\.memory\.json cannot be read"):
+        await exchange.until(lambda: False)

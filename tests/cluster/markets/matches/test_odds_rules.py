@@ -1,8 +1,13 @@
 """Outside odds count only where their source pays as our markets do."""
 
+import asyncio
+from pathlib import Path
+
 import pytest
 
 from quorumbook.cluster.markets.file import read_markets_file
+from quorumbook.cluster.markets.maker.memory import Memory
+from quorumbook.cluster.markets.maker.odds_board import OddsBoard
 from quorumbook.cluster.markets.matches.odds_rules import SourceRules, parse_source_rules
 from quorumbook.cluster.markets.model import MarketsFileError
 from tests.cluster.markets.matches.test_outside_odds import Board
@@ -16,7 +21,7 @@ CHANCES = ODDS.replace("decimal", "probability")
     ("pays", "prices", "is_quoted"),
     [
         ('walkover = "half"', [0.85, 0.50], False),
-        ('walkover = "half"', [0.52], False),  # As after a restart.
+        ('walkover = "half"', [0.52], False),  # Without earlier odds.
         ('walkover = "half"', [0.15, 0.35], False),  # As after a rumour.
         ('walkover = "half"', [0.85, 0.50, 0.84], True),
         ('walkover = "half"', [0.60, 0.55], True),
@@ -35,6 +40,20 @@ def test_price_that_may_mean_a_payout_of_half_does_not_count(
         price = prices[second // 10]
         quotes = board.at(second, [game(1, 100)], [game(1, 100, odds=[price, 1 - price])])
     assert bool(quotes) == is_quoted
+
+
+def test_restarted_maker_remembers_how_far_the_odds_have_been(tmp_path: Path) -> None:
+    quotes = []
+    for price in (0.15, 0.35):
+        memory, board = (
+            Memory(tmp_path / "memory.json"),
+            Board(f'{SOURCE}{CHANCES}pays = {{ walkover = "half" }}'),
+        )
+        board.board = OddsBoard(board.table, memory.leads_of(board.table.name))
+        quotes.append(board.at(0, [game(1, 100)], [game(1, 100, odds=[price, 1 - price])]))
+        asyncio.run(memory.save())
+
+    assert [bool(quoted) for quoted in quotes] == [True, False]
 
 
 @pytest.mark.parametrize(

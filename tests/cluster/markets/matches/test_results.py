@@ -6,6 +6,7 @@ import pytest
 from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.matches.fixture import Fixture, Status
 from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
+from quorumbook.cluster.markets.model import HOUR_NS
 from quorumbook.cluster.markets.resolvers.fixture_fields import read_fixtures
 from quorumbook.cluster.markets.resolvers.json_fields import read_document
 from tests.cluster.markets.matches.test_settings import MANUAL, fixture
@@ -128,3 +129,20 @@ def test_winner_and_scores_of_any_provider_must_agree() -> None:
     text = MANUAL + 'home_score = "/a"\naway_score = "/b"'
     assert fixture(text, winner="Owls", a=1, b=0).result == "home"
     assert "/a with /b says draw, /winner says home" in fixture(text, winner="Owls", a=0, b=0).doubt
+
+
+@pytest.mark.parametrize(
+    ("first_look_hours", "status"), [(-1, Status.FINISHED), (3, Status.UPCOMING)]
+)
+def test_goalless_end_counts_only_for_a_process_that_was_there_before_it(
+    first_look_hours: int, status: Status
+) -> None:
+    """A restarted scheduler cannot know whether that score was shown before the start."""
+    answers, ended = BelievedFixtures(), read("DRAW REGULAR 0:0", stage="REGULAR_SEASON")
+    first = ended._replace(status=Status.UPCOMING) if first_look_hours < 0 else ended
+    answers.take({"1": first}, ended.starts_ns + first_look_hours * HOUR_NS)
+
+    for _ in range(20):
+        answers.take({"1": ended}, ended.starts_ns + 3 * HOUR_NS)
+
+    assert answers.believed["1"].status is status
