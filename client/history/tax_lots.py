@@ -3,18 +3,27 @@
 from __future__ import annotations
 
 from collections import defaultdict, deque
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from quorumbook.client.history.records import Disposal, EntryType, StatementEntry
 from quorumbook.node.domain.units import PRICE_SCALE
 
+UNKNOWN_NS: Final = -1
+"""In place of the time of a purchase that release 0.8 or an earlier one has removed."""
 
-class _Purchase(NamedTuple):
+
+class Purchase(NamedTuple):
+    """Shares that were bought at one time, and are still held."""
+
     lots: int
     cost: int
     stamp_ns: int
+
+
+Purchases = Mapping[tuple[int, bool], Sequence[Purchase]]
+"""By market, and whether they are YES; the oldest first."""
 
 
 class _Shares:
@@ -23,23 +32,23 @@ class _Shares:
     def __init__(self, market: int, *, is_yes: bool) -> None:
         self._market = market
         self._is_yes = is_yes
-        self._purchases: deque[_Purchase] = deque()
+        self.purchases: deque[Purchase] = deque()
 
     def add(self, lots: int, cost: int, stamp_ns: int) -> None:
         """Add shares."""
         if lots:
-            self._purchases.append(_Purchase(lots, cost, stamp_ns))
+            self.purchases.append(Purchase(lots, cost, stamp_ns))
 
     def remove(self, entry: StatementEntry, lots: int, proceeds: int) -> Iterator[Disposal]:
         """Remove the oldest shares; divisions round down, and the last part has the rest."""
         while lots:
-            first = self._purchases.popleft()
+            first = self.purchases.popleft()
             taken = min(lots, first.lots)
             cost = first.cost * taken // first.lots
             part = proceeds * taken // lots
             if taken < first.lots:
-                left = _Purchase(first.lots - taken, first.cost - cost, first.stamp_ns)
-                self._purchases.appendleft(left)
+                left = Purchase(first.lots - taken, first.cost - cost, first.stamp_ns)
+                self.purchases.appendleft(left)
             where = self._market, self._is_yes
             yield Disposal(*where, taken, first.stamp_ns, entry.stamp_ns, entry.kind, cost, part)
             lots -= taken
@@ -56,9 +65,24 @@ class _Change(NamedTuple):
     no_cost: int
 
 
-def disposals_of(entries: Iterable[StatementEntry]) -> Iterator[Disposal]:
-    """Yield the disposals in the statement of one account, which begins with its first entry."""
-    shares: defaultdict[tuple[int, bool], _Shares] = _ByMarket()
+def disposals_of(entries: Iterable[StatementEntry], carried: Purchases) -> Iterator[Disposal]:
+    """Yield the disposals in the statement of one account, which begins with its first entry.
+
+    `carried` has the purchases behind the shares that are brought forward from removed months.
+    """
+    return _walk(_ByMarket(), entries, carried)
+
+
+def purchases_after(entries: Iterable[StatementEntry], carried: Purchases) -> Purchases:
+    """Return the purchases that are left at the end of such a statement."""
+    shares = _ByMarket()
+    deque(_walk(shares, entries, carried), maxlen=0)
+    return {key: own.purchases for key, own in shares.items() if own.purchases}
+
+
+def _walk(
+    shares: _ByMarket, entries: Iterable[StatementEntry], carried: Purchases
+) -> Iterator[Disposal]:
     for _, parts in groupby(_changes(entries), lambda one: one.entry[2:4]):
         changes = list(parts)
         if changes[0].entry.kind == EntryType.CONVERT:
@@ -67,7 +91,23 @@ def disposals_of(entries: Iterable[StatementEntry]) -> Iterator[Disposal]:
             yield from _convert(shares, converted)
             changes = changes[len(converted) :]
         for change in changes:
-            yield from _apply(shares, change)
+            if change.entry.kind == EntryType.BROUGHT_FORWARD:
+                _bring_forward(shares, change, carried)
+            else:
+                yield from _apply(shares, change)
+
+
+def _bring_forward(shares: _ByMarket, change: _Change, carried: Purchases) -> None:
+    for is_yes, lots, cost in (
+        (True, change.yes, change.yes_cost),
+        (False, change.no, change.no_cost),
+    ):
+        key = change.entry.market, is_yes
+        purchases = carried.get(key, ())
+        if sum(purchase.lots for purchase in purchases) != lots:
+            purchases = [Purchase(lots, cost, UNKNOWN_NS)]
+        for purchase in purchases:
+            shares[key].add(*purchase)
 
 
 class _ByMarket(defaultdict[tuple[int, bool], _Shares]):

@@ -1,7 +1,8 @@
 """Removes old events, and keeps what later questions need of them.
 
 Balances, positions, orders and candles stay. Entries bring forward each account's cash, and the
-positions that have shares. The order books at that moment are saved.
+positions that have shares, whose purchases are kept for tax reports. The order books at that moment
+are saved.
 """
 
 from __future__ import annotations
@@ -18,6 +19,9 @@ from quorumbook.client.history.moved_months import local_orders, local_since_ns
 from quorumbook.client.history.records import EntryType, OrderState, StatementEntry
 from quorumbook.client.history.schema import ENTRY_COLUMNS, PARTITIONED
 from quorumbook.client.history.source import read_source
+from quorumbook.client.history.statements import CARRIED_PURCHASES, read_purchases
+from quorumbook.cluster.catalogue.reward_earnings import first_open_day
+from quorumbook.cluster.catalogue.reward_terms import day_text, read_settings
 from quorumbook.cluster.history.binding import create_tables
 from quorumbook.cluster.history.other_servers import (
     ORDERS,
@@ -39,6 +43,7 @@ from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, VENUE
 ORDERS_AT_ONCE: Final = 10_000
 _HEADER: Final = Struct("<i4xqiiqq")
 _FEEDS: Final = (VENUE, MARKET_DATA, EXECUTIONS)
+_PURCHASE_COLUMNS: Final = ("account", "place", "market", "is_yes", "lots", "cost", "stamp_ns")
 _LAST_ID: Final = (1 << 63) - 1
 
 
@@ -66,7 +71,8 @@ def remove_before(
 
     It may run beside a recorder, which in PostgreSQL waits only while the partitions are dropped.
     While a long reader is in the way, it calls `on_wait` every few seconds. Raises DeploymentError
-    if there is nothing to remove, or the time is not the beginning of a month in UTC.
+    if there is nothing to remove, the rewards of those days are not calculated, or the time is not
+    the beginning of a month in UTC.
     """
     require_beginning(before_ns)
     if detach and database.kind == "sqlite":
@@ -76,7 +82,10 @@ def remove_before(
     # past is read in transactions that hold no lock which the recorder or a reader needs.
     with database.transaction(read_only=True, limits=MAINTENANCE_LIMITS) as transaction:
         ends, state = _month_ends(transaction, before_ns), _local_state(transaction, before_ns)
+        _require_rewards_calculated(transaction, before_ns)
         carried = [*_brought_forward(transaction, before_ns)]
+        holders = sorted({entry.account for entry in carried if entry.market})
+        purchases = [*_purchase_rows(transaction, holders, before_ns)]
     index = max(one.log_index for one in ends)
     with database.transaction(limits=MAINTENANCE_LIMITS) as transaction:
         transaction.lock("history")
@@ -101,11 +110,45 @@ def remove_before(
 
         require_unchanged()
         transaction.insert("history_entries", ENTRY_COLUMNS, carried)
+        _keep_purchases(transaction, purchases)
         _keep_later_events(transaction, ends)
         gone = transaction.between_readers("history", remove, on_wait)
     if gone:
         drop_remote(database, gone)
     return index
+
+
+def _require_rewards_calculated(transaction: Transaction, before_ns: int) -> None:
+    """Raise DeploymentError if makers would lose the rewards of days that are removed."""
+    settings = read_settings(transaction)
+    if settings is not None and (day_ns := first_open_day(transaction, settings)) < before_ns:
+        raise DeploymentError(
+            f"the rewards from {day_text(day_ns)} on are not calculated yet, and need these "
+            "events: let the payer catch up first"
+        )
+
+
+def _purchase_rows(
+    transaction: Transaction, accounts: list[int], before_ns: int
+) -> Iterator[tuple[int, ...]]:
+    for account in accounts:
+        held = read_purchases(transaction, account, before_ns)
+        own = [
+            (market, int(is_yes), *purchase)
+            for (market, is_yes), some in held.items()
+            for purchase in some
+        ]
+        yield from ((account, place, *row) for place, row in enumerate(own))
+
+
+def _keep_purchases(transaction: Transaction, rows: list[tuple[int, ...]]) -> None:
+    if not transaction.has_table(CARRIED_PURCHASES):
+        columns = ", ".join(f"{name} BIGINT NOT NULL" for name in _PURCHASE_COLUMNS)
+        transaction.execute(
+            f"CREATE TABLE {CARRIED_PURCHASES} ({columns}, PRIMARY KEY (account, place))"
+        )
+    transaction.execute(f"DELETE FROM {CARRIED_PURCHASES}")  # noqa: S608
+    transaction.insert(CARRIED_PURCHASES, _PURCHASE_COLUMNS, rows)
 
 
 def _await_readers(database: Database, on_wait: Callable[[], object]) -> None:

@@ -9,6 +9,8 @@ from quorumbook.client.history import History
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.records import EntryType, PastOrder
+from quorumbook.client.history.statements import CARRIED_PURCHASES
+from quorumbook.cluster.catalogue import reward_tables, reward_terms
 from quorumbook.cluster.history.retention import remove_before
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.domain.terms import Intent
@@ -206,3 +208,38 @@ def test_ended_orders_are_removed_in_several_steps(
 
         kept = [one for one in before if one.opened_ns >= FEBRUARY_NS or one.leaves]
         assert history.scan(PastOrder).items == kept != before
+
+
+def test_tax_report_knows_the_purchases_of_removed_months(address: str, tmp_path: Path) -> None:
+    exchange = Exchange(tmp_path)
+    for price in (0.10, 0.90, 0.30):
+        exchange.trade(Intent.BUY_YES, 100, price)
+    with exchange.history(address) as history, closing(open_database(address)) as database:
+        for month_ns, gain in ((FEBRUARY_NS, 40), (FEBRUARY_NS + 28 * DAY_NS, -40)):
+            exchange.driver.step_ns = month_ns + 1 - exchange.driver.venue.stamp_ns
+            exchange.execute(c.Deposit(MAKER, 1, 3 + (month_ns > FEBRUARY_NS)))
+            exchange.driver.step_ns = 10**9
+            exchange.trade(Intent.SELL_YES, 100, 0.50)
+            exchange.history(address).close()
+            before = history.disposals(ME, since_ns=month_ns)
+
+            remove_before(database, month_ns)
+
+            assert history.disposals(ME) == before
+            assert [disposal.gain for disposal in before] == [gain * USDC]
+
+        with database.transaction() as transaction:  # As after a removal by release 0.8.
+            transaction.execute(f"DROP TABLE {CARRIED_PURCHASES}")
+        with pytest.raises(DatabaseError, match="an earlier release has removed"):
+            history.disposals(ME)
+
+
+def test_removal_waits_for_the_payer_of_rewards(address: str, tmp_path: Path) -> None:
+    traded_for_two_months(address, tmp_path)
+    with closing(open_database(address)) as database:
+        database.migrate(reward_tables.SCHEMA, reward_tables.MIGRATIONS)
+        with database.transaction() as transaction:
+            reward_terms.begin(transaction, FEBRUARY_NS - 2 * DAY_NS, bytes(20), 0)
+
+        with pytest.raises(DeploymentError, match="rewards from 1970-01-30 on are not calculated"):
+            remove_before(database, FEBRUARY_NS)

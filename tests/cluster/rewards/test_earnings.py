@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import msgspec
 import pytest
@@ -194,7 +195,9 @@ def test_order_whose_end_was_removed_from_the_history_earns_no_more(
     exchange.set(msgspec.structs.replace(POOL, since_ns=exchange.now_ns))
     exchange.quote(2, 4_900, 5_100, 100)
     exchange.record()
-    remove_before(exchange.database, exchange.now_ns)
+    # Release 0.8 did not wait for the payer.
+    with patch("quorumbook.cluster.history.retention._require_rewards_calculated"):
+        remove_before(exchange.database, exchange.now_ns)
     assert exchange.end_day(november) == {(2, "liquidity", 1): 90 * USDC}
     with exchange.database.transaction() as transaction:
         statement = msgspec.json.decode(statement_of(transaction, FIRST_DAY), type=Statement)
