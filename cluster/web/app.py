@@ -15,12 +15,16 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
+from quorumbook.client import ClientError
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.output.version import installed_version
 from quorumbook.cluster.web.forkast.routes import forkast_routes
 from quorumbook.cluster.web.health import health_routes
-from quorumbook.cluster.web.http.problems import ProblemAnswer
+from quorumbook.cluster.web.http.callers import Caller
+from quorumbook.cluster.web.http.headers import combine
+from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer
 from quorumbook.cluster.web.http.shared_answers import Content
+from quorumbook.cluster.web.members.privacy import is_member, members_only
 from quorumbook.cluster.web.moderation import members, public_record, questions, requests, webhook
 from quorumbook.cluster.web.openapi import make_document, with_play_money
 from quorumbook.cluster.web.pages import Pages, file_response
@@ -166,17 +170,32 @@ def _document(currency: str) -> dict[str, Any]:
 def _pictures(services: Services) -> Callable[[Request], Awaitable[Response]]:
     async def answer(request: Request) -> Response:
         try:
+            is_closed = await services.privacy.is_closed()
+            if is_closed and not is_member(await _caller_of(request, services)):
+                raise HTTPException(HTTPStatus.FORBIDDEN, members_only().message)
             found = await services.catalogue.picture(request.path_params["name"])
-        except DatabaseError as error:
-            message = "the database does not answer"
+        except Problem as problem:
+            raise HTTPException(problem.http_status, problem.message) from problem
+        except (DatabaseError, ClientError) as error:
+            part = "database" if isinstance(error, DatabaseError) else "exchange"
+            message = f"the {part} does not answer"
             raise HTTPException(HTTPStatus.SERVICE_UNAVAILABLE, message) from error
         if found is None:
             raise HTTPException(HTTPStatus.NOT_FOUND)
         kind, content = found
-        headers = {**_SAFE, "Cache-Control": "max-age=31536000, immutable"}
+        headers = {
+            **_SAFE,
+            "Cache-Control": "private, " * is_closed + "max-age=31536000, immutable",
+        }
         return Response(content, media_type=kind, headers=headers)
 
     return answer
+
+
+async def _caller_of(request: Request, services: Services) -> Caller:
+    headers, target = combine(request.scope["headers"]), request.scope["raw_path"]
+    peer = services.peer_of(headers, request.client.host if request.client else "")
+    return await services.logins.identify(headers, request.method, target, b"", peer)
 
 
 async def _explain(_: Request, error: Exception) -> Response:

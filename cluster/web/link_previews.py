@@ -34,7 +34,8 @@ async def preview_tags(services: Services, path: str, site: Appearance | None = 
     about, odds = About("", site.name), ""
     with suppress(ClientError, TimeoutError):
         async with asyncio.timeout(WAIT_SECONDS):
-            if event := await _event(services, path):
+            # Caches keep the page for everybody, so members get no more than strangers.
+            if (event := await _event(services, path)) and not await services.privacy.is_closed():
                 about = _about(services, event)
                 odds = await _odds(services, event)
     picture = about.picture or site.preview

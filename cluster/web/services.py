@@ -46,6 +46,7 @@ from quorumbook.cluster.web.login.refusals import Refusals
 from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
 from quorumbook.cluster.web.login.unused_keys import UnusedKeys
 from quorumbook.cluster.web.login.wallet_kinds import keep_forgetting_empty_wallets
+from quorumbook.cluster.web.members.privacy import Privacy
 from quorumbook.cluster.web.members.season_saving import keep_saving_season_totals
 from quorumbook.cluster.web.node_metrics import RecentLatency
 from quorumbook.cluster.web.parlay_house import House
@@ -143,6 +144,7 @@ class Services:
         self.kept_lists: Final = KeptLists(self.markets.markets, clock)
         self.leaderboard: Final = Leaderboard(self.store, self.owners, self.past, clock)
         self.play: Final = Play(self.store, self.shares)
+        self.privacy: Final = Privacy(self.store, self.owners, clock)
         self.rewards: Final = Rewards(self.store)
         self._unused_keys = UnusedKeys(self.store, self.permissions, self._order_times)
         self.logins: Final = Logins(

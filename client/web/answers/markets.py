@@ -33,6 +33,7 @@ class PlayMoney:
     """All amounts are in this `currency`. It has no value, and cannot be bought or withdrawn."""
 
     currency: str
+    members_only: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

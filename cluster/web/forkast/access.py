@@ -8,6 +8,7 @@ from typing import Any, Final
 
 import msgspec
 
+from quorumbook.cluster.web.forkast.revocation import check_text
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.login.server_key import ServerKey
 from quorumbook.cluster.web.serving.endpoint import Endpoint
@@ -24,6 +25,8 @@ class _Claims(msgspec.Struct):
     """In seconds."""
     aud: str = ""
     """The cluster's ID. Tokens of version 12dd9f1 have none."""
+    text: int = 1
+    """The number of the text that the wallet has signed."""
 
 
 class ForkastEndpoint(Endpoint):
@@ -41,25 +44,27 @@ class ForkastEndpoint(Endpoint):
             return Caller()
         owners = self.services.owners
         await owners.current()
-        address = read_token(self.services.key, token.strip(), owners.cluster)
+        address, text = read_token(self.services.key, token.strip(), owners.cluster)
         account = await owners.account_of(address)
+        if account:  # Otherwise the token opens nothing, and strangers must not fill the table.
+            await check_text(self.services.permissions, address, text)
         return Caller(address=address, account=account, access=Access.TRADE)
 
 
-def make_token(key: ServerKey, address: bytes, cluster: bytes) -> str:
+def make_token(key: ServerKey, address: bytes, cluster: bytes, text: int = 1) -> str:
     """Return a token (JWT) for a wallet, which works for a day."""
-    claims = _Claims(address.hex(), int(time.time()) + TOKEN_SECONDS, cluster.hex())
+    claims = _Claims(address.hex(), int(time.time()) + TOKEN_SECONDS, cluster.hex(), text)
     said = f"{_part(_HEADER)}.{_part(claims)}"
     return f"{said}.{_signature(key, said)}"
 
 
-def read_token(key: ServerKey, token: str, cluster: bytes) -> bytes:
-    """Return the address of the wallet that has logged in. Raises Problem."""
+def read_token(key: ServerKey, token: str, cluster: bytes) -> tuple[bytes, int]:
+    """Return the wallet that has logged in, and the number of its text. Raises Problem."""
     said, _, signature = token.rpartition(".")
     if hmac.compare_digest(signature.encode(), _signature(key, said).encode()):
         claims = msgspec.json.decode(_bytes(said.partition(".")[2]), type=_Claims)
         if claims.exp > time.time() and claims.aud in {"", cluster.hex()}:
-            return bytes.fromhex(claims.sub)
+            return bytes.fromhex(claims.sub), claims.text
     raise Problem(401, "token_invalid", "the access token has ended: log in again")
 
 

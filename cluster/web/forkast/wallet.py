@@ -9,6 +9,7 @@ from msgspec import Meta
 from quorumbook.cluster.web.fairness.long_work import parts_of
 from quorumbook.cluster.web.forkast.access import make_token
 from quorumbook.cluster.web.forkast.markets import Status
+from quorumbook.cluster.web.forkast.revocation import TEXTS, check_text
 from quorumbook.cluster.web.http.problems import Problem, invalid
 from quorumbook.cluster.web.login.exchange_orders import signer_of
 from quorumbook.cluster.web.login.wallet_login import read_address, text_digest
@@ -23,6 +24,7 @@ from quorumbook.node.domain.units import PRICE_SCALE
 
 operations: Final = Operations("Forkast: accounts")
 GREETING: Final = "Log in to "
+_NUMBERS: Final = {"": 1} | {str(number): number for number in TEXTS}
 Signature = Annotated[str, Meta(pattern="^(0x)?[0-9a-fA-F]{130}$")]
 
 
@@ -79,11 +81,13 @@ async def log_in(call: Call, body: LoginBody) -> LoginAnswer:
     """Log a wallet in.
 
     The client always signs the same text. So the text must name this server: nobody can use here
-    what a wallet has signed for another one.
+    what a wallet has signed for another one. After a revocation, the text ends with a number.
     """
     address, url = read_address(body.address), call.services.settings.url
-    said = body.message.removeprefix(GREETING).rstrip("/").lower()
-    if not body.message.startswith(GREETING) or said not in call.services.settings.public_origins:
+    greeting, _, written = body.message.partition(" #")
+    said, number = greeting.removeprefix(GREETING).rstrip("/").lower(), _NUMBERS.get(written)
+    is_ours = greeting.startswith(GREETING) and said in call.services.settings.public_origins
+    if not is_ours or number is None:
         raise Problem(
             401,
             "message_invalid",
@@ -93,8 +97,11 @@ async def log_in(call: Call, body: LoginBody) -> LoginAnswer:
     signature = bytes.fromhex(body.signature.removeprefix("0x"))
     if signer_of(text_digest(body.message), signature) != address:
         raise Problem(401, "signature_invalid", "this wallet has not signed the message")
-    await call.services.owners.current()
-    return LoginAnswer(make_token(call.services.key, address, call.services.owners.cluster))
+    services = call.services
+    await services.owners.current()
+    if await services.owners.account_of(address):
+        await check_text(services.permissions, address, number)
+    return LoginAnswer(make_token(services.key, address, services.owners.cluster, number))
 
 
 @operations.get("/forkast/v1/user/profile", Access.READ)

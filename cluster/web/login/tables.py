@@ -7,6 +7,8 @@ from typing import Final, Generic, NamedTuple, TypeVar
 from quorumbook.client.history.database import Row, Transaction
 
 LOGIN_SECONDS: Final = 7 * 86_400
+LASTING_SUFFIX: Final = "-forkast"
+"""Ends the name of a login whose signature never expires, so that its end must be kept."""
 _SLOT_DIGITS: Final = 6
 _NAMES_MAX: Final = 500
 """In one statement."""
@@ -140,8 +142,9 @@ def remove_old_logins(transaction: Transaction, now_ms: int, most: int) -> int:
     ):
         count += transaction.execute(
             "DELETE FROM web_logins WHERE name IN "  # noqa: S608
-            f"(SELECT name FROM web_logins WHERE {condition} AND ended_at < ? LIMIT ?)",
-            (*values, now_ms - LOGIN_SECONDS * 1_000, most),
+            f"(SELECT name FROM web_logins WHERE {condition} AND ended_at < ? "
+            "AND name NOT LIKE ? LIMIT ?)",
+            (*values, now_ms - LOGIN_SECONDS * 1_000, f"%{LASTING_SUFFIX}", most),
         )
     return count
 

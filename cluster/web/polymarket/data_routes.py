@@ -254,7 +254,7 @@ async def _holder(call: Call, user: str) -> tuple[int, str]:
         raise _private()
     message = (
         "Unauthorized: these positions are not public. Their owner can make them so under "
-        "Portfolio, or put KEY:PASSPHRASE@ before the host in the address of this API"
+        "Your account, or put KEY:PASSPHRASE@ before the host in the address of this API"
     )
     raise Problem(401, "key_invalid", message)
 

@@ -97,6 +97,10 @@ class Presence:
         """Tell the client that the server ends."""
         self._socket.announce_shutdown()
 
+    def end_unless_member(self) -> None:
+        """End it. It was accepted before the process knew that the exchange has play money."""
+        self._socket.announce_shutdown()
+
 
 class ClobSocket(StreamConnection):
     """One connection: that of the server's own streams, with other messages."""

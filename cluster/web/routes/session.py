@@ -9,6 +9,7 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.catalogue import key_wallets
+from quorumbook.cluster.web.forkast.revocation import revoke_texts
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.login.logins import COOKIE, LOGIN_SECONDS, ApiKey, read_networks
 from quorumbook.cluster.web.login.tables import slot_of
@@ -235,6 +236,14 @@ async def log_out(call: Call) -> Ended:
     call.response_headers.append((b"set-cookie", _cookie(call, "", 0)))
     if caller.session:
         await call.services.logins.log_out(caller)
+    return Ended()
+
+
+@operations.delete("/v1/forkast-login")
+async def revoke_forkast_login(call: Call) -> Ended:
+    """Revoke the wallet's logins of Forkast's client, with their tokens. Needs a wallet's login."""
+    require_wallet(call.caller)
+    await revoke_texts(call.services.permissions, call.caller.address)
     return Ended()
 
 

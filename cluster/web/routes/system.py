@@ -55,9 +55,13 @@ class VaultView(msgspec.Struct, frozen=True):
 
 
 class PlayMoney(msgspec.Struct, frozen=True):
-    """All amounts are in this `currency`. It has no value, and cannot be bought or withdrawn."""
+    """All amounts are in this `currency`. It has no value, and cannot be bought or withdrawn.
+
+    With `members_only`, joining needs an invitation, and reading needs a member's login or key.
+    """
 
     currency: str
+    members_only: bool = False
 
 
 class Status(msgspec.Struct, frozen=True):
@@ -148,7 +152,7 @@ async def get_status(call: Call) -> Status:
         test_wallet=bool(chain and chain.settings.is_development),
         vault=view,
         passkeys=settings.passkeys is not False if currency else settings.offers_passkeys,
-        play=PlayMoney(currency) if currency else None,
+        play=PlayMoney(currency, await services.privacy.is_closed()) if currency else None,
         parlays=await services.house.is_active(),
         history_loading=services.past.is_loading,
         pause=pause,

@@ -25,6 +25,7 @@ from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, invalid, problem_of, refused
 from quorumbook.cluster.web.http.shared_answers import Content
 from quorumbook.cluster.web.login.logins import cookie_of
+from quorumbook.cluster.web.members.privacy import FOR_STRANGERS, is_member, members_only
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Caller, Operation, Weight
 from quorumbook.cluster.web.serving.request_input import RequestInput, read_body
@@ -82,6 +83,7 @@ class Endpoint:
         self._is_session = operation.path == "/v1/session"
         is_private = operation.knows_caller or self._is_session
         self._is_public_get = self._may_queue and not is_private and operation.method != "POST"
+        self._is_for_members = operation.path not in FOR_STRANGERS
         self._is_own_api = operation.path.startswith("/v1/")
         self._is_in_usdc = bool(_IN_USDC.fullmatch(f"{operation.method} {operation.path}"))
         is_own_write = self._is_own_api and operation.method not in {"GET", "HEAD"}
@@ -138,6 +140,8 @@ class Endpoint:
                 with WaitingFor(Stage.OWN_SHARE):
                     await meter.turn((self, caller.key or caller.session))
             self.admit(caller, headers, meter.share)
+            if services.privacy.may_be_closed and not is_member(caller):
+                await self.check_member(headers, target, body, peer)
             if queues:
                 await services.overload.read_turn(meter.share.name, is_private=bool(caller.access))
             key = read_idempotency_key(headers.get(b"idempotency-key"))
@@ -190,6 +194,16 @@ class Endpoint:
     ) -> Awaitable[Caller]:
         """Return who sends a request; nobody if it says nothing. Raises Problem, ClientError."""
         return self.services.logins.identify(headers, self.operation.method, target, body, peer)
+
+    async def check_member(
+        self, headers: Mapping[bytes, bytes], target: bytes, body: bytes, peer: str
+    ) -> bool:
+        """Return whether only members get this answer. Raises Problem for others, ClientError."""
+        if not (self._is_for_members and await self.services.privacy.is_closed()):
+            return False
+        if not is_member(await self.identify(headers, target, body, peer)):
+            raise members_only()
+        return True
 
     def write_problem(self, problem: Problem) -> tuple[int, bytes]:
         """Return the HTTP status and the body of an answer that is no success."""

@@ -89,6 +89,9 @@ class SharedEndpoint(Endpoint):
             await meter.turn(self)
             if not is_paid:
                 self.admit(Caller(), headers, meter.share)
+            is_closed = services.privacy.may_be_closed and await self.check_member(
+                headers, target, body, peer
+            )
             # Programs take the status for a health check.
             if target != b"/v1/status" and not self._is_cached(parameters, query, headers):
                 services.overload.check_room_for_reads()
@@ -104,7 +107,7 @@ class SharedEndpoint(Endpoint):
             return self._failure(self.problem_for(error), extra)
         left = max(0, math.ceil(began + max_age - services.shared_answers.clock()))
         lifetime = b"public, max-age=0, s-maxage=%d" % left if max_age else b"no-cache"
-        extra.append((b"cache-control", lifetime))
+        extra.append((b"cache-control", b"private, no-cache" if is_closed else lifetime))
         # A request without an Origin does not pass the middleware, which would say this.
         by_origin = bool(services.settings.cors_origins)
         await content.prepare(headers, next_turn)

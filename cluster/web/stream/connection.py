@@ -21,6 +21,7 @@ from quorumbook.cluster.web.fairness.shares import Quota
 from quorumbook.cluster.web.http.fragments import Fragments, FrameError, text_frame
 from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.problems import Problem, problem_of
+from quorumbook.cluster.web.members.privacy import is_member, members_only
 from quorumbook.cluster.web.serving.operations import Access, Caller
 from quorumbook.cluster.web.stream.account_channel import AccountChannel
 from quorumbook.cluster.web.stream.batches import Names
@@ -75,6 +76,7 @@ class StreamConnection(WSListener):
         self._unsent: list[bytes] = []
         self._unsent_bytes = 0
         self._is_in_debt = False
+        self._has_public_news = False
         self.is_slow = False
         """Whether public topics skip it: it does not read, or its client has used up its share."""
         self.was_heard = False
@@ -134,6 +136,13 @@ class StreamConnection(WSListener):
     def announce_shutdown(self) -> None:
         """Tell the client that the server ends."""
         self.close(WSCloseCode.SERVICE_RESTART)
+
+    def end_unless_member(self) -> None:
+        """End what a stranger has subscribed to before the exchange was closed to strangers."""
+        caller = self._caller
+        is_known = caller.done() and not caller.cancelled() and caller.exception() is None
+        if self._has_public_news and not (is_known and is_member(caller.result())):
+            self._end(members_only())
 
     def close(self, code: WSCloseCode, reason: str = "") -> None:
         """Send a close frame and nothing after it. `reason` has up to 123 bytes."""
@@ -323,6 +332,7 @@ class StreamConnection(WSListener):
         markets, wanted = self._hub.services.markets, {market for _, market in names}
         try:
             await self._meter.turn(StreamConnection)
+            await self._check_member()
             if missing := [one for one in wanted if one not in markets.tickers]:
                 await markets.load_markets(missing)
             self._count_channels(watched=len(names))
@@ -346,9 +356,17 @@ class StreamConnection(WSListener):
             if channel == "account":
                 await self._follow_account(request)
             else:
+                await self._check_member()
                 await self._follow(channel, request.market)
         except (Problem, ClientError) as error:
             self._report(error, channel, request.market)
+
+    async def _check_member(self) -> None:
+        """Raise Problem or ClientError unless this client may read what is otherwise public."""
+        is_closed = await self._hub.services.privacy.is_closed()
+        if is_closed and not is_member(await asyncio.shield(self._caller)):
+            raise members_only()
+        self._has_public_news = True
 
     def _check_channel_count(self, channel: Channel, market: int) -> None:
         if len(self._public) >= CHANNELS_MAX and (channel, market) not in self._public:

@@ -81,6 +81,7 @@ class Hub:
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self._renew())  # It waits for the exchange. Heartbeats must not.
             tasks.create_task(self.batches.run())
+            tasks.create_task(self._keep_strangers_out())
             while True:
                 await asyncio.gather(asyncio.sleep(HEARTBEAT_SECONDS), self._beat())
 
@@ -92,6 +93,15 @@ class Hub:
                 one.send(message)
             if not count % _HEARTBEATS_AT_ONCE:
                 await asyncio.sleep(0)
+
+    async def _keep_strangers_out(self) -> None:
+        privacy = self.services.privacy
+        while True:
+            await asyncio.sleep(HEARTBEAT_SECONDS)
+            with suppress(ClientError):
+                if self.connections and privacy.may_be_closed and await privacy.is_closed():
+                    for connection in list(self.connections):
+                        connection.end_unless_member()
 
     async def _renew(self) -> None:
         """Begin topics again whose feed has ended, and forget those without followers."""

@@ -37,6 +37,9 @@ class Follower(Protocol):
     def announce_shutdown(self) -> None:
         """Tell the client that the server ends."""
 
+    def end_unless_member(self) -> None:
+        """End the connection of a stranger, because the exchange now needs an invitation."""
+
 
 class Topic(ABC):
     """A public stream and who follows it."""

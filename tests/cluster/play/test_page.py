@@ -57,6 +57,19 @@ class Phone:
         self.tap(card.get_by_role("link", name="YES"))
         expect(self.page.get_by_role("button", name="Buy YES with play money")).to_be_enabled()
 
+    def join(self, link: str) -> None:
+        """Follow an invitation, before which the exchange shows nothing."""
+        self.page.goto(link)
+        self.tap(self.page.locator("main").get_by_role("button", name="Join"))
+        self.tap(SIGN_UP)
+        expect(self.page.locator(".cash")).to_contain_text("acorns 1,000.00")
+
+    def bet_as_member(self) -> None:
+        card = self.page.locator(".card", has_text="Will it snow on Friday?")
+        self.tap(card.get_by_role("link", name="YES"))
+        self.tap("Buy YES for 100.00 acorns")
+        self.expect_bet()
+
     def expect_bet(self) -> None:
         expect(self.page.get_by_role("heading", name="✓ Bought")).to_be_visible()
 
@@ -132,9 +145,9 @@ def test_stranger_with_a_link_places_a_first_bet_in_at_most_five_taps(
     phone = new_phone(color_scheme=theme)
     page = phone.page
 
-    phone.open_order(on_localhost(play(exchange, "invite")["links"][0]))
-    phone.check("order")
-    phone.first_bet()
+    phone.join(on_localhost(play(exchange, "invite")["links"][0]))
+    phone.check("questions")
+    phone.bet_as_member()
 
     assert phone.taps == 5
     assert len(phone.device.passkeys()) == 1
@@ -178,7 +191,8 @@ def test_visitor_whose_login_has_ended_gets_no_second_account(
     exchange: PlayExchange, new_phone: NewPhone
 ) -> None:
     phone = new_phone()
-    phone.open_order(on_localhost(play(exchange, "invite")["links"][0]))
+    play(exchange, "set", "--everybody")
+    phone.open_order()
     phone.first_bet()
     phone.context.clear_cookies()
 
@@ -192,13 +206,15 @@ def test_visitor_whose_login_has_ended_gets_no_second_account(
 
 @pytest.mark.parametrize("theme", ["light", "dark"])
 def test_visitor_without_a_link_is_asked_for_a_code(
-    exchange: PlayExchange, new_phone: NewPhone, theme: str
+    exchange: PlayExchange, new_phone: NewPhone, theme: str, tmp_path: Path
 ) -> None:
     (code,) = play(exchange, "invite")["codes"]
     phone = new_phone(color_scheme=theme)
     field, alert = phone.page.get_by_label("Invitation code"), phone.page.locator("dialog .note")
-    phone.open_order()
-    phone.tap("Buy YES with play money")
+    phone.page.goto("/events/1")
+    expect(phone.page.get_by_role("heading", name="For members only")).to_be_visible()
+    phone.check_themes(tmp_path / "stranger")
+    phone.tap(phone.page.locator("main").get_by_role("button", name="Join"))
     expect(field).to_be_visible()
     phone.check("invitation")
 
@@ -236,11 +252,11 @@ def test_invitation_stays_in_the_address_until_its_visitor_has_joined(
 ) -> None:
     chat_app, browser = new_phone(), new_phone()
     chat_app.page.add_init_script("delete window.PublicKeyCredential")
-    chat_app.open_order(on_localhost(play(exchange, "invite")["links"][0]))
+    chat_app.page.goto(on_localhost(play(exchange, "invite")["links"][0]))
+    expect(chat_app.page.get_by_role("heading", name="For members only")).to_be_visible()
 
-    browser.page.goto(chat_app.page.url)
-    browser.open_order()
-    browser.first_bet()
+    browser.join(chat_app.page.url)
+    browser.bet_as_member()
 
     expect(browser.page).not_to_have_url(re.compile("invitation"))
     browser.page.get_by_label("Your name").fill("From a chat")
@@ -259,7 +275,8 @@ def test_passkey_that_answers_differently_when_it_is_used_loses_no_account(
       const changed = {{ getClientExtensionResults: () => ({{ prf: {later} }}) }};
       navigator.credentials.get = async (options) => Object.assign(await get(options), changed);
     }}""")
-    phone.open_order(on_localhost(play(exchange, "invite")["links"][0]))
+    play(exchange, "set", "--everybody")
+    phone.open_order()
     phone.first_bet()
     first = phone.get("/v1/session")["account"]
     phone.context.clear_cookies()

@@ -1,13 +1,17 @@
 """The Forkast-compatible API: only orders signed by the wallet run, and each runs once."""
 
 import time
+from contextlib import closing
 from decimal import Decimal
 from typing import Any
 
 import msgspec
 import pytest
 
+from quorumbook.client.history.database import open_database
+from quorumbook.client.history.location import history_address
 from quorumbook.cluster.web.login.exchange_orders import ExchangeOrder, OrderDomain
+from quorumbook.cluster.web.login.tables import LOGINS, remove_old_logins
 from quorumbook.cluster.web.settings import WebSettings
 from tests.cluster.web.conftest import Venue
 from tests.support.waiting import wait_until
@@ -191,3 +195,30 @@ def test_public_server_drops_localhost_from_its_login_origins() -> None:
     assert "http://127.0.0.1:7500" in settings.public_origins
     public = msgspec.structs.replace(settings, urls=("https://Trade.example/",))
     assert public.public_origins == {"https://trade.example"}
+
+
+@pytest.mark.parametrize("by", ["owner", "operator"])
+def test_revoked_login_stays_revoked_and_a_new_text_works(venue: Venue, by: str) -> None:
+    program, owner = Program(venue), Browser(venue.url)
+    owner.log_in(program.wallet)
+    assert program("GET", "balance").status == 200
+
+    if by == "owner":
+        assert owner("DELETE", "/v1/forkast-login").status == 200
+    else:
+        venue.terminal("web", "revoke", "--account", program.wallet.address)
+
+    wait_until(lambda: program("GET", "balance").status == 401)
+    database = open_database(history_address(venue.terminal.data))
+    with closing(database), database.transaction() as transaction:
+        address = bytes.fromhex(program.wallet.address[2:])
+        transaction.execute(
+            "UPDATE web_logins SET ended_at = 1, expires_at = 0 WHERE address = ?", [address]
+        )
+        remove_old_logins(transaction, time.time_ns() // 10**6, 10_000)
+        assert len(LOGINS.select(transaction, "address = ?", [address])) == 1  # Not the browser's.
+    assert program("POST", "auth", program.login).status == 401
+    text = f"Log in to {venue.url} #2"
+    login = program.login | {"message": text, "signature": program.wallet.sign(text)}
+    program.token = program("POST", "auth", login).json["accessToken"]
+    assert program("GET", "balance").status == 200

@@ -30,3 +30,12 @@ def test_checkbox_shows_what_the_server_has_stored(visitor: Visitor) -> None:
     box.uncheck()
     expect(box).to_be_enabled()
     assert visitor.venue.reader("GET", positions).status == 401
+
+
+def test_page_says_what_the_chain_shows_before_the_first_bet(visitor: Visitor) -> None:
+    page, words = visitor.page, "your positions are public on the blockchain"
+    page.goto("/portfolio")
+    visitor.log_in()
+    expect(page.locator("money-panel").get_by_text(words)).to_be_visible()
+    page.goto("/account")
+    expect(page.locator("public-positions").get_by_text(words)).to_be_visible()

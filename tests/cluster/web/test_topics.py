@@ -32,6 +32,9 @@ class Reader:
         """Record a message."""
         self.seen.append(message)
 
+    def end_unless_member(self) -> None:
+        """Stay."""
+
     def announce_shutdown(self) -> None:
         """Ignore the shutdown."""
 

@@ -9,7 +9,7 @@ import './front/event-list';
 import './event/event-page';
 import { exchange } from './state/exchange';
 import './frame/last-visit';
-import { memberNotice, memberPages, visitorButtons } from './play/member-parts';
+import { isStranger, memberNotice, memberPages, membersOnlyView, visitorButtons } from './play/member-parts';
 import { moderatorPages } from './moderator/moderator-parts';
 import { minorLinks, navigationView } from './frame/navigation';
 import { historyNotice, logOut } from './frame/notices';
@@ -122,6 +122,7 @@ export class Page extends View {
 
   #page(page: string): TemplateResult | string {
     const [, slug] = parts();
+    if (isStranger(page)) return membersOnlyView();
     if (page === 'events' && slug) return html`<event-page .slug=${slug}></event-page>`;
     if (page === 'series' && slug) return html`<event-page follows .slug=${slug}></event-page>`;
     if (page === 'leaderboard')

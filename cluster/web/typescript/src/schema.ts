@@ -1190,6 +1190,23 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/forkast-login': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    post?: never;
+    /** Revoke the wallet's logins of Forkast's client, with their tokens. Needs a wallet's login */
+    delete: operations['revoke_forkast_login'];
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/api-keys': {
     parameters: {
       query?: never;
@@ -4626,9 +4643,13 @@ export interface components {
     /**
      * PlayMoney
      * @description All amounts are in this `currency`. It has no value, and cannot be bought or withdrawn.
+     *
+     *     With `members_only`, joining needs an invitation, and reading needs a member's login or key.
      */
     PlayMoney: {
       currency: string;
+      /** @default false */
+      members_only: boolean;
     };
     /**
      * WithdrawalTerms
@@ -7669,6 +7690,38 @@ export interface operations {
     parameters: {
       query?: never;
       header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Ended'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  revoke_forkast_login: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
       path?: never;
       cookie?: never;
     };

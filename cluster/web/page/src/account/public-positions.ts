@@ -5,6 +5,7 @@ import { live } from 'lit/directives/live.js';
 import { get, put, reason } from '../state/api';
 import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
+import { chainNotice } from '../money/chain-notice';
 import { Loading } from '../parts/loading';
 import { sentence } from '../ticket/order-words';
 import { View } from '../parts/view';
@@ -32,7 +33,7 @@ export class PublicPositions extends View {
     const privacy = this.#privacy.value;
     if (!privacy) return '';
     const isPublic = this.asked ?? privacy.public_positions;
-    return html`<label class="option"
+    return html`${chainNotice()}<label class="option"
         ><input
           type="checkbox"
           .checked=${live(isPublic)}
@@ -40,7 +41,7 @@ export class PublicPositions extends View {
           @change=${() => this.#choose(!isPublic)}
         /><span
           ><b>${msg('Make my positions public')}</b><br /><small
-            >${msg('Anybody who knows your wallet’s address can then see your shares, their cost and their profit. Bots written for Polymarket need this.')}</small
+            >${msg('This site then shows your shares, their cost and their profit to anybody who knows your wallet’s address. Bots written for Polymarket need this.')}</small
           ></span
         ></label
       >

@@ -5,6 +5,7 @@ import { get } from '../state/api';
 import { approvals, loadApprovals } from '../wallet/approvals';
 import { elapsed } from '../state/clock';
 import type { Market, Schemas, Withdrawal } from '../state/contract';
+import { chainNotice } from './chain-notice';
 import { exchange } from '../state/exchange';
 import { codeOf, networkName } from '../wallet/network';
 import { decimal, dollars, read, shares, shortAddress, typed } from '../text/numbers';
@@ -238,7 +239,8 @@ export class MoneyPanel extends View {
       ${signsByCode() && approvals()?.available === false ? html`<p>${withMarkup(str`A contract wallet cannot withdraw on this page. It withdraws all its cash by calling ${html`<code>requestExit</code>`} on the vault, ${status.vault.address}. Never send USDC to that address: it would be lost.`)}</p>` : ''}
       ${this.#withdrawals.isListOld ? html`<small>${msg('The state of your withdrawals cannot be read at the moment.')}</small>` : ''}
       ${this.tab === 'deposit' && status.vault.fast_deposits ? html`<small>${translatable(FAST_RISK)}</small>` : ''}
-      ${this.#showsAddress() ? this.#receiving() : ''} ${this.#onlyDeposits ? '' : this.#overview()}
+      ${this.tab === 'deposit' ? chainNotice() : ''} ${this.#showsAddress() ? this.#receiving() : ''}
+      ${this.#onlyDeposits ? '' : this.#overview()}
     </section>`;
   }
 

@@ -6,7 +6,7 @@ import { showLinkCodes } from '../state/link-codes';
 import { isModerator, role } from '../moderator/moderator-parts';
 import { playCurrency } from '../text/numbers';
 import { lazyView } from '../parts/on-demand';
-import { joining } from './play';
+import { joining, mayJoin } from './play';
 
 const join = ({ target }: Event): boolean => target!.dispatchEvent(new Event('connect', { bubbles: true }));
 const logIn = (): void =>
@@ -21,6 +21,16 @@ export const visitorButtons = (): TemplateResult =>
     ><button class="plain link" @click=${logIn}>${msg('Log in')}</button
     ><button class="main" @click=${join}>${msg('Join')}</button></span
   >`;
+
+/** Whether an invitation-only exchange shows this visitor nothing. A link to log in still works. */
+export const isStranger = (page: string): boolean =>
+  Boolean(exchange.status?.play?.members_only) && mayJoin() && page !== 'login';
+
+/** In place of every page, for a stranger. */
+export const membersOnlyView = (): TemplateResult =>
+  html`<h1>${msg('For members only')}</h1>
+    <p>${msg('Join with an invitation, or log in, to see the questions and bet.')}</p>
+    <p>${visitorButtons()}</p>`;
 
 /** At the top of every page. */
 export function memberNotice(): string {

@@ -4,6 +4,7 @@ import { customElement, state } from 'lit/decorators.js';
 import { obtainApproval } from './approval-dialog';
 import { loadApprovals, pageApproval } from './approvals';
 import { exchange } from '../state/exchange';
+import { chainNotice } from '../money/chain-notice';
 import { View } from '../parts/view';
 import { deposit } from '../money/transfers';
 import { codeOf } from './network';
@@ -93,6 +94,7 @@ export class ConnectDialog extends View {
         ),
       )}
       ${exchange.status?.test_wallet ? html`<small>${translatable(msg('The test wallet has play money of this development chain. This browser keeps it.'))}</small>` : ''}
+      ${chainNotice()}
       <p class="note" role="alert">${translatable(this.trouble)}</p>
       ${isOpen && (this.isUnsupported || !all.length) ? noWalletView() : ''}
     </dialog>`;

@@ -1,1 +1,0 @@
-import{Vb as a}from"./chunk-YDKQMLKR.js";import"./chunk-DM6EOJEG.js";export{a as Page};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-Z3P3FCYU.js";import"./chunk-I55KMZXI.js";import"./chunk-6QI4RJLL.js";import"./chunk-YDKQMLKR.js";import"./chunk-DM6EOJEG.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

@@ -1,0 +1,115 @@
+"""An invitation-only exchange shows strangers nothing, and its members everything."""
+
+import json
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from websockets.exceptions import ConnectionClosed
+from websockets.sync.client import ClientConnection, connect
+
+from quorumbook.cluster.web.app import OPERATIONS
+from quorumbook.cluster.web.members.privacy import FOR_STRANGERS
+from tests.support.waiting import wait_until
+from tests.support.web.browser import Browser
+from tests.support.web.play_exchange import PlayExchange, await_grant, play_exchange
+
+pytestmark = [pytest.mark.integration, pytest.mark.slow]
+QUESTION = "Will it snow on Friday?"
+PICTURE = Path(__file__).parents[3] / "cluster/web/page/src/pictures/icon-192.png"
+
+
+@pytest.fixture(scope="module")
+def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[PlayExchange]:
+    with play_exchange(tmp_path_factory.mktemp("play"), markets=True) as running:
+        yield running
+
+
+def await_privacy(exchange: PlayExchange, *, is_closed: bool) -> None:
+    reader = Browser(exchange.url)
+    wait_until(lambda: reader("GET", "/v1/status").json["play"]["members_only"] is is_closed)
+
+
+@pytest.fixture
+def member(shared: PlayExchange) -> Browser:
+    (code,) = shared.terminal("play", "invite")["codes"]
+    browser = shared.visitor()
+    await_grant(browser, code)
+    await_privacy(shared, is_closed=True)
+    wait_until(lambda: browser("GET", "/v1/session").json["account"])
+    return browser
+
+
+def stream_of(browser: Browser) -> ClientConnection:
+    cookie = {"Cookie": browser.cookie} if browser.cookie else {}
+    return connect(browser.url.replace("http", "ws") + "/v1/stream", additional_headers=cookie)
+
+
+def answer_to(stream: ClientConnection, **request: object) -> dict[str, object]:
+    stream.send(json.dumps(request))
+    while (message := json.loads(stream.recv(60)))["type"] == "heartbeat":
+        pass
+    return dict(message)
+
+
+@pytest.mark.usefixtures("member")
+def test_every_read_but_those_for_joining_is_closed(shared: PlayExchange) -> None:
+    """Anybody can log in with a new wallet, so a login is not enough."""
+    paths = {operation.path for operation in OPERATIONS if operation.method == "GET"}
+    for stranger in (Browser(shared.url), shared.visitor()):
+        for path in sorted(paths - FOR_STRANGERS):
+            answer = stranger("GET", re.sub(r"\{.+?\}", "1", path))
+            assert answer.json["code"] in {"members_only", "login_required", "scope_missing"}, path
+        preview = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.9", "shares": "1"}
+        assert stranger("POST", "/v1/orders/preview", preview).json["code"] == "members_only"
+
+
+def test_no_cache_gives_a_members_answer_to_a_stranger(
+    shared: PlayExchange, member: Browser
+) -> None:
+    shared.terminal("web", "describe", "event", "1", "--picture", str(PICTURE))
+    wait_until(lambda: member("GET", "/v1/events/1").json["picture"])
+    picture = member("GET", "/v1/events/1").json["picture"]
+
+    for path in ("/v1/events?max_age=60", picture):
+        answer = member("GET", path)
+        assert (answer.status, answer.headers["cache-control"][:7]) == (200, "private")
+        assert Browser(shared.url)("GET", path).status == 403
+    assert QUESTION.encode() not in member("GET", "/events/1").content
+
+
+def test_key_of_a_member_reads(shared: PlayExchange, member: Browser) -> None:
+    made, bot = (
+        member("POST", "/v1/api-keys", {"label": "bot", "scopes": ["read"]}).json,
+        Browser(shared.url),
+    )
+    bot.key = made["key"]["id"], made["secret"]
+
+    answer = bot("GET", "/v1/markets/1")
+    assert QUESTION.encode() in answer.content, answer
+
+
+def test_only_members_can_subscribe(shared: PlayExchange, member: Browser) -> None:
+    for stranger in (Browser(shared.url), shared.visitor()):
+        with stream_of(stranger) as stream:
+            for request in (
+                {"op": "subscribe", "channel": "tickers"},
+                {"op": "watch", "book": [1]},
+            ):
+                assert answer_to(stream, **request)["code"] == "members_only"
+    with stream_of(member) as stream:
+        assert answer_to(stream, op="subscribe", channel="book", market=1)["type"] == "snapshot"
+
+
+def test_first_invitation_ends_the_streams_of_strangers(shared: PlayExchange) -> None:
+    shared.terminal("play", "set", "--everybody")
+    await_privacy(shared, is_closed=False)
+    stranger = Browser(shared.url)
+    assert QUESTION.encode() in stranger("GET", "/events/1").content
+
+    with stream_of(stranger) as stream:
+        assert answer_to(stream, op="subscribe", channel="book", market=1)["type"] == "snapshot"
+        shared.terminal("play", "invite")
+        with pytest.raises(ConnectionClosed, match="members_only"):
+            list(stream)
