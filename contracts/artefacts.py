@@ -19,24 +19,26 @@ CONTRACTS: Final = (
     "Vault",
     "VaultV2",
     "VaultV2Extension",
-    "VaultV3Revision2",
-    "VaultV3Revision2Extension",
+    "VaultV3Revision3",
+    "VaultV3Revision3Extension",
     "MockUsdc",
 )
 """The artefacts that the sources give.
 
-`VaultV3` and `VaultV3Extension` are revision 1 of version 3. Vaults with that code are deployed, so
-these files never change. Commit 4a616d81 has their sources.
+`VaultV3` and `VaultV3Extension` are revision 1 of version 3, and `VaultV3Revision2` and its
+extension are revision 2. Vaults with that code are deployed, so these files never change. Commits
+4a616d81 and 6a824b67 have their sources.
 """
 _SOURCE_NAMES: Final = {
     "MockUsdc": "DevelopmentUsdc",
-    "VaultV3Revision2": "VaultV3",
-    "VaultV3Revision2Extension": "VaultV3Extension",
+    "VaultV3Revision3": "VaultV3",
+    "VaultV3Revision3Extension": "VaultV3Extension",
 }
 EXTENSIONS: Final = {
     "VaultV2": "VaultV2Extension",
     "VaultV3": "VaultV3Extension",
     "VaultV3Revision2": "VaultV3Revision2Extension",
+    "VaultV3Revision3": "VaultV3Revision3Extension",
 }
 """A contract that runs another one's code on its own storage has that one's functions, too."""
 ARTEFACTS: Final = FOLDER / "artifacts"
@@ -81,7 +83,8 @@ def _interface(name: str) -> list[dict[str, Any]]:
 
 
 def _signature(entry: dict[str, Any]) -> tuple[object, ...]:
-    return entry["type"], entry.get("name"), entry.get("inputs")
+    types = [argument["internalType"] for argument in entry.get("inputs", ())]
+    return entry["type"], entry.get("name"), types
 
 
 def _immutables(code: dict[str, Any]) -> list[int]:

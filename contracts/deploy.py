@@ -35,7 +35,11 @@ DEVELOPMENT_CHAINS: Final = accounts.DEVELOPMENT_CHAINS
 WITHDRAWAL_DELAY_S: Final = 600
 """The delay of versions 1 and 2. Version 3 takes a shorter one only on a development chain."""
 _SETS_DELAY_SINCE: Final = 3
-_CODES: Final = {1: ("Vault",), 2: ("VaultV2",), 3: ("VaultV3", "VaultV3Revision2")}
+_CODES: Final = {
+    1: ("Vault",),
+    2: ("VaultV2",),
+    3: ("VaultV3", "VaultV3Revision2", "VaultV3Revision3"),
+}
 """Artefacts by the vault's version, one for each revision. New vaults get the last."""
 _ARBITRUM_BLOCKS_PER_S: Final = 4
 _ARB_SYS: Final = to_checksum_address(f"0x{100:040x}")
@@ -77,7 +81,7 @@ class Deployed(NamedTuple):
 
 
 class Code(NamedTuple):
-    """Which committed code a vault has. Revisions of a version have the same interface."""
+    """Which committed code a vault has. A revision keeps the interface of those before it."""
 
     version: int
     revision: int

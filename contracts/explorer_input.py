@@ -14,7 +14,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.contracts.toolchain import FOLDER
 
-INPUT: Final = FOLDER / "artifacts" / "explorer-input-VaultV3Revision2.json"
+INPUT: Final = FOLDER / "artifacts" / "explorer-input-VaultV3Revision3.json"
 """In Solidity's standard JSON format."""
 COMPILER: Final = "v0.8.37+commit.f401782d"
 VAULT: Final = "src/v3/VaultV3.sol:VaultV3"

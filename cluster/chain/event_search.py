@@ -228,31 +228,51 @@ class EventSearch:
         return logs_question(self._vault, span.blocks, [topic, numbers])
 
 
-async def events_since(view: View, vault: ChecksumAddress, name: str, seconds: int) -> list[Event]:
-    """Return the events of a kind that has no numbers, from a time on. Raises BadNodeError."""
-    first, end = 0, int(view.block["number"]) + 1
-    high = end
+async def events_since(
+    view: View, vault: ChecksumAddress, name: str, seconds: int, most_ranges: float
+) -> list[Event]:
+    """Return the events of a kind that has no numbers, from a time on.
+
+    Raises BadNodeError as soon as the node allows so few blocks in one question that the search
+    would take more than `most_ranges` questions.
+    """
+    first, end = await _first_block_since(view, seconds), int(view.block["number"]) + 1
+    topic, blocks = vault_interface().topic(name), end - first
+    found: list[Event] = []
+    while first < end:
+        size = view.node.logs_range
+        if blocks > size * most_ranges:
+            raise BadNodeError(
+                f"tells the events of at most {size:,} blocks at once, which is too few to search "
+                f"{blocks:,} blocks for {name}"
+            )
+        starts = range(first, end, size)[:_PLACES_AT_ONCE]
+        pieces = [range(start, min(end, start + size)) for start in starts]
+        questions = [logs_question(vault, piece, ["0x" + topic.hex()]) for piece in pieces]
+        for piece, answer in zip(pieces, await view.node.provider.ask(questions), strict=True):
+            if "error" not in answer:
+                events = map(read_event, answer["result"])
+                found += [event for event in events if event.topics[0] == topic]
+                first = piece.stop
+                continue
+            if piece is pieces[0]:  # Otherwise the node may only limit the rate of questions.
+                if len(piece) == 1:
+                    raise BadNodeError(f"does not tell {name}: {answer['error']['message']}")
+                view.node.logs_range = len(piece) // 2
+            break
+    return found
+
+
+async def _first_block_since(view: View, seconds: int) -> int:
+    """Return the first block that is not older than a time, or the number of the next block."""
+    first, high = 0, int(view.block["number"]) + 1
     while first < high:
         middle = (first + high) // 2
         if (await view.web3.eth.get_block(middle))["timestamp"] < seconds:
             first = middle + 1
         else:
             high = middle
-    topic = vault_interface().topic(name)
-    found: list[Event] = []
-    while first < end:
-        blocks = range(first, min(end, first + view.node.logs_range))
-        (answer,) = await view.node.provider.ask(
-            [logs_question(vault, blocks, ["0x" + topic.hex()])]
-        )
-        if "error" not in answer:
-            found += [one for one in map(read_event, answer["result"]) if one.topics[0] == topic]
-            first = blocks.stop
-        elif len(blocks) > 1:
-            view.node.logs_range = len(blocks) // 2
-        else:
-            raise BadNodeError(f"does not tell {name}: {answer['error']['message']}")
-    return found
+    return first
 
 
 def logs_question(

@@ -2,16 +2,18 @@
 
 import struct
 from collections.abc import Callable
-from typing import TypeVar
+from typing import Final, TypeVar
 
 import msgspec
 
-from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, RefusedError
 from quorumbook.cluster.chain.vault_versions import contract_of
 
 Item = TypeVar("Item")
 Amounts = tuple[tuple[int, int], ...]
 """Accounts or markets, each with a number."""
+NO_FALLBACK: Final = 2**16 - 1
+"""In place of a fallback price: the market has none."""
 
 
 class PoolBegun(msgspec.Struct, frozen=True):
@@ -44,7 +46,10 @@ class Payout(msgspec.Struct, frozen=True):
 
 
 class Payload(msgspec.Struct, frozen=True):
-    """The sections of a batch, in their order. Version 1 of the vault does not know the last."""
+    """The sections of a batch, in their order.
+
+    Version 1 of the vault does not know dates. Only pieces for version 3 have fallback prices.
+    """
 
     begun: tuple[PoolBegun, ...] = ()
     moved: tuple[PoolMoved, ...] = ()
@@ -53,12 +58,17 @@ class Payload(msgspec.Struct, frozen=True):
     cash: Amounts = ()  # micro-USDC
     withdrawals: Amounts = ()  # micro-USDC
     dates: Amounts = ()  # new dates of pools, in seconds
+    fallbacks: Amounts = ()  # new fallback prices of open markets
 
 
 class _Reader:
     def __init__(self, content: bytes) -> None:
         self._content = content
         self.offset = 0
+
+    @property
+    def has_more(self) -> bool:
+        return self.offset < len(self._content)
 
     def number(self, size: int, *, signed: bool = False) -> int:
         end = self.offset + size
@@ -107,12 +117,12 @@ _PRICE = struct.Struct(">IH")
 _AMOUNT = struct.Struct(">IQ")
 
 
-def read(content: bytes, version: int = 2) -> Payload:
+def read(content: bytes, version: int = ROOT_VERSION) -> Payload:
     """Read a payload for a version of the vault to its last byte.
 
     Raises RefusedError if it has too few or too many.
     """
-    reader, has_dates = _Reader(content), contract_of(version).changes_dates
+    reader, contract = _Reader(content), contract_of(version)
     payload = Payload(
         reader.several(reader.begun),
         reader.several(reader.pool_moved),
@@ -120,9 +130,10 @@ def read(content: bytes, version: int = 2) -> Payload:
         reader.several(reader.payout),
         reader.rows(_CHANGE),
         reader.rows(_AMOUNT),
-        reader.several(reader.date) if has_dates and reader.offset < len(content) else (),
+        reader.several(reader.date) if contract.changes_dates and reader.has_more else (),
+        reader.rows(_PRICE) if contract.has_root and reader.has_more else (),
     )
-    if reader.offset != len(content):
+    if reader.has_more:
         raise RefusedError("Trailing")
     return payload
 
@@ -141,9 +152,11 @@ def write(payload: Payload) -> bytes:
     for payout in payload.payouts:
         parts += [payout.market.to_bytes(4, "big"), _numbers(payout.accounts)]
     parts += [_rows(_CHANGE, payload.cash), _rows(_AMOUNT, payload.withdrawals)]
-    if payload.dates:
+    if payload.dates or payload.fallbacks:
         parts.append(_count(payload.dates))
         parts += [(pool << 40 | date).to_bytes(9, "big") for pool, date in payload.dates]
+    if payload.fallbacks:
+        parts.append(_rows(_PRICE, payload.fallbacks))
     return b"".join(parts)
 
 

@@ -5,7 +5,12 @@ from typing import Final, Literal, Protocol
 
 import msgspec
 
-from quorumbook.cluster.chain.vault_versions import Contract, VaultV3, contract_of
+from quorumbook.cluster.chain.vault_versions import (
+    FALLBACK_REVISION,
+    Contract,
+    VaultV3,
+    contract_of,
+)
 
 Depth = Literal["latest", "safe", "finalized"]
 
@@ -86,6 +91,13 @@ class VaultSettings(msgspec.Struct, frozen=True):
     key_set: int
     version: int = 1
     """Of the contract."""
+    revision: int = 0
+    """Of that version; 0 for revisions that do not say."""
+
+    @property
+    def has_fallback_prices(self) -> bool:
+        """Return whether the vault settles open markets at the fallback prices in their leaves."""
+        return self.revision >= FALLBACK_REVISION
 
     @property
     def contract(self) -> Contract:

@@ -11,6 +11,8 @@ from quorumbook.contracts import artefacts, reverts
 from quorumbook.node.wallet.keccak import keccak
 
 SELECTOR_SIZE: Final = 4
+_ARTEFACTS: Final = {1: ("VaultV2", "Vault"), 2: ("VaultV2",), 3: ("VaultV3Revision3",)}
+"""By version. A revision keeps the whole interface of those before it."""
 
 
 class Interface:
@@ -70,7 +72,7 @@ def vault_interface(version: int = 1) -> Interface:
 
     Settlers use that of version 1 for both, so it also has the names that only version 2 has.
     """
-    return Interface("VaultV2", "Vault") if version == 1 else Interface(f"VaultV{version}")
+    return Interface(*_ARTEFACTS[version])
 
 
 def _type(entry: dict[str, Any]) -> str:

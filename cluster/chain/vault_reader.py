@@ -11,7 +11,7 @@ from web3.exceptions import ContractLogicError
 
 from quorumbook.client.commands.depositing import Call
 from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_versions import Contract, contract_of
+from quorumbook.cluster.chain.vault_versions import FALLBACK_REVISION, Contract, contract_of
 from quorumbook.cluster.chain.wallet import call_vault
 from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
 from quorumbook.contracts import deploy
@@ -44,6 +44,16 @@ class VaultReader:
         except (ContractLogicError, DecodingError):
             return 1
         return int(found)
+
+    @cached_property
+    def code(self) -> deploy.Code | None:
+        """Return which committed code the vault has; None for any other code."""
+        return deploy.code_at(self.web3, self.vault)
+
+    @property
+    def has_fallback_prices(self) -> bool:
+        """Return whether open markets get their fallback prices, instead of an even split."""
+        return self.code is not None and self.code.revision >= FALLBACK_REVISION
 
     @property
     def contract(self) -> Contract:

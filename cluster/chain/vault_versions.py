@@ -9,6 +9,8 @@ from typing import Any, ClassVar, Final, Protocol
 
 LEFT: Final = (1 << 40) - 1
 """In place of the time of a request: the owner has left a vault of version 2 or 3."""
+FALLBACK_REVISION: Final = 3
+"""The first revision of version 3 that has fallback prices, and stores the signers' proposals."""
 
 
 class Vault(Protocol):

@@ -1,5 +1,6 @@
 """The vault on a real chain, read through nodes that may be dead, slow, behind or wrong."""
 
+import math
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from functools import partial
 from typing import Final, Literal, TypeVar
@@ -100,6 +101,7 @@ class Web3Chain:
         self.inbox: Final = InboxReader(self._nodes, self._vault, self._history)
         domain = typed_data.domain_separator(settings.chain_id, settings.vault)
         self._roots: Final = RootHistory(self._vault, domain)
+        self._revision = 0
         self._version = 0  # not asked yet
         self._seen: Final[dict[Depth, tuple[bytes, Progress]]] = {}
         self._sender: Final = (
@@ -170,10 +172,11 @@ class Web3Chain:
             signers=await self._history.signers(view, key_set),
             key_set=key_set,
             version=await self._version_of(view),
+            revision=self._revision,
         )
 
     async def _version_of(self, view: View) -> int:
-        """Return the version of the vault's contract, which never changes.
+        """Return the version of the vault's contract, and note its revision. They never change.
 
         Version 1 does not say. Its code lacks the function, which is the same at every provider,
         unlike the error that a call would have.
@@ -186,6 +189,10 @@ class Web3Chain:
             version = 1
             if vault_interface(2).selector("VERSION") in output_of(answer):
                 ((version,),) = await view.read(self._vault, ("VERSION",), version=2)
+            if vault_interface(ROOT_VERSION).selector("REVISION") in output_of(answer):
+                ((self._revision,),) = await view.read(
+                    self._vault, ("REVISION",), version=ROOT_VERSION
+                )
             self._version = version
         return self._version
 
@@ -320,11 +327,21 @@ class Web3Chain:
         """Return what the vault holds and owes in the newest block."""
         return await self._nodes.ask("latest", partial(read_funds, vault=self._vault))
 
-    async def events_since(self, name: str, seconds: int) -> list[event_search.Event]:
-        """Return the vault's events of one kind from a time on, in seconds since 1970."""
-        return await self._nodes.ask(
-            "latest", lambda view: event_search.events_since(view, self._vault, name, seconds)
+    async def events_since(
+        self, name: str, seconds: int, most_ranges: float = math.inf
+    ) -> list[event_search.Event]:
+        """Return the vault's events of one kind from a time on, in seconds since 1970.
+
+        Raises ChainError if that takes more than `most_ranges` ranges of blocks.
+        """
+        search = partial(
+            event_search.events_since,
+            vault=self._vault,
+            name=name,
+            seconds=seconds,
+            most_ranges=most_ranges,
         )
+        return await self._nodes.ask("latest", search)
 
     async def _read(
         self, read: Callable[[View, int, int], Awaitable[list[Event]]], first: int, last: int

@@ -53,6 +53,11 @@ class WithdrawalIndex:
         self._check_at = float("-inf")
 
     @property
+    def block(self) -> int:
+        """Return the block as of which it has the withdrawals."""
+        return self._block
+
+    @property
     def has_unread(self) -> bool:
         """Return whether the next update goes on with older withdrawals."""
         return not self.is_complete and self._unread > 0

@@ -24,11 +24,12 @@ class Queued(NamedTuple):
     account: int
     amount: int
     payable_at: int
+    payable_from: int = 0
+    """On Arbitrum, the block that the chain must also have reached."""
 
-    @property
-    def is_payable(self) -> bool:
-        """Return whether its delay is over by this machine's clock."""
-        return self.payable_at <= time.time()
+    def is_payable(self, block: int) -> bool:
+        """Return whether its delay is over, by this machine's clock and the newest block."""
+        return self.payable_at <= time.time() and self.payable_from <= block
 
 
 class WithdrawalReader(NamedTuple):
@@ -61,7 +62,7 @@ class WithdrawalReader(NamedTuple):
         for first in range(0, len(wanted), PAGE):
             page = wanted[first : first + PAGE]
             records = yield from self.ask([("withdrawals", one) for one in page])
-            some = [Queued(number, *one[:3]) for number, one in zip(page, records, strict=True)]
+            some = [Queued(number, *one) for number, one in zip(page, records, strict=True)]
             if contract_of(self.version).has_root:  # An undo leaves the amounts of void ones.
                 unpaid = [one.number for one in some if one.amount]
                 answers = yield from self.ask([("isVoid", one) for one in unpaid])

@@ -9,6 +9,10 @@ from quorumbook.contracts import deploy
 NOT_CHECKED: Final = "not checked"
 _CHECK: Final = "vault"
 _MOVE: Final = "move to a new vault: docs/exchange/vault-deployment.md#move-to-another-vault"
+_NO_FALLBACK_PRICES: Final = (
+    "after a freeze, a market without a signed result pays half of its face value to each side",
+    "sign the results of all open markets within 30 days of a freeze",
+)
 _LIMITS: Final = {
     deploy.Code(3, 1): (
         (
@@ -23,7 +27,9 @@ _LIMITS: Final = {
             "after large withdrawals, the daily limit can be far above a fifth of the vault",
             "keep the guardian ready to pause within the withdrawal delay",
         ),
-    )
+        _NO_FALLBACK_PRICES,
+    ),
+    deploy.Code(3, 2): (_NO_FALLBACK_PRICES,),
 }
 """What each outdated code cannot do, and what helps until the exchange has moved."""
 
@@ -45,4 +51,4 @@ def _judge(code: deploy.Code | None, vault: str) -> list[Finding]:
     if not code.is_outdated:
         return [Finding(_CHECK, "ok", name)]
     limits = [Finding(_CHECK, "warning", *one) for one in _LIMITS[code]]
-    return [Finding(_CHECK, "warning", f"{name} has {len(limits)} known limits", _MOVE), *limits]
+    return [Finding(_CHECK, "warning", f"{name} has known limits", _MOVE), *limits]

@@ -172,13 +172,14 @@ async def _read_vault(
         if one.name == "WithdrawalPaid"
     ]
     queued_in = {one.number: one.transaction for one in events if one.name == "WithdrawalQueued"}
-    waiting = [_waiting(one, queued_in.get(one.number), cancelled) for one in queue]
+    waiting = [_waiting(one, queued_in.get(one.number), cancelled, blocks[-1]) for one in queue]
     with_cash = tuple(one for one in entries if one.topics[0] in _ENTRY_KINDS)
     return _AtVault(holder, batch, with_cash, (*paid, *waiting))
 
 
-def _waiting(one: Queued, transaction: str | None, cancelled: range) -> Transfer:
-    stage = "cancelled" if one.number in cancelled else "payable" if one.is_payable else "queued"
+def _waiting(one: Queued, transaction: str | None, cancelled: range, block: int) -> Transfer:
+    unpaid = "payable" if one.is_payable(block) else "queued"
+    stage = "cancelled" if one.number in cancelled else unpaid
     return Transfer("withdrawal", one.amount, stage, True, transaction, one.payable_at)  # noqa: FBT003
 
 

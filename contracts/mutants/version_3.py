@@ -211,10 +211,50 @@ VERSION_3: Final = (
     ),
     Mutant(
         "v3-list-spoiled", "one settled market spoils a list of prices", "v3/LatePricesV3.sol",
-        "if (!_markets[market].settled) _settle", "_settle", "v3/LatePricesV3",
+        " && !_markets[market].settled) _settle", ") _settle", "v3/LatePricesV3",
     ),
     Mutant(
         "v3-veto-ignored", "vetoed prices become final", "v3/LatePricesV3.sol",
         "proposal.proposedAt <= pricesVetoedAt", "proposal.proposedAt == 0", "v3/LatePricesV3",
+    ),
+    Mutant(
+        "v3-unloaded-spoils", "a pool that is not loaded spoils a list", "v3/LatePricesV3.sol",
+        "_markets[market].pool != 0 && ", "", "v3/LatePricesV3",
+    ),
+    Mutant(
+        "v3-result-expires", "an owner who comes late loses a result", "v3/LatePricesV3.sol",
+        "if (readyAt > deadline)", "if (block.timestamp > deadline)", "v3/LatePricesV3",
+    ),
+    Mutant(
+        "v3-no-deadline", "prices count that were proposed too late", "v3/LatePricesV3.sol",
+        "if (readyAt > deadline) revert Expired();", "", "v3/LatePricesV3",
+    ),
+    Mutant(
+        "v3-proposal-lost", "a proposal replaces the one before it", "v3/LatePricesV3.sol",
+        "proposals[proposalCount++]", "proposals[proposalCount++ / 2]", "v3/LatePricesV3",
+    ),
+    Mutant(
+        "v3-fallback-half", "a market pays one half whatever it was worth", "v3/LatePricesV3.sol",
+        "unknown == 0 ? known : PRICE_SCALE / 2", "PRICE_SCALE / 2", "v3/FallbackPricesV3",
+    ),
+    Mutant(
+        "v3-fallback-zero", "a fallback price of 0 counts as none", "v3/Loading.sol",
+        "price >= _FALLBACK_BASE", "price > _FALLBACK_BASE", "v3/FallbackPricesV3",
+    ),
+    Mutant(
+        "v3-fallback-one", "a fallback price of 1 counts as none", "v3/Loading.sol",
+        "price <= _FALLBACK_BASE +", "price < _FALLBACK_BASE +", "v3/FallbackPricesV3",
+    ),
+    Mutant(
+        "v3-long-shot-wins", "a lone long shot is paid as the winner", "v3/LatePricesV3.sol",
+        "left > known ? left - known : 0", "0", "v3/FallbackPricesV3",
+    ),
+    Mutant(
+        "v3-untraded-dilute", "untraded outcomes take from the others", "v3/LatePricesV3.sol",
+        "left > known ? left - known : 0", "left", "v3/FallbackPricesV3",
+    ),
+    Mutant(
+        "v3-no-weights", "outcomes that weigh nothing never settle", "v3/LatePricesV3.sol",
+        "if (isEven) weight = 1;", "", "v3/FallbackPricesV3",
     ),
 )  # fmt: skip

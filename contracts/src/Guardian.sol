@@ -59,13 +59,13 @@ abstract contract Guardian {
     }
 
     /// @notice Offer the guardian's part to somebody, who must take it; zero takes the offer back.
-    function offerGuardian(address offered) external onlyGuardian {
+    function offerGuardian(address offered) external virtual onlyGuardian {
         guardianOffered = offered;
         emit GuardianOffered(offered);
     }
 
     /// @notice Take the guardian's part, if it was offered to the caller.
-    function acceptGuardian() external {
+    function acceptGuardian() external virtual {
         if (msg.sender != guardianOffered) revert NotOffered();
         guardian = msg.sender;
         guardianOffered = address(0);
@@ -73,7 +73,7 @@ abstract contract Guardian {
     }
 
     /// @notice Stop deposits and payments for `duration` seconds at most.
-    function pause(uint40 duration) external onlyGuardian whenNotFrozen {
+    function pause(uint40 duration) external virtual onlyGuardian whenNotFrozen {
         if (duration > PAUSE_MAX) revert PauseTooLong();
         if (block.timestamp < pauseAllowedAt) revert PauseTooSoon();
         pausedUntil = uint40(block.timestamp) + duration;
@@ -82,7 +82,7 @@ abstract contract Guardian {
     }
 
     /// @notice End a pause early. The gap before the next one stays as long as it was.
-    function unpause() external onlyGuardian {
+    function unpause() external virtual onlyGuardian {
         pausedUntil = 0;
         emit Unpaused();
     }

@@ -33,7 +33,7 @@ abstract contract Inbox {
     );
 
     /// @notice Return how far batches and the inbox have come.
-    function progress() external view returns (Progress memory) {
+    function progress() external view virtual returns (Progress memory) {
         return _progress;
     }
 

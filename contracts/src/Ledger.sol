@@ -63,12 +63,12 @@ abstract contract Ledger {
     }
 
     /// @notice Return whose an account is, and since when it waits to leave.
-    function accounts(uint32 account) external view returns (Account memory) {
+    function accounts(uint32 account) external view virtual returns (Account memory) {
         return _accounts[account];
     }
 
     /// @notice Return the sums of all accounts.
-    function totals() external view returns (Totals memory) {
+    function totals() external view virtual returns (Totals memory) {
         return _totals;
     }
 

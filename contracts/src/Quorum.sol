@@ -31,7 +31,7 @@ abstract contract Quorum is EIP712 {
     }
 
     /// @notice Return the EIP-712 domain separator.
-    function domainSeparator() external view returns (bytes32) {
+    function domainSeparator() external view virtual returns (bytes32) {
         return _domainSeparatorV4();
     }
 

@@ -61,7 +61,7 @@ def large_state(accounts: int) -> State:
 def settle_and_freeze(vault: Exchange, state: State) -> StateTree:
     """Give the vault a whole state as its only batch."""
     vault.deposit(LATE, 1)
-    layout = json.loads(artefacts.committed("VaultV3Revision2").read_text())["storage"]
+    layout = json.loads(artefacts.committed("VaultV3Revision3").read_text())["storage"]
     (slot,) = (one["slot"] for one in layout if one["name"] == "_totals")
     totals = len(state.accounts) << 192 | 10**15
     vault.ask("anvil_setStorageAt", vault.deployed.address, hex(slot), f"0x{totals:064x}")

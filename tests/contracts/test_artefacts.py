@@ -42,19 +42,28 @@ def test_vault_code_is_within_the_evm_size_limits(name: str) -> None:
 def test_version_3_can_be_deployed_with_32_signers() -> None:
     """The constructor's arguments count towards the limit, too."""
     arguments = (8 + 1 + 32) * WORD_BYTES
-    size = len(vault("VaultV3Revision2")["bytecode"]) // 2 - 1
+    size = len(vault("VaultV3Revision3")["bytecode"]) // 2 - 1
 
     assert size + arguments <= artefacts.INIT_CODE_SIZE_MAX
 
 
-def test_both_revisions_of_version_3_have_the_same_interface() -> None:
-    """Programs read the interface from the artefact of revision 1."""
+def test_revisions_1_and_2_of_version_3_have_the_same_interface() -> None:
     first, second = (
         sorted(json.dumps(entry, sort_keys=True) for entry in vault(name)["abi"])
         for name in ("VaultV3", "VaultV3Revision2")
     )
 
     assert first == second
+
+
+def test_revision_3_keeps_the_whole_interface_of_revision_2() -> None:
+    """Programs read the interface of all revisions from the newest artefact."""
+    older, newest = (
+        {json.dumps(entry, sort_keys=True) for entry in vault(name)["abi"]}
+        for name in ("VaultV3Revision2", "VaultV3Revision3")
+    )
+
+    assert older < newest
 
 
 def test_revision_2_keeps_every_variable_of_revision_1_in_its_place() -> None:

@@ -47,12 +47,12 @@ def test_verification_names_each_differing_constructor_argument(development: Dev
 
 def test_verification_detects_one_changed_byte_of_code(development: Development) -> None:
     code = bytearray(development.web3.eth.get_code(development.deployed.address))
-    assert deploy.is_committed("VaultV3Revision2", bytes(code))
+    assert deploy.is_committed("VaultV3Revision3", bytes(code))
 
     code[100] ^= 1
 
-    assert not deploy.is_committed("VaultV3Revision2", bytes(code))
-    assert not deploy.is_committed("VaultV3Revision2", HexBytes("0x"))
+    assert not deploy.is_committed("VaultV3Revision3", bytes(code))
+    assert not deploy.is_committed("VaultV3Revision3", HexBytes("0x"))
 
 
 def test_invalid_signers_or_threshold_are_refused_before_deployment(

@@ -38,7 +38,7 @@ def test_input_compiles_to_the_deployed_code(development: Development, tmp_path:
         development.vault.functions.extension().call(),
     ]
     creations = []
-    for form, name in zip(forms, ("VaultV3Revision2", "VaultV3Revision2Extension"), strict=True):
+    for form, name in zip(forms, ("VaultV3Revision3", "VaultV3Revision3Extension"), strict=True):
         file, contract = form["contract"].split(":")
         code = compiled[file][contract]["evm"]
         artefact = json.loads(artefacts.committed(name).read_text())
@@ -63,5 +63,5 @@ def test_input_compiles_to_the_deployed_code(development: Development, tmp_path:
         "signers": tuple(one.lower() for one in terms.signers),
     }
     assert deploy.is_committed(
-        "VaultV3Revision2Extension", bytes(web3.eth.get_code(forms[1]["address"]))
+        "VaultV3Revision3Extension", bytes(web3.eth.get_code(forms[1]["address"]))
     )

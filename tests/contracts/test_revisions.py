@@ -1,4 +1,4 @@
-"""Both revisions of vault 3 on a chain, and the commands for what revision 2 corrects."""
+"""All revisions of vault 3 on a chain, and the commands for what the later ones correct."""
 
 import json
 from pathlib import Path
@@ -15,7 +15,7 @@ from quorumbook.cluster.chain.payload import Payload
 from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
 from quorumbook.cluster.monitoring.vault_checks import check_vault
 from quorumbook.cluster.settlement.bound_vault import BoundVault, vault_file
-from quorumbook.cluster.settlement.procedures import final_prices
+from quorumbook.cluster.settlement.procedures import final_prices, signed_results
 from quorumbook.contracts import deploy
 from tests.cluster.settlement.published.vaults import ALICE, BOB, GUARDIAN, A, Exchange, trade
 from tests.cluster.settlement.test_exits import DAY, USDC
@@ -25,11 +25,9 @@ pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
 
 @pytest.fixture
-def first(chain_url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Exchange:
+def first(chain_url: str, tmp_path: Path) -> Exchange:
     """Return a vault with the released code of revision 1."""
-    with monkeypatch.context() as patch:
-        patch.setitem(deploy._CODES, 3, ("VaultV3",))
-        return Exchange(chain_url, tmp_path)
+    return Exchange(chain_url, tmp_path, revision=1)
 
 
 def doctor(folder: Path) -> list[dict[str, Any]]:
@@ -38,15 +36,17 @@ def doctor(folder: Path) -> list[dict[str, Any]]:
     return [one for one in json.loads(output)["checks"] if one["check"] == "vault"]
 
 
-def test_both_revisions_count_as_version_3_and_balances_move_to_the_second(
-    first: Exchange, tmp_path: Path
+@pytest.mark.parametrize("older", [1, 2])
+def test_all_revisions_count_as_version_3_and_balances_move_to_the_newest(
+    chain_url: str, tmp_path: Path, older: int
 ) -> None:
+    first = Exchange(chain_url, tmp_path, older)
     second = deploy_vault(first.web3, first.accounts[0], first.terms)
-    for revision, vault in enumerate((first.deployed, second), 1):
+    for revision, vault in ((older, first.deployed), (3, second)):
         assert deploy.code_at(first.web3, vault.address) == (3, revision)
         findings = list(deploy.compare(first.web3, vault, first.terms))
         assert [one.what for one in findings if not one.holds] == []
-        assert ("known limits" in str(findings[0].found)) == (revision == 1)
+        assert ("known limits" in str(findings[0].found)) == (revision == older)
     first.settle(Payload(withdrawals=((A, 3 * USDC),)))
     guardian, file = first.owner(GUARDIAN), str(tmp_path / "move.json")
 
@@ -65,8 +65,10 @@ def test_doctor_names_the_limits_of_revision_1(first: Exchange, tmp_path: Path) 
 
     found = doctor(tmp_path)
 
-    assert [one["status"] for one in found] == ["warning"] * 4
-    for one, words in zip(found, ("revision 1", "freeze", "split", "daily limit"), strict=True):
+    assert [one["status"] for one in found] == ["warning"] * 5
+    for one, words in zip(
+        found, ("revision 1", "freeze", "split", "daily limit", "half"), strict=True
+    ):
         assert words in one["found"]
 
 
@@ -80,7 +82,7 @@ def test_doctor_reads_the_vault_from_a_settler_s_settings(chain_url: str, tmp_pa
 
     ((status, found),) = [(one["status"], one["found"]) for one in doctor(tmp_path)]
 
-    assert (status, found) == ("ok", "version 3, revision 2")
+    assert (status, found) == ("ok", "version 3, revision 3")
     (unchecked,) = check_vault([down], vault.deployed.address)
     assert unchecked.found.startswith("not checked")
     assert "secret" not in unchecked.found
@@ -147,7 +149,7 @@ def test_redeem_does_not_split_a_market_of_revision_1_whose_price_waits(
 ) -> None:
     file, alice = propose_yes_before_the_split(first, tmp_path), first.owner(ALICE)
     with monkeypatch.context() as patch:
-        patch.setattr(final_prices, "waiting_prices", show_no_events)
+        patch.setattr(signed_results, "find_proposals", show_no_events)
         assert "a price may wait" in alice("redeem", code=1)
 
     found = alice("redeem")
@@ -158,12 +160,14 @@ def test_redeem_does_not_split_a_market_of_revision_1_whose_price_waits(
     assert [one["paid"] for one in alice("redeem")] == [USDC]
 
 
-def test_redeem_goes_on_when_revision_2_refuses_a_split_as_too_early(
-    chain_url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("revision", [2, 3])
+def test_redeem_goes_on_when_the_vault_refuses_a_split_as_too_early(
+    chain_url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, revision: int
 ) -> None:
-    vault = Exchange(chain_url, tmp_path)
+    vault = Exchange(chain_url, tmp_path, revision)
     propose_yes_before_the_split(vault, tmp_path)
-    monkeypatch.setattr(final_prices, "waiting_prices", show_no_events)  # It needs none.
+    # The proposal arrives after the command has looked for it.
+    monkeypatch.setattr(signed_results, "find_proposals", lambda *_: [])
 
     found = vault.owner(ALICE)("redeem")
 

@@ -180,8 +180,9 @@ def redeem(
 
     Without MARKETS, the command finds your positions in the chain's history. For a vault of version
     1 or 2, this needs a chain node that knows the state of old blocks; --block shortens the search.
-    A market that is still not settled 30 days after a freeze, and 30 days after its own date, is
-    first split evenly, unless a signed price waits for it.
+    Results that the vault's signers have proposed are made final first. A market that has none 30
+    days after a freeze, and 30 days after its own date, gets its fallback price. Older vaults split
+    it evenly instead.
 
     Example: quorumbook settlement redeem --wallet wallet.key
     """
@@ -190,13 +191,14 @@ def redeem(
 
         whose = address(owner) if owner else own.address
         if not own.contract.has_root:
-            found = exits.redeem(own, whose, markets or exits.markets_of(own, whose, block))
+            wanted = markets or exits.markets_of(own, whose, block)
+            found = exits.redeem(own, whose, wanted, show.note)
         elif own.call("frozenAt") == 0:
             return Result([], "not needed until a freeze: batches pay settled positions out")
         else:
             loader = _loader(own, access, proofs, show, block)
             found = proven_exits.redeem(own, whose, markets, loader, show)
-    text = [_position_text(one) for one in found]
+        text = [_position_text(own, position) for position in found]
     return Result([*map(_position_record, found)], *(text or ["there are no positions"]))
 
 
@@ -207,13 +209,15 @@ def _position_record(position: "Redeemed") -> dict[str, object]:
     return record
 
 
-def _position_text(position: "Redeemed") -> str:
+def _position_text(own: "VaultWallet", position: "Redeemed") -> str:
     if position.open_until is None:
         state = f"{usdc(position.paid)} USDC, now cash in the vault"
     elif position.price_at:
-        state = f"open; operators can make a signed price final {_when(position.price_at)}"
+        state = f"open; repeat this {_when(position.price_at)}, when its signed result can be final"
     elif position.open_until == 0:
         state = "open; the venue has yet to settle it"
+    elif own.has_fallback_prices:
+        state = f"open; `redeem` can pay its fallback price {_when(position.open_until)}"
     else:
         state = f"open; `redeem` can split it evenly {_when(position.open_until)}"
     return f"market {position.market}: {state}"
@@ -227,8 +231,9 @@ def _position_text(position: "Redeemed") -> str:
 def escape(*, owner: str | None, proofs: Path | None, access: Access) -> Result:
     """Withdraw all cash and pending withdrawals from a frozen vault to the owner's address.
 
-    For a vault of version 3, this also proves the account and redeems its settled positions. That
-    version keeps its daily limit for up to 14 days. You can repeat the command at any time.
+    For a vault of version 3, this also proves the account, makes signed results final, and redeems
+    its settled positions. That version keeps its daily limit for up to 14 days. You can repeat the
+    command at any time.
 
     Example: quorumbook settlement escape --wallet wallet.key
     """
@@ -240,6 +245,7 @@ def escape(*, owner: str | None, proofs: Path | None, access: Access) -> Result:
             paid = exits.escape(own, whose)
             return Result({"paid": paid}, f"{usdc(paid)} USDC paid to 0x{whose.hex()}")
         found = proven_exits.escape(own, whose, _loader(own, access, proofs, show), show)
+        still_open = [_position_text(own, position) for position in found.open_markets]
     record: dict[str, object] = {"paid": found.paid}
     text = [f"{usdc(found.paid)} USDC paid to 0x{whose.hex()}"]
     if found.left:
@@ -250,7 +256,7 @@ def escape(*, owner: str | None, proofs: Path | None, access: Access) -> Result:
         )
     if found.open_markets:
         record["open_markets"] = [*map(_position_record, found.open_markets)]
-    return Result(record, *text, *map(_position_text, found.open_markets))
+    return Result(record, *text, *still_open)
 
 
 def _when(seconds: int) -> str:

@@ -64,7 +64,7 @@ class ParlayPrices:
 
 
 def _winners_in(vault: VaultReader, markets: list[int]) -> dict[int, int]:
-    """Return the vault's final prices of 0 and 1. Any other may be from an even split."""
+    """Return the vault's final prices of 0 and 1. Any other may be a fallback price."""
     stored = zip(markets, vault.call_each("markets", markets), strict=True)
     return {
         one: price

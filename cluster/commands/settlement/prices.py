@@ -29,7 +29,7 @@ _file = click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 
 @click.group("prices", short_help="settle the markets of a frozen vault")
 def prices() -> None:
-    """Settle the open markets of a frozen vault, before it may split them evenly.
+    """Settle the open markets of a frozen vault, with their true results.
 
     Run the commands in this order: prepare, sign (each operator), settle.
 
@@ -123,7 +123,7 @@ def settle(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result
     """Send the prices in FILE to the vault, with the signatures of a quorum. They become final.
 
     Versions 2 and 3 of the vault wait three days first: then run the command again, without
-    signatures. Owners can then use `redeem` and `escape`.
+    signatures. From then on, an owner's `redeem` or `escape` also makes them final.
 
     Example: quorumbook settlement prices settle prices.json --signature 0x... --signature 0x...
     """

@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from quorumbook.cluster.output.progress import Progress
     from quorumbook.cluster.settlement.procedures.payment_plan import Cost, Owed, Plan
     from quorumbook.cluster.settlement.procedures.proof_files import Written
+    from quorumbook.cluster.settlement.procedures.signed_results import SignedResults
     from quorumbook.cluster.settlement.state_tree.tree import StateTree
 
 _PAGES: Final = Path(__file__).parents[2] / "web/page/dist"
@@ -51,7 +52,8 @@ def rescue(
     Publish FOLDER on any web host, and owners leave with only a wallet. With --pay, they need to do
     nothing: you see the cost, and then the vault pays their cash, withdrawals and settled
     positions, the smallest amounts first. Repeat the command after an interruption, as the daily
-    limit refills, and when markets get prices. It splits no open market.
+    limit refills, and when markets get results. It first makes signed results final, and leaves
+    markets without one open.
 
     Example: quorumbook settlement rescue way-out --vault 0x... --pay --wallet wallet.key
     """
@@ -67,15 +69,20 @@ def rescue(
         wrote = f"{folder} has the proofs of {written.accounts:,} accounts: publish it"
         if not cost and not pay:
             return Result(record, wrote)
+        results = _signed_results(vault, tree, show)
         plan = plan_payments(vault, tree, withdrawals, show, least)
         estimate = cost_of(vault, tree, plan)
         record |= {"payable": _sums(plan.payable), "cost": estimate._asdict()}
         if not isinstance(vault, VaultWallet):
             rest, lines = _rest(vault, plan, plan.limited)
+            if results.ready:
+                lines.append("--pay first makes signed results final, and pays these positions too")
+            if results.failure:
+                lines.append(results.failure)
             return Result(record | rest, wrote, _offer(plan, estimate), *lines)
         show.note(wrote)
         _agree(vault, plan, estimate, show)
-        return _pay(vault, tree, plan, estimate, record, show)
+        return _pay(vault, tree, plan, estimate, record, show, results.failure)
 
 
 def _check_vault(vault: "VaultReader", *, pays: bool) -> None:
@@ -112,6 +119,26 @@ def _write(
         raise DeploymentError(f"{error.strerror}: {error.filename or folder}") from error
 
 
+def _signed_results(vault: "VaultReader", tree: "StateTree", show: "Progress") -> "SignedResults":
+    """Read the results that wait for held markets. A wallet makes the ready ones final."""
+    from quorumbook.cluster.chain.vault_wallet import VaultWallet
+    from quorumbook.cluster.settlement.procedures.loading import Loader
+    from quorumbook.cluster.settlement.procedures.signed_results import SignedResults
+
+    show("reading the signed results")
+    results = SignedResults(vault, (+tree.state.holders).keys() - tree.state.prices.keys())
+    if results.ready and isinstance(vault, VaultWallet):
+        count = len({market for proposal in results.ready for market, _ in proposal.prices})
+        show.note(
+            f"signed results wait for {count:,} markets. Making them final takes up to "
+            f"{count + len(results.ready):,} transactions"
+        )
+        if is_asking():
+            require_yes("Send them?")
+        results.make_final(vault, Loader(vault, show, tree=tree).load_pools, show.note)
+    return results
+
+
 def _agree(own: "VaultWallet", plan: "Plan", estimate: "Cost", show: "Progress") -> None:
     from quorumbook.contracts.deploy import address
 
@@ -132,6 +159,7 @@ def _pay(
     estimate: "Cost",
     record: dict[str, object],
     show: "Progress",
+    unread_results: str,
 ) -> Result:
     from quorumbook.cluster.settlement.procedures.paying_everybody import pay
 
@@ -143,6 +171,9 @@ def _pay(
             f"{len(paid.too_expensive):,} owners are not paid, because gas costs over twice the "
             "estimate now: repeat this later"
         )
+    if unread_results:
+        rest["unread_results"] = unread_results
+        lines.append(unread_results)
     refusals = [f"account {account} is refused: {why}" for account, why in paid.refused.items()]
     if more := refusals[_REFUSALS_SHOWN:]:
         refusals[_REFUSALS_SHOWN:] = [f"{len(more):,} more are refused: --json lists them"]
@@ -153,7 +184,7 @@ def _pay(
         f"{usdc(paid.amount)} USDC paid to {paid.accounts:,} owners, for {_ether(paid.wei)} ETH",
         *lines,
         *refusals,
-        failed=bool(refusals or paid.too_expensive),
+        failed=bool(refusals or paid.too_expensive or unread_results),
     )
 
 

@@ -236,6 +236,7 @@ class Ledger:
             raise RefusedError("NotConserved")
         queued = self._queue(payload.withdrawals)
         self.pools.postpone(payload.dates)
+        self.pools.check_fallbacks(payload.fallbacks)
         gain = paid - locked
         return Totals(
             cash=held(self.totals.cash + gain - queued),

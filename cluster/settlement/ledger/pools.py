@@ -5,6 +5,7 @@ from typing import Final
 import msgspec
 
 from quorumbook.cluster.chain.payload import (
+    NO_FALLBACK,
     Amounts,
     MarketMoved,
     Payout,
@@ -141,6 +142,19 @@ class Pools:
             if resolve_by > pool.resolve_by:
                 later = msgspec.structs.replace(pool, resolve_by=resolve_by)
                 self._undo.put(self.pools, number, later)
+
+    def check_fallbacks(self, section: Amounts) -> None:
+        """Refuse fallback prices that no leaf could have. They move no money, so none is kept."""
+        last = 0
+        for market, price in section:
+            known = self.markets.get(market)
+            if market <= last or known is None:
+                raise RefusedError("BadMarket")
+            last = market
+            if known.price is not None:
+                raise RefusedError("MarketSettled")
+            if price > PRICE_SCALE and price != NO_FALLBACK:
+                raise RefusedError("BadPrice")
 
     def pay_out(self, section: tuple[Payout, ...]) -> int:
         """Turn positions into cash; return the amount in micro-USDC."""

@@ -1,16 +1,17 @@
 """Withdrawals and exits at the vault. They need a chain node, and not the venue."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from quorumbook.cluster.chain.vault_chain import Chain, ChainError, RefusedError
+from quorumbook.cluster.chain.vault_chain import Chain, RefusedError
 from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.chain.vault_versions import exit_requested_at
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.chain.withdrawal_queue import Queued, cancelled, queued, still_queued
 from quorumbook.cluster.settlement.ledger.history import applied_since
-from quorumbook.cluster.settlement.procedures.final_prices import ProposedPrice, unprotected_prices
+from quorumbook.cluster.settlement.procedures.signed_results import SignedResults
+from quorumbook.cluster.settlement.published.batches import Show, show_nothing
 from quorumbook.contracts.deploy import DeploymentRefusedError
 
 
@@ -39,35 +40,21 @@ class Redeemed(NamedTuple):
     paid: int
     """Micro-USDC."""
     open_until: int | None
-    """When the market can be split evenly: 0 before a freeze, None once it is settled."""
+    """When it can be settled without a result: 0 before a freeze, None once it is settled."""
     price_at: int = 0
-    """When a signed price can become final, if the split waits for one."""
+    """When a signed price can become final, if one waits."""
 
 
-class SplitCheck:
-    """Keeps one command from splitting markets whose signed prices wait. It reads them once."""
-
-    def __init__(self, own: VaultWallet) -> None:
-        self._own = own
-        self._prices: list[ProposedPrice] | None = None
-        self._failure = ""
-
-    def waiting(self, market: int, members: Sequence[int]) -> Redeemed | None:
-        """Return an open position if a price waits for a market of its pool, or may wait."""
-        if self._prices is None:
-            try:
-                self._prices = unprotected_prices(self._own)
-            except ChainError as error:
-                self._prices, self._failure = [], str(error)
-        price_at = min((one.ready_at for one in self._prices if one.market in members), default=0)
-        if not price_at and not self._failure:
-            return None
-        return Redeemed(market, 0, self._own.now() + self._own.call("EVEN_DELAY"), price_at)
-
-    def finish(self) -> None:
-        """Raise ChainError if the prices could not be read. Settled markets are redeemed by now."""
-        if self._failure:
-            raise ChainError(f"no market was split, because a price may wait: {self._failure}")
+def held_back(
+    vault: VaultReader, results: SignedResults, market: int, members: Sequence[int], due: int
+) -> Redeemed | None:
+    """Return an open position, unless its pool is `due` and no signed price may wait for it."""
+    now, price_at = results.now, results.ready_at(members)
+    if now < due:
+        return Redeemed(market, 0, due, price_at)
+    if price_at or results.failure:
+        return Redeemed(market, 0, now + vault.call("EVEN_DELAY"), price_at)
+    return None
 
 
 def claim(own: VaultWallet, owner: bytes, *, wait: bool) -> Claimed:
@@ -161,22 +148,28 @@ def escape(own: VaultWallet, owner: bytes) -> int:
     return paid + claim(own, owner, wait=True).paid
 
 
-def redeem(own: VaultWallet, owner: bytes, markets: Sequence[int]) -> list[Redeemed]:
+def redeem(
+    own: VaultWallet, owner: bytes, markets: Sequence[int], note: Show = show_nothing
+) -> list[Redeemed]:
     """Turn an owner's positions in `markets` into cash in the vault, if they have a price.
 
-    Markets that are still not settled long after a freeze are split evenly first.
+    Signed results are made final first. Markets that are still not settled long after a freeze are
+    split evenly.
     """
-    account, found, check = account_of(own, owner), [], SplitCheck(own)
-    for market in markets:
-        if own.call("positionOf", account, market) == 0:
-            continue
-        if still_open := _settle_evenly(own, market, check):
+    account, found = account_of(own, owner), []
+    held = [market for market in markets if own.call("positionOf", account, market)]
+    pools = {pool for ((pool, *_, is_settled),) in own.call_each("markets", held) if not is_settled}
+    members = {pool: _members(own, pool) for pool in pools} if own.call("frozenAt") else {}
+    results = SignedResults(own, [market for pool in members.values() for market in pool])
+    results.make_final(own, lambda _: None, note)  # Such a vault knows all pools.
+    for market in dict.fromkeys(held):
+        if still_open := _settle_evenly(own, market, members, results):
             found.append(still_open)
             continue
         before = own.call("cashOf", account)
         own.transact("redeem", account, market)
         found.append(Redeemed(market, own.call("cashOf", account) - before, None))
-    check.finish()
+    results.finish()
     return found
 
 
@@ -199,35 +192,33 @@ async def _traded(chain: Chain, account: int) -> set[int]:
     return found
 
 
-def _settle_evenly(own: VaultWallet, market: int, check: SplitCheck) -> Redeemed | None:
+def _settle_evenly(
+    own: VaultWallet, market: int, members: Mapping[int, Sequence[int]], results: SignedResults
+) -> Redeemed | None:
     """Split an open market evenly if that is due. Return None unless it stays open."""
     pool, _, _, is_settled = own.call("markets", market)
     if is_settled:
         return None
     if own.call("frozenAt") == 0:
         return Redeemed(market, 0, 0)
-    _, _, resolve_by, count, _, _ = own.call("pools", pool)
-    due = even_split_at(own, resolve_by)
-    if own.now() < due:
-        return Redeemed(market, 0, due)
-    members = _members(own, pool, count)
-    if waiting := check.waiting(market, members):
-        return waiting
-    own.transact("settleEvenly", pool, members)
+    due = even_split_at(own, own.call("pools", pool)[2])
+    if still_open := held_back(own, results, market, members[pool], due):
+        return still_open
+    own.transact("settleEvenly", pool, members[pool])
     return None
 
 
 def even_split_at(own: VaultWallet, resolve_by: int) -> int:
-    """Return from when a frozen vault splits a pool with this date evenly, in seconds."""
+    """Return from when a frozen vault settles a pool of this date without a result, in seconds."""
     vetoed_at = own.contract.prices_vetoed_at(own)
     due: int = max(resolve_by, own.call("frozenAt"), vetoed_at) + own.call("EVEN_DELAY")
     return due
 
 
-def _members(own: VaultWallet, pool: int, count: int) -> list[int]:
+def _members(own: VaultWallet, pool: int) -> list[int]:
     """Return the markets of a pool in ascending order; the first one has the pool's number."""
     found: list[int] = []
-    market = pool
+    market, count = pool, own.call("pools", pool)[3]
     while len(found) < count:
         if own.call("markets", market)[0] == pool:
             found.append(market)

@@ -1,18 +1,16 @@
-"""Final prices for a frozen vault. It accepts no batches, and would split open markets evenly."""
+"""Final prices for a frozen vault. It accepts no batches, so only these give it true results."""
 
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
 from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
-from quorumbook.cluster.chain.payload import read_prices, write_prices
+from quorumbook.cluster.chain.payload import write_prices
+from quorumbook.cluster.chain.price_proposals import find_proposals, proposed_at
 from quorumbook.cluster.chain.typed_data import prices_digest, prices_digest_v2
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.vault_chain import ChainError
 from quorumbook.cluster.chain.vault_reader import VaultReader
 from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.chain.wallet import call_vault
 from quorumbook.cluster.settlement.procedures.loading import Loader, last_tree
 from quorumbook.cluster.settlement.procedures.multisig_message import (
     MessageFileError,
@@ -20,12 +18,10 @@ from quorumbook.cluster.settlement.procedures.multisig_message import (
     quorum,
 )
 from quorumbook.cluster.settlement.published.batches import Show, show_nothing
-from quorumbook.contracts import deploy
 from quorumbook.node.domain.terms import FIRST_PARLAY
 
 _DAYS: Final = 14
 _SECONDS_PER_DAY: Final = 86_400
-_WAITS_FOR_PRICES: Final = deploy.Code(3, 2)
 PRICES_MAX: Final = 500
 """In one message. Proposing them, or making them final, needs under half of a transaction's gas."""
 
@@ -36,7 +32,10 @@ class Prices(MultisigMessage, frozen=True, forbid_unknown_fields=True, omit_defa
     prices: tuple[tuple[int, int], ...]
     """Markets in ascending order, each with the price of YES in units of 0.0001 USDC."""
     deadline: int = 0
-    """Until when they can become final, in seconds since 1970. Version 1 of the vault has none."""
+    """By when their delay must have ended, in seconds since 1970.
+
+    Before revision 3, they must also be final by then. Version 1 of the vault has no deadline.
+    """
 
     @property
     def payload(self) -> bytes:
@@ -138,61 +137,34 @@ def settle(
         together = quorum(own.web3, own.vault, prices.signed(signatures))
         own.transact("settlePrices", prices.payload, together)
         return 0
-    proposed_at, key_set = _proposal(own, prices.digest)
-    if proposed_at and _is_void(own, proposed_at, key_set):
+    time, is_void = proposed_at(own, prices.digest)
+    if time and is_void:
         raise MessageFileError(
             "the guardian has vetoed these prices, or the keys have changed since they were "
             "proposed: prepare and sign a new file"
         )
-    if proposed_at == 0:
+    if time == 0:
         together = quorum(own.web3, own.vault, prices.signed(signatures))
         own.transact("proposePrices", prices.payload, prices.deadline, together)
-        proposed_at, _ = _proposal(own, prices.digest)
-    ready_at: int = proposed_at + own.call("PRICES_DELAY")
-    if own.now() < ready_at:
-        return ready_at
-    if own.contract.has_root:
+        time, _ = proposed_at(own, prices.digest)
+    ready_at: int = time + own.call("PRICES_DELAY")
+    is_ready = own.now() >= ready_at
+    # Older revisions need all pools of a list. An owner with only a wallet cannot prove those.
+    if own.contract.has_root and (is_ready or not own.has_fallback_prices):
         Loader(own, show).load_pools(market for market, _ in prices.prices)
+    if not is_ready:
+        return ready_at
     own.transact("settlePrices", prices.payload, prices.deadline)
     return 0
 
 
-def waiting_prices(vault: VaultReader, since: int = 0) -> list[ProposedPrice]:
-    """Return the prices of open markets that were proposed `since` a time and can become final.
+def waiting_prices(vault: VaultReader) -> list[ProposedPrice]:
+    """Return the proposed prices of open markets that can become final, oldest first.
 
     Raises ChainError.
     """
-    frozen_at = vault.call("frozenAt")
-    if not vault.contract.delays_prices or not frozen_at:
-        return []
-    found = []
-    since = max(since, frozen_at)
-    events = vault.read_history(lambda chain: chain.events_since("PricesProposed", since), 0)
-    for event in events:
-        payload, deadline, ready_at = vault_interface(2).data("PricesProposed", event.data)
-        if deadline >= vault.now() and not _is_void(vault, *_proposal(vault, event.topics[1])):
-            with suppress(RefusedError):  # The vault takes no prices that cannot be read.
-                found += [ProposedPrice(*one, ready_at) for one in read_prices(payload)]
-    told = vault.call_each("markets", (one.market for one in found))
-    return [one for one, ((*_, settled),) in zip(found, told, strict=True) if not settled]
-
-
-def unprotected_prices(vault: VaultReader) -> list[ProposedPrice]:
-    """Return the waiting prices that the vault would let an even split overrule.
-
-    Except for the newest code, this reads the events of 30 days. Raises ChainError.
-    """
-    code = deploy.code_at(vault.web3, vault.vault)
-    if code is not None and code >= _WAITS_FOR_PRICES:
-        return []
-    return waiting_prices(vault, vault.now() - vault.call("EVEN_DELAY"))
-
-
-def _proposal(vault: VaultReader, digest: bytes) -> tuple[int, int]:
-    """Return when prices were proposed, 0 for never, and by which set of keys."""
-    proposed_at, key_set = call_vault(vault.web3, vault.vault, "pricesProposed", digest, version=2)
-    return proposed_at, key_set
-
-
-def _is_void(vault: VaultReader, proposed_at: int, key_set: int) -> bool:
-    return bool(proposed_at <= vault.call("pricesVetoedAt") or key_set != vault.call("keySet"))
+    return [
+        ProposedPrice(market, price, proposal.ready_at)
+        for proposal in reversed(find_proposals(vault))
+        for market, price in proposal.prices
+    ]

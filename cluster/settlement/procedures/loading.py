@@ -1,6 +1,6 @@
 """Proves accounts and pools to a frozen vault of version 3, which stores only their root."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
 from typing import Final
@@ -43,22 +43,25 @@ class Loader:
         *,
         folder: Path | None = None,
         note: Callable[[str], None] = show_nothing,
+        tree: StateTree | None = None,
     ) -> None:
         """Send proofs with `own`, which pays the gas.
 
         Owners' proofs are kept in `folder`, and `note` gets what the user should know about that.
+        `tree` is that of the vault's root, if the caller has it.
         """
-        self._folder, self._note = folder, note
+        self._folder, self.note = folder, note
         self._proofs: Final[dict[int, AccountProofs]] = {}
         self._own: Final = own
         self._show: Final = show
         self._first_block: Final = first_block
+        self._given: Final = tree
 
     @cached_property
     def _tree(self) -> StateTree:
         if self._own.call("frozenAt") == 0:  # Until then, the root can change.
             raise RefusedError("NotFrozen")
-        return last_tree(self._own, self._show, self._first_block).tree
+        return self._given or last_tree(self._own, self._show, self._first_block).tree
 
     @property
     def state(self) -> State:
@@ -79,15 +82,15 @@ class Loader:
         if (saved := read_proofs(file, root)) and saved.account == account:
             return saved
         if file.exists():
-            self._note(f"{file} is damaged, or for another vault: the chain's events are read")
+            self.note(f"{file} is damaged, or for another vault: the chain's events are read")
         found = proofs_in(self._tree, account)
         try:
             save_proofs(file, found, root)
         except OSError as error:
-            self._note(f"the proofs are not saved ({error}): name a folder with --proofs")
+            self.note(f"the proofs are not saved ({error}): name a folder with --proofs")
         else:
             if found.markets:
-                self._note(f"keep {file}: with it, `redeem` and `escape` need no old events")
+                self.note(f"keep {file}: with it, `redeem` and `escape` need no old events")
         return found
 
     def load_cash(self, account: int) -> None:
@@ -111,10 +114,15 @@ class Loader:
         """Return whether the vault has a market's pool."""
         return bool(self._own.call("markets", market)[0])
 
-    def load_pools(self, markets: Iterable[int]) -> None:
-        """Load the pools of markets. Those that the last batch does not have are left out."""
+    def load_pools(self, markets: Iterable[int], known: Mapping[int, _Proof] | None = None) -> None:
+        """Load the pools of markets. Those that the last batch does not have are left out.
+
+        The tree is rebuilt only if `known` lacks the proof of a pool that is not loaded.
+        """
         for market in markets:
-            if not self.is_loaded(market) and market in self.state.pool_of:
+            if known and market in known:
+                self.load_pool(market, known[market])
+            elif not self.is_loaded(market) and market in self.state.pool_of:
                 self._load_pool(market, self._tree.prove_pool(self.state.pool_of[market]))
 
     def load_pool(self, market: int, proof: _Proof) -> None:

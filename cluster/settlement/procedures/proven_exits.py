@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
+from functools import partial
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
@@ -9,9 +10,10 @@ from quorumbook.cluster.chain.vault_wallet import VaultWallet
 from quorumbook.cluster.settlement.procedures import exits
 from quorumbook.cluster.settlement.procedures.exits import Redeemed
 from quorumbook.cluster.settlement.procedures.loading import Loader
+from quorumbook.cluster.settlement.procedures.signed_results import SignedResults
 from quorumbook.cluster.settlement.published.batches import Show, progress_bar
 from quorumbook.cluster.settlement.state_tree.difference import DataError
-from quorumbook.cluster.settlement.state_tree.leaves import OPEN, PoolLeaf
+from quorumbook.cluster.settlement.state_tree.leaves import PoolLeaf
 from quorumbook.contracts.deploy import FAILURES
 from quorumbook.contracts.json_rpc import NodeError
 
@@ -40,8 +42,9 @@ def redeem(
 ) -> list[Redeemed]:
     """Turn an owner's positions in `markets`, or all of them, into cash if they have a price.
 
-    With `split`, markets that are still open long after the freeze are split evenly first. A pool
-    is loaded only when it can pay, because that costs gas.
+    Signed results are made final first. With `split`, markets that are still open long after the
+    freeze get their fallback prices, or in an older vault an even split. A pool is loaded only when
+    it can pay, because that costs gas.
     """
     account = exits.account_of(own, owner)
     if account > own.call("accountsInRoot"):
@@ -50,21 +53,24 @@ def redeem(
     loader.load_leaves(account, proofs.leaves)
     wanted = [market for market in proofs.markets if not markets or market in markets]
     pools = {market: proof for proof in proofs.pools for market in proof[0].markets}
-    priced = _priced(own, wanted, [pool for pool, _ in proofs.pools])
+    leaves = [pool for pool, _ in proofs.pools]
+    priced = _priced(own, wanted, leaves)
+    open_pools = {pools[market][0] for market in wanted if market not in priced}
+    results = SignedResults(own, [market for pool in open_pools for market in pool.markets])
+    if results.ready:
+        results.make_final(own, partial(loader.load_pools, known=pools), loader.note)
+        priced = _priced(own, wanted, leaves)
     now, delay, earliest = own.now(), own.call("EVEN_DELAY"), exits.even_split_at(own, 0)
     latest = own.call("frozenAt") + own.call("RESOLVE_WITHIN_MAX")  # The vault shortens dates.
     found: list[Redeemed] = []
-    check = exits.SplitCheck(own)
     for done, market in enumerate(wanted):
         show(progress_bar("redeeming position", done + 1, len(wanted)))
         pool, _ = pools[market]
         if market not in priced:
             due = max(earliest, min(pool.resolve_by, latest) + delay)
-            if not split or now < due:
-                found.append(Redeemed(market, 0, due))
-                continue
-            if waiting := check.waiting(market, pool.markets):
-                found.append(waiting)
+            still_open = exits.held_back(own, results, market, pool.markets, due)
+            if still_open or not split:
+                found.append(still_open or Redeemed(market, 0, due))
                 continue
             loader.load_pool(market, pools[market])
             if not _split_evenly(own, pool):
@@ -76,7 +82,7 @@ def redeem(
             before = own.call("cashOf", account)
             own.transact("redeem", account, market)
             found.append(Redeemed(market, own.call("cashOf", account) - before, None))
-    check.finish()
+    results.finish()
     return found
 
 
@@ -84,10 +90,7 @@ def _priced(own: VaultWallet, wanted: Sequence[int], pools: Sequence[PoolLeaf]) 
     """Return the markets that have a price, from the last batch or from after the freeze."""
     found = zip(wanted, own.call_each("markets", wanted), strict=True)
     return {market for market, ((*_, is_settled),) in found if is_settled} | {
-        market
-        for pool in pools
-        for market, price in zip(pool.markets, pool.prices, strict=True)
-        if price != OPEN
+        market for pool in pools for market in pool.settled
     }
 
 

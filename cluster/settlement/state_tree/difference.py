@@ -33,5 +33,7 @@ class Difference(msgspec.Struct, frozen=True, kw_only=True):
     """Changes in micro-USDC, by pool, beyond those that `State.locked_by_shorts` implies."""
     prices: dict[int, int] = {}
     """Prices that became final, by market."""
+    fallbacks: dict[int, int] = {}
+    """New fallback prices of open markets, or NO_FALLBACK. Older vaults get none."""
     amounts: dict[int, dict[int, int]] = {}
     """Changes in lots, by market and account. Market 0 is the cash of accounts that are not new."""

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import Final
 
+from quorumbook.cluster.chain.payload import NO_FALLBACK
 from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
 from quorumbook.cluster.settlement.state_tree.chunks import Body, cut, join
@@ -30,7 +31,10 @@ def encode(difference: Difference) -> list[bytes]:
     for market in out.keys(difference.amounts, first=CASH):
         assert difference.amounts[market]
         _write_changes(out, difference.amounts[market])
-    return cut(Body(difference.sequence, difference.is_whole, bytes(out.content)))
+    if has_fallbacks := bool(difference.fallbacks):
+        for market in out.keys(difference.fallbacks):
+            out.unsigned(difference.fallbacks[market])
+    return cut(Body(difference.sequence, difference.is_whole, bytes(out.content), has_fallbacks))
 
 
 def _write_changes(out: Writer, changes: dict[int, int]) -> None:
@@ -64,6 +68,7 @@ def decode(chunks: Sequence[bytes]) -> Difference:
         collateral=_read_changes(section("collateral")),
         prices=_read_prices(section("prices")),
         amounts=_read_amounts(section("amounts"), before, before + len(new_accounts)),
+        fallbacks=_read_fallbacks(section("fallback prices")) if body.has_fallbacks else {},
     )
     section("end").end()
     return difference
@@ -101,6 +106,17 @@ def _read_prices(reader: Reader) -> dict[int, int]:
         if prices[market] > PRICE_SCALE:
             raise reader.error(f"the price of market {market} is above {PRICE_SCALE}")
     return prices
+
+
+def _read_fallbacks(reader: Reader) -> dict[int, int]:
+    fallbacks = {}
+    for market in reader.keys(first=1):
+        fallbacks[market] = reader.unsigned()
+        if fallbacks[market] > PRICE_SCALE and fallbacks[market] != NO_FALLBACK:
+            raise reader.error(f"the price of market {market} is above {PRICE_SCALE}")
+    if not fallbacks:
+        raise reader.error("format 2 is only for data that has some")
+    return fallbacks
 
 
 def _read_amounts(reader: Reader, old_accounts: int, accounts: int) -> dict[int, dict[int, int]]:

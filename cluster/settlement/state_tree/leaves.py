@@ -8,13 +8,16 @@ from itertools import starmap
 from struct import Struct
 from typing import Final, NamedTuple
 
+from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
 from quorumbook.cluster.settlement.state_tree.merkle import MerkleTree
 from quorumbook.cluster.settlement.state_tree.state import State
 from quorumbook.node.wallet.keccak import keccak
 
 PAIRS_MAX: Final = 128
 OPEN: Final = 2**16 - 1
-"""In place of the price of a market that is not settled."""
+"""In place of the price of a market that is not settled, and has no fallback price."""
+FALLBACK_BASE: Final = 20_000
+"""Any other open market has this plus its fallback price."""
 _PAIR: Final = Struct(">Iq")
 _WORD: Final = 32
 _ACCOUNT_TAG: Final = (1).to_bytes(_WORD, "big")
@@ -33,12 +36,18 @@ class AccountLeaf(NamedTuple):
 
 
 class PoolLeaf(NamedTuple):
-    """A pool, with one price or OPEN for each of its markets."""
+    """A pool, with each market's final price, or a higher number if that market is open."""
 
     locked: int  # micro-USDC
     resolve_by: int  # seconds
     markets: tuple[int, ...]
     prices: tuple[int, ...]
+
+    @property
+    def settled(self) -> list[int]:
+        """Return the markets that have a final price."""
+        priced = zip(self.markets, self.prices, strict=True)
+        return [market for market, price in priced if price <= PRICE_SCALE]
 
     def digest(self) -> bytes:
         """Return `keccak256(abi.encode(2, locked, resolveBy, markets, prices))`."""
@@ -80,5 +89,11 @@ def _account_digest(content: bytes) -> bytes:
 def pool_leaf(state: State, number: int) -> PoolLeaf:
     """Return a pool's leaf."""
     pool = state.pools[number]
-    prices = tuple(state.prices.get(market, OPEN) for market in pool.markets)
+    prices = tuple(_leaf_price(state, market) for market in pool.markets)
     return PoolLeaf(pool.locked, pool.resolve_by, pool.markets, prices)
+
+
+def _leaf_price(state: State, market: int) -> int:
+    if market in state.fallbacks:
+        return FALLBACK_BASE + state.fallbacks[market]
+    return state.prices.get(market, OPEN)

@@ -3,7 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Mapping
 
-from quorumbook.cluster.chain.payload import Payload
+from quorumbook.cluster.chain.payload import NO_FALLBACK, Payload
 from quorumbook.cluster.chain.vault_chain import DEPOSITED, RETURNED, Entry
 from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH
@@ -25,6 +25,7 @@ class Netting:
         """Deposits and returned withdrawals in micro-USDC, by account."""
         self._accounts: defaultdict[int, set[int]] = defaultdict(set)  # by market
         self._pools: set[int] = set()
+        self._fallbacks: dict[int, int] = {}  # by market
 
     def apply_entry(self, entry: Entry) -> None:
         """Consume the next entry of the inbox. Raises EntryError if it is not that."""
@@ -48,6 +49,7 @@ class Netting:
         self._pools.update(begun.markets[0] for begun in payload.begun)
         self._pools.update(markets[market].pool for market, _ in payload.prices)
         self._pools.update(number for number, _ in payload.dates)
+        self._fallbacks.update(payload.fallbacks)
 
     def close(self, before: State) -> Difference:
         """End the batch, and return its difference from the state after the batch before."""
@@ -60,6 +62,7 @@ class Netting:
             accounts_before=known,
             new_accounts=tuple(self._amount(account, CASH) for account in new_accounts),
             removed_pools=frozenset(number for number in paid_out if number in before.pools),
+            fallbacks=self._new_fallbacks(before),
             amounts=self._amounts(before),
         )
         for number in self._pools - paid_out:
@@ -68,6 +71,7 @@ class Netting:
             self._ledger.pools.forget(number)  # A ledger that is rebuilt from the tree lacks it.
         self._accounts.clear()
         self._pools.clear()
+        self._fallbacks.clear()
         return difference
 
     def _amount(self, account: int, market: int) -> int:
@@ -81,6 +85,14 @@ class Netting:
                 if change := self._amount(account, market) - before.amount(account, market):
                     amounts.setdefault(market, {})[account] = change
         return amounts
+
+    def _new_fallbacks(self, before: State) -> dict[int, int]:
+        markets = self._ledger.pools.markets
+        return {
+            market: price
+            for market, price in self._fallbacks.items()
+            if markets[market].price is None and price != before.fallbacks.get(market, NO_FALLBACK)
+        }
 
     def _is_paid_out(self, number: int) -> bool:
         """Return whether all of a pool's prices are final, and nobody has a position in it."""

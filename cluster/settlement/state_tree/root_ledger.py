@@ -60,6 +60,7 @@ class RootLedger:
         """Start with a new vault. With an `inbox`, `resume` or take a whole state first."""
         self.ledger: Final = Ledger.of(terms)
         self.tree = StateTree()
+        self._has_fallbacks: Final = terms.has_fallback_prices
         self._netting: Final = Netting(self.ledger, inbox.credited if inbox else None)
         if inbox is not None:
             self.ledger.inbox_cursor = self.ledger.inbox_count = inbox.cursor
@@ -95,7 +96,10 @@ class RootLedger:
         for piece in pieces:
             if withdrawals:
                 raise DataError("a piece before the last one has withdrawals")
-            self._netting.apply_payload(piece)
+            if self._has_fallbacks:
+                self._netting.apply_payload(piece)
+            else:  # A binding can name a wrong revision. Saved pages must still read this vault.
+                self._netting.apply_payload(msgspec.structs.replace(piece, fallbacks=()))
             withdrawals = piece.withdrawals
         chunks, is_whole = self._chunks(self._netting.close(self.tree.state))
         payments = tuple(

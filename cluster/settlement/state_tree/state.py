@@ -6,6 +6,7 @@ from typing import Final, NamedTuple, Self
 
 import msgspec
 
+from quorumbook.cluster.chain.payload import NO_FALLBACK
 from quorumbook.cluster.settlement.ledger.pools import HELD_MAX, PRICE_SCALE
 from quorumbook.cluster.settlement.ledger.vault_balances import CASH, LANE_MAX, LANE_MIN
 from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
@@ -21,7 +22,13 @@ class PoolState(NamedTuple):
     locked: int = 0  # micro-USDC
 
 
-_Dumped = tuple[int, dict[int, dict[int, int]], dict[int, PoolState], dict[int, int]]
+class _Dumped(msgspec.Struct, array_like=True):
+    sequence: int
+    accounts: dict[int, dict[int, int]]
+    pools: dict[int, PoolState]
+    prices: dict[int, int]
+    fallbacks: dict[int, int] = {}
+    """Left out if there are none, so that released programs read the files of older vaults."""
 
 
 class State:
@@ -39,12 +46,15 @@ class State:
         self.pool_of: dict[int, int] = {}
         self.prices: dict[int, int] = {}
         """Of the markets that are settled."""
+        self.fallbacks: dict[int, int] = {}
+        """The fallback prices of the open markets that have one."""
         self.holders: Counter[int] = Counter()
         """How many accounts have a position, by market."""
 
     def dump(self) -> bytes:
         """Return bytes for a local file, which are much faster to write and read than chunks."""
-        return msgspec.msgpack.encode((self.sequence, self.accounts, self.pools, self.prices))
+        fields = (self.sequence, self.accounts, self.pools, self.prices)
+        return msgspec.msgpack.encode((*fields, self.fallbacks) if self.fallbacks else fields)
 
     @classmethod
     def load(cls, dumped: bytes) -> Self:
@@ -54,7 +64,8 @@ class State:
             fields = msgspec.msgpack.decode(dumped, type=_Dumped)
         except msgspec.DecodeError as error:
             raise DataError(f"the saved state cannot be read: {error}") from None
-        state.sequence, state.accounts, state.pools, state.prices = fields
+        state.sequence, state.accounts, state.pools = fields.sequence, fields.accounts, fields.pools
+        state.prices, state.fallbacks = fields.prices, fields.fallbacks
         for number, pool in state.pools.items():
             state.pool_of.update(dict.fromkeys(pool.markets, number))
         state.holders.update(chain.from_iterable(state.accounts.values()))
@@ -82,6 +93,7 @@ class State:
             dates={number: pool.resolve_by for number, pool in pools if pool.resolve_by},
             collateral={number: rest for number, rest in collateral.items() if rest},
             prices=dict(self.prices),
+            fallbacks=dict(self.fallbacks),
             amounts=dict(amounts),
         )
 
@@ -94,6 +106,7 @@ class State:
             self._check_order(difference)
             new_markets = self._new_markets(difference)
             self._check_prices(difference, new_markets)
+            self._check_fallbacks(difference, new_markets)
             holders = self._holders_after(difference, new_markets)
             self._check_removed(difference, holders)
             pools = self._pools_after(difference, new_markets)
@@ -103,6 +116,7 @@ class State:
         self.pools.update(pools)
         self.pool_of.update(new_markets)
         self.prices.update(difference.prices)
+        self._change_fallbacks(difference)
         self._change_accounts(difference)
         for market, count in holders.items():
             self.holders[market] = count
@@ -110,10 +124,11 @@ class State:
             for market in self.pools.pop(number).markets:
                 del self.pool_of[market], self.holders[market]
                 self.prices.pop(market, None)
+                self.fallbacks.pop(market, None)
 
     def changed_pools(self, difference: Difference) -> set[int]:
         """Return the pools whose leaves a difference has changed, after it was applied."""
-        markets = (*difference.prices, *difference.amounts)
+        markets = (*difference.prices, *difference.fallbacks, *difference.amounts)
         return {self.pool_of[market] for market in markets if market in self.pool_of}.union(
             difference.removed_pools, difference.new_pools, difference.dates, difference.collateral
         )
@@ -166,6 +181,24 @@ class State:
                 raise DataError(f"market {market} gets a price, but is unknown or removed")
             if market in self.prices:
                 raise DataError(f"market {market} has a final price already")
+
+    def _check_fallbacks(self, difference: Difference, new_markets: dict[int, int]) -> None:
+        for market, price in difference.fallbacks.items():
+            pool = new_markets.get(market) or self.pool_of.get(market)
+            is_settled = market in self.prices or market in difference.prices
+            if pool is None or pool in difference.removed_pools or is_settled:
+                raise DataError(f"market {market} gets a fallback price, but is not open")
+            if price == self.fallbacks.get(market, NO_FALLBACK):
+                raise DataError(f"the fallback price of market {market} does not change")
+
+    def _change_fallbacks(self, difference: Difference) -> None:
+        for market, price in difference.fallbacks.items():
+            if price == NO_FALLBACK:
+                del self.fallbacks[market]
+            else:
+                self.fallbacks[market] = price
+        for market in difference.prices:
+            self.fallbacks.pop(market, None)
 
     def _holders_after(self, difference: Difference, new_markets: dict[int, int]) -> dict[int, int]:
         """Check all amounts, and return the new number of holders of each market that changes."""

@@ -309,7 +309,10 @@ async def list_withdrawals(call: Call) -> Withdrawals:
     found += [view(f"b{batch}", amount, "batched") for batch, amount in batched]
     found += [
         view(
-            f"v{one.number}", one.amount, "payable" if one.is_payable else "queued", one.payable_at
+            f"v{one.number}",
+            one.amount,
+            "payable" if one.is_payable(queue.block) else "queued",
+            one.payable_at,
         )
         for one in queue.waiting
     ]
@@ -323,10 +326,12 @@ async def list_withdrawals(call: Call) -> Withdrawals:
 @operations.post("/v1/withdrawals/{withdrawal}/claim", Access.READ, Weight.READ)
 async def claim_withdrawal(call: Call) -> Transactions:
     """Prepare the transaction with which the vault pays a withdrawal."""
-    for one in (await _at_vault(call, is_claiming=True)).waiting:
+    queue = await _at_vault(call, is_claiming=True)
+    for one in queue.waiting:
         if f"v{one.number}" == call.path["withdrawal"]:
-            if not one.is_payable:
-                raise Problem(409, "not_payable_yet", "the vault pays it after `payable_at`")
+            if not one.is_payable(queue.block):
+                when = "after `payable_at`, once the chain has made enough blocks"
+                raise Problem(409, "not_payable_yet", f"the vault pays it {when}")
             vault, data = await require_vault(call), vault_interface().call("claim", one.number)
             claim = Transaction("0x" + vault.address.hex(), "0x" + data.hex(), "claim")
             return Transactions(vault.chain_id, [claim])

@@ -30,6 +30,8 @@ class OwnWithdrawals(NamedTuple):
     batch: int = 0
     waiting: Sequence[Queued] = ()
     paid: Sequence[Payment] = ()
+    block: int = 0
+    """The chain's newest block that was read."""
 
 
 class FollowedQueue:
@@ -61,13 +63,17 @@ class FollowedQueue:
         if not self._saves_calls:
             self._asked_at = now
         elif self._is_unchanged(vault, account, now):
-            return OwnWithdrawals(account, self._index.batch, *self._index.of_account(account))
+            return self._copy_of(account)
         if self._task is None or self._task.done():
             self._task = shared_task(self._follow())
         if now > self._updated_at + _OLD_SECONDS or now < self._claims_until.get(account, now):
             self._waiters.append(waiter := asyncio.get_running_loop().create_future())
             await waiter
-        return OwnWithdrawals(account, self._index.batch, *self._index.of_account(account))
+        return self._copy_of(account)
+
+    def _copy_of(self, account: int) -> OwnWithdrawals:
+        index = self._index
+        return OwnWithdrawals(account, index.batch, *index.of_account(account), index.block)
 
     def _is_unchanged(self, vault: VaultRecord, account: int, now: float) -> bool:
         """Return whether no new batch and no payment to this account is expected in the copy."""
@@ -78,6 +84,10 @@ class FollowedQueue:
             and self._index.is_complete
             and self._index.batch >= vault.posted
             and not any(0 <= time.time() - one.payable_at < _CLAIM_SECONDS for one in waiting)
+            and not any(
+                queued.payable_at <= time.time() and not queued.is_payable(self._index.block)
+                for queued in waiting
+            )
         )
 
     async def _follow(self) -> None:

@@ -6,7 +6,8 @@ import {Loading} from "./Loading.sol";
 
 /// @title LatePricesV3: what open markets come to after a freeze
 /// @notice A frozen vault takes no batch. A quorum still proposes prices, which are final after three days, so that new
-/// keys can be installed first if the old ones are stolen: each set of keys speaks for itself alone.
+/// keys can be installed first if the old ones are stolen: each set of keys speaks for itself alone. A market that gets
+/// no price from them is settled at the fallback price in its pool's leaf.
 abstract contract LatePricesV3 is Loading {
     /// @notice When prices were proposed, and by which set of keys.
     struct Proposal {
@@ -14,9 +15,15 @@ abstract contract LatePricesV3 is Loading {
         uint32 keySet;
     }
 
+    /// @notice A list of prices, as a quorum has signed it.
+    struct SignedPrices {
+        bytes prices;
+        uint40 deadline;
+    }
+
     uint256 public constant PRICES_DELAY = 3 days;
 
-    /// @notice How long after its date, the freeze and a veto an open market can be settled evenly.
+    /// @notice How long after its date, the freeze and a veto an open market can be settled at its fallback price.
     uint256 public constant EVEN_DELAY = 30 days;
     bytes32 public constant PRICES_TYPEHASH = keccak256("Prices(bytes32 payloadHash,uint40 deadline)");
 
@@ -31,8 +38,14 @@ abstract contract LatePricesV3 is Loading {
     /// @notice The set of keys whose prices the guardian has vetoed last.
     uint32 public pricesVetoedSet;
 
-    /// @dev Until when a proposed price keeps a market from being settled evenly.
+    /// @dev Until when a proposed price keeps a market from being settled at its fallback price.
     mapping(uint256 market => uint256 time) private _priceWaitsUntil;
+
+    /// @notice How many lists of prices were proposed.
+    uint256 public proposalCount;
+
+    /// @notice Those lists, numbered from 0. They are stored, because the node of an owner's wallet may show no events.
+    mapping(uint256 number => SignedPrices) public proposals;
 
     event PricesProposed(bytes32 indexed digest, bytes prices, uint40 deadline, uint40 readyAt);
     event PricesVetoed(uint32 indexed keySet);
@@ -44,9 +57,9 @@ abstract contract LatePricesV3 is Loading {
     error BadPrices();
 
     /// @notice Once frozen, propose prices that a quorum has signed: u16 markets { u32 market, u16 price }, ascending.
-    /// These markets are not settled evenly until the deadline, for 30 days at most: a list that can never become final
-    /// must not lock their collateral for ever.
-    /// @param deadline Until when the quorum wants them to become final, in seconds.
+    /// These markets do not get their fallback prices until the deadline, for 30 days at most: a list that can never
+    /// become final must not lock their collateral for ever.
+    /// @param deadline By when their delay must have ended, in seconds.
     function proposePrices(bytes calldata prices, uint40 deadline, bytes calldata signatures)
         external
         whenFrozen
@@ -56,6 +69,12 @@ abstract contract LatePricesV3 is Loading {
         _checkQuorum(digest, signatures);
         if (pricesProposed[digest].proposedAt != 0) revert AlreadyProposed();
         pricesProposed[digest] = Proposal(uint40(block.timestamp), keySet);
+        SignedPrices storage stored;
+        unchecked {
+            stored = proposals[proposalCount++];
+        }
+        stored.prices = prices;
+        stored.deadline = deadline;
         uint256 until = block.timestamp + EVEN_DELAY;
         if (deadline < until) until = deadline;
         for ((uint256 offset, uint256 end) = _entries(prices); offset != end; offset += _PRICE_SIZE) {
@@ -66,7 +85,7 @@ abstract contract LatePricesV3 is Loading {
     }
 
     /// @notice Refuse all prices that wait. The guardian may do so once for each set of keys: that is time enough to
-    /// install others, and a guardian alone cannot have markets settled evenly.
+    /// install others, and a guardian alone cannot have markets settled at their fallback prices.
     function vetoPrices() external onlyGuardian whenFrozen {
         if (pricesVetoedSet == keySet) revert AlreadyVetoed();
         pricesVetoedSet = keySet;
@@ -74,14 +93,16 @@ abstract contract LatePricesV3 is Loading {
         emit PricesVetoed(keySet);
     }
 
-    /// @notice Make proposed prices final, once their time has come and their pools are loaded. Anybody may. A market
-    /// that is settled already keeps its price.
+    /// @notice Make proposed prices final, once their time has come. Anybody may, also after the deadline, so that an
+    /// owner who comes late does not lose a result. A market that is settled already keeps its price. One whose pool is
+    /// not loaded is left for a later call, so that owners need only their own proofs.
     function settlePrices(bytes calldata prices, uint40 deadline) external whenFrozen {
         _checkKeysNotChanging();
         Proposal memory proposal = pricesProposed[pricesDigest(prices, deadline)];
         if (proposal.proposedAt <= pricesVetoedAt || proposal.keySet != keySet) revert NoPrices();
-        if (block.timestamp < proposal.proposedAt + PRICES_DELAY) revert TooEarly();
-        if (block.timestamp > deadline) revert Expired();
+        uint256 readyAt = proposal.proposedAt + PRICES_DELAY;
+        if (block.timestamp < readyAt) revert TooEarly();
+        if (readyAt > deadline) revert Expired();
         uint256 last = 0;
         for ((uint256 offset, uint256 end) = _entries(prices); offset != end;) {
             uint256 market;
@@ -90,39 +111,72 @@ abstract contract LatePricesV3 is Loading {
             (price, offset) = BatchReader.u16(offset);
             if (market <= last) revert BadMarket(market);
             last = market;
-            if (!_markets[market].settled) _settle(market, price);
+            if (_markets[market].pool != 0 && !_markets[market].settled) _settle(market, price);
         }
     }
 
-    /// @notice Once frozen and long after its date, settle what is open of a pool evenly, as a void is: one half for a
-    /// single market; else what is left of 1 USDC, in equal shares, with remaining units to the first. Not while a
-    /// proposed price waits for one of its open markets.
+    /// @notice Once frozen and long after its date, settle what is open of a pool at its fallback prices. Not while a
+    /// proposed price waits for one of its open markets. A single market without a fallback price gets one half. The open
+    /// markets of an exclusive event divide what is left of 1 USDC by their weights, with remaining units to the first.
+    /// @dev The name is that of earlier revisions, whose leaves have no fallback prices.
     /// @param poolId The pool.
     /// @param marketIds All its markets in order.
     function settleEvenly(uint32 poolId, uint32[] calldata marketIds) external whenFrozen {
-        Pool memory pool = _pools[poolId];
+        Pool storage pool = _pools[poolId];
         uint256 since = pool.resolveBy > frozenAt ? pool.resolveBy : frozenAt;
         if (pricesVetoedAt > since) since = pricesVetoedAt;
         if (block.timestamp < since + EVEN_DELAY) revert TooEarly();
         if (pool.count == 0 || marketIds.length != pool.count || pool.settled == pool.count) {
             revert BadMarkets();
         }
-        uint256 open = uint256(pool.count) - pool.settled;
-        uint256 left = pool.count == 1 ? PRICE_SCALE / 2 : PRICE_SCALE - pool.priceSum;
-        uint256 extra = left % open;
-        for (uint256 i = 0; i < marketIds.length; ++i) {
-            Market memory market = _markets[marketIds[i]];
-            if (market.pool != poolId || market.ordinal != i) revert BadMarkets();
-            if (market.settled) continue;
-            if (block.timestamp <= _priceWaitsUntil[marketIds[i]]) revert TooEarly();
-            _settle(marketIds[i], left / open + (extra == 0 ? 0 : 1));
-            if (extra != 0) --extra;
+        uint256 left = PRICE_SCALE - pool.priceSum;
+        (uint256 known, uint256 unknown) = _sumFallbacks(poolId, marketIds);
+        if (pool.count == 1) return _settle(poolId, unknown == 0 ? known : PRICE_SCALE / 2);
+        // Prices and counts have 16 bits, so nothing overflows. No price is more than is left, and no weight more than
+        // the sum of the remaining ones.
+        unchecked {
+            // Markets without a fallback price take nothing from the others. They share only what those leave, because one
+            // outcome that has traded at 0.10 would otherwise be paid as the winner.
+            uint256 spare = left > known ? left - known : 0;
+            uint256 scale = unknown == 0 ? 1 : unknown;
+            uint256 weights = known * scale + spare * unknown;
+            bool isEven = weights == 0;
+            if (isEven) weights = pool.count - pool.settled;
+            for (uint256 i = 0; i < marketIds.length; ++i) {
+                Market storage market = _markets[marketIds[i]];
+                if (market.settled) continue;
+                uint256 weight = market.price == _NO_FALLBACK ? spare : market.price * scale;
+                if (isEven) weight = 1;
+                uint256 price = weight == 0 ? 0 : (left * weight + weights - 1) / weights; // rounds up
+                left -= price;
+                weights -= weight;
+                _settle(marketIds[i], price);
+            }
         }
     }
 
     /// @notice Return what a quorum signs to propose prices after a freeze.
     function pricesDigest(bytes calldata prices, uint40 deadline) public view returns (bytes32) {
         return _hashTypedDataV4(keccak256(abi.encode(PRICES_TYPEHASH, keccak256(prices), deadline)));
+    }
+
+    /// @dev Check that these are a pool's markets, and that no price waits for an open one. Returns the sum of the open
+    /// ones' fallback prices, and how many of them have none.
+    function _sumFallbacks(uint32 poolId, uint32[] calldata marketIds)
+        private
+        view
+        returns (uint256 known, uint256 unknown)
+    {
+        for (uint256 i = 0; i < marketIds.length; ++i) {
+            Market storage market = _markets[marketIds[i]];
+            if (market.pool != poolId || market.ordinal != i) revert BadMarkets();
+            if (market.settled) continue;
+            if (block.timestamp <= _priceWaitsUntil[marketIds[i]]) revert TooEarly();
+            unchecked {
+                if (market.price == _NO_FALLBACK) ++unknown;
+                else known += market.price;
+            }
+        }
     }
 
     /// @dev Where the entries of a list of prices begin and end in the calldata.

@@ -18,6 +18,12 @@ abstract contract Loading is DailyLimitV3, Pools {
     uint256 private constant _ACCOUNT_SIZE = 4;
     uint256 private constant _PAIR_SIZE = 12;
 
+    /// @dev In a leaf, an open market has this plus its fallback price.
+    uint16 private constant _FALLBACK_BASE = 20_000;
+
+    /// @dev Until a market is settled, its `price` is its fallback price, or this if it has none.
+    uint16 internal constant _NO_FALLBACK = type(uint16).max;
+
     /// @notice Whether a leaf was loaded, by its hash.
     mapping(bytes32 leaf => bool) public isLoaded;
 
@@ -44,7 +50,7 @@ abstract contract Loading is DailyLimitV3, Pools {
     }
 
     /// @notice Load a pool's leaf. A second call does nothing.
-    /// @param prices One for each market; above 10,000 where it is open.
+    /// @param prices One for each market; above 10,000 where it is open: 20,000 plus its fallback price, if it has one.
     function loadPool(
         uint64 locked,
         uint40 resolveBy,
@@ -95,8 +101,14 @@ abstract contract Loading is DailyLimitV3, Pools {
                 ++pool.settled;
                 pool.priceSum += price;
                 if (pool.priceSum > PRICE_SCALE) revert BadPrice(id, price);
+            } else if (price >= _FALLBACK_BASE && price <= _FALLBACK_BASE + PRICE_SCALE) {
+                unchecked {
+                    price -= _FALLBACK_BASE;
+                }
+            } else {
+                price = _NO_FALLBACK;
             }
-            _markets[id] = Market(first, pool.count, isFinal ? price : 0, isFinal);
+            _markets[id] = Market(first, pool.count, price, isFinal);
         }
     }
 

@@ -18,6 +18,9 @@ import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 contract VaultV3 is BatchesV3, KeyRotationV3 {
     using Address for address;
 
+    /// @notice Of version 3. Earlier revisions do not say, and have no fallback prices.
+    uint256 public constant REVISION = 3;
+
     /// @notice The other part of the code. It holds nothing.
     VaultV3Extension public immutable extension;
 

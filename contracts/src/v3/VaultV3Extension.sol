@@ -21,7 +21,40 @@ contract VaultV3Extension is LatePricesV3, MigrationV3 {
         address[] memory signers
     ) Quorum(threshold_, signers) Guardian(guardian_) VaultStateV3(usdc_, leastAmount_, leastCap_) {}
 
-    /// @notice The vault answers this itself. A second copy would make its deployment larger than a chain accepts.
+    // The vault answers the following calls itself. Second copies would make its deployment larger than a chain accepts.
+
+    function offerGuardian(address) external virtual override {
+        revert();
+    }
+
+    function acceptGuardian() external virtual override {
+        revert();
+    }
+
+    function pause(uint40) external virtual override {
+        revert();
+    }
+
+    function unpause() external virtual override {
+        revert();
+    }
+
+    function accounts(uint32) external view virtual override returns (Account memory) {
+        revert();
+    }
+
+    function totals() external view virtual override returns (Totals memory) {
+        revert();
+    }
+
+    function progress() external view virtual override returns (Progress memory) {
+        revert();
+    }
+
+    function domainSeparator() external view virtual override returns (bytes32) {
+        revert();
+    }
+
     function eip712Domain()
         public
         view

@@ -24,8 +24,10 @@ abstract contract WithdrawalsV3 is DepositsV3 {
     /// @notice How long a withdrawal waits, in seconds.
     uint40 public immutable WITHDRAWAL_DELAY;
 
-    /// @notice How many blocks the chain must make before a withdrawal is payable. Arbitrum usually makes four a second,
-    /// and eight at most. So a stopped or wrong clock leaves at least half of the delay. 0 on other chains.
+    /// @notice How many blocks the chain must make before a withdrawal is payable. Arbitrum's sequencer usually makes
+    /// four a second, and eight at most. So while it works, a wrong clock leaves at least half of the delay. 0 on other
+    /// chains. This does not hold while the sequencer is down: each message of the parent chain's delayed inbox becomes a
+    /// block with the time of its posting, and they all run before any new transaction. Then only the daily limit holds.
     uint64 public immutable withdrawalBlocks;
 
     event WithdrawalQueued(uint64 indexed id, uint32 indexed account, uint64 amount, uint40 payableAt);

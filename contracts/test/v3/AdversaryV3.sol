@@ -17,6 +17,9 @@ abstract contract AdversaryV3 is FixtureV3 {
     mapping(uint32 account => uint256) internal withdrawn;
     uint64 internal locked;
 
+    /// The price of the last trade.
+    uint16 internal fallbackPrice = 5_000;
+
     function setUp() public virtual override {
         super.setUp();
         for (uint32 account = A; account <= T; ++account) {
@@ -37,6 +40,7 @@ abstract contract AdversaryV3 is FixtureV3 {
         (uint32 x, uint32 y) = (_pick(buyer), _pick(seller));
         int256 count = int256(within(size, 1, 10_000));
         if (x == y || cash[x] < count * SCALE || cash[y] < count * SCALE) return;
+        fallbackPrice = uint16(within(price, 1, 9_999));
         _fill(x, count, int256(within(price, 1, 9_999)));
         _fill(y, -count, int256(within(price, 1, 9_999)));
         _honest("");
@@ -127,6 +131,11 @@ abstract contract AdversaryV3 is FixtureV3 {
         return main.accounts(account).owner;
     }
 
+    function marketLeaf() internal view returns (PoolLeaf memory pool) {
+        pool = poolOf(7, 1, locked);
+        pool.prices[0] = FALLBACK + fallbackPrice;
+    }
+
     function _obstruct(uint64 id) private {
         so("not paid", attempt(THIEF, abi.encodeCall(main.claim, (id))) != 0);
         so("not returned", attempt(THIEF, abi.encodeCall(main.returnWithdrawal, (id))) != 0);
@@ -146,7 +155,7 @@ abstract contract AdversaryV3 is FixtureV3 {
             contents[account] =
                 add(bytes.concat(cashLeaf(account, int64(cash[account] - credits[account])), position));
         }
-        add(poolOf(7, 1, locked));
+        add(marketLeaf());
         batch(rows);
     }
 

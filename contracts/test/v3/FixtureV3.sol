@@ -15,6 +15,9 @@ abstract contract FixtureV3 is Fixture {
     int64 internal constant EACH = int64(DEPOSIT);
     uint64 internal constant HELD = 3 * DEPOSIT + LEAST;
     uint16 internal constant OPEN = type(uint16).max;
+
+    /// An open market's leaf has this plus its fallback price.
+    uint16 internal constant FALLBACK = 20_000;
     bytes internal constant CHUNK = "changes";
 
     /// Both parts, at the vault's own address.

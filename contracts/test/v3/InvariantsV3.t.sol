@@ -49,17 +49,13 @@ contract InvariantsV3Test is AdversaryV3 {
         so("a fifth at most", available <= LEAST_CAP || available <= usdc.balanceOf(address(main)) / 5);
     }
 
-    /// The exchange is gone. The market comes to 0.25.
+    /// The exchange is gone. In about half of the runs, its signers still give the market a result.
     function afterInvariant() external {
         if (!main.isLeaving(C)) exit(CAROL);
         wait(3 days);
         more.freeze(C);
-        load(poolOf(7, 1, locked));
-        (bytes memory prices, uint40 deadline) =
-            (abi.encodePacked(uint16(1), uint32(7), uint16(2_500)), type(uint40).max);
-        more.proposePrices(prices, deadline, quorum(more.pricesDigest(prices, deadline)));
-        wait(11 days);
-        more.settlePrices(prices, deadline);
+        load(marketLeaf());
+        int256 price = fallbackPrice % 2 == 0 ? _signResult() : _awaitFallback();
         for (uint64 id = 1; id <= main.withdrawalCount(); ++id) {
             attempt(THIEF, abi.encodeCall(main.claim, (id)));
             returnOne(id, false);
@@ -68,11 +64,26 @@ contract InvariantsV3Test is AdversaryV3 {
             load(contents[account]);
             more.redeem(account, 7);
             if (main.cashOf(account) != 0) more.escape(account);
-            int256 payout = lots[account] > 0 ? lots[account] * 2_500 : -lots[account] * 7_500;
+            int256 payout = lots[account] > 0 ? lots[account] * price : -lots[account] * (10_000 - price);
             same(
                 "paid", usdc.balanceOf(ownerOf(account)), withdrawn[account] + uint256(cash[account] + payout)
             );
         }
         same("left", usdc.balanceOf(address(main)), 0);
+    }
+
+    function _signResult() private returns (int256) {
+        (bytes memory prices, uint40 deadline) =
+            (abi.encodePacked(uint16(1), uint32(7), uint16(2_500)), type(uint40).max);
+        more.proposePrices(prices, deadline, quorum(more.pricesDigest(prices, deadline)));
+        wait(11 days);
+        more.settlePrices(prices, deadline);
+        return 2_500;
+    }
+
+    function _awaitFallback() private returns (int256) {
+        wait(RESOLVE_BY - START + 30 days);
+        more.settleEvenly(7, marketLeaf().markets);
+        return int256(uint256(fallbackPrice));
     }
 }

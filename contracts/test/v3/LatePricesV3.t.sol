@@ -90,6 +90,38 @@ contract LatePricesV3Test is FixtureV3 {
         so("only market 7", more.markets(7).settled && !more.markets(8).settled);
     }
 
+    function test_a_result_can_be_made_final_after_its_deadline() external {
+        uint40 deadline = _propose(SEVEN_NO, _in(3 days));
+        wait(400 days);
+        more.settlePrices(SEVEN_NO, deadline);
+        so("settled", more.markets(7).settled);
+    }
+
+    function test_prices_that_were_proposed_too_late_never_become_final() external {
+        uint40 deadline = _propose(SEVEN_NO, _in(3 days - 1));
+        wait(3 days);
+        refused(VaultStateV3.Expired.selector);
+        more.settlePrices(SEVEN_NO, deadline);
+    }
+
+    function test_a_market_that_is_not_loaded_does_not_spoil_the_other_prices() external {
+        bytes memory prices = abi.encodePacked(uint16(2), uint32(6), uint16(1), uint32(7), uint16(2));
+        _propose(prices, NEVER);
+        wait(3 days);
+        more.settlePrices(prices, NEVER);
+        so("only market 7", more.markets(7).settled && !more.markets(6).settled);
+    }
+
+    function test_the_vault_lists_all_proposals() external {
+        _propose(BOTH_YES, NEVER);
+        uint40 deadline = _propose(SEVEN_NO, _in(14 days));
+        same("count", more.proposalCount(), 2);
+        (bytes memory prices, uint40 stored) = more.proposals(0);
+        so("the first", keccak256(prices) == keccak256(BOTH_YES) && stored == NEVER);
+        (prices, stored) = more.proposals(1);
+        so("the second", keccak256(prices) == keccak256(SEVEN_NO) && stored == deadline);
+    }
+
     function test_malformed_lists_are_refused() external {
         bytes[3] memory lists = [bytes(""), bytes.concat(SEVEN_NO, hex"00"), abi.encodePacked(uint16(1))];
         for (uint256 i = 0; i < lists.length; ++i) {

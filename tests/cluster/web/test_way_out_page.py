@@ -16,6 +16,7 @@ from quorumbook.cluster.chain.payload import Payload
 from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.web.server import PAGES
 from quorumbook.contracts.devchain.accounts import development_keys
+from tests.cluster.settlement.published.test_signed_results import WON, with_signed_results
 from tests.cluster.settlement.published.vaults import (
     ALICE,
     BOB,
@@ -108,6 +109,31 @@ def test_withdrawals_are_found_without_events_and_the_daily_limit_is_explained(
         phone.tap("Take it out")
         phone.sees("Nothing is left in the vault")
     assert balance(vault, ALICE) == 100_600_000
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("revision", [2, 3])
+def test_page_makes_a_signed_result_final(
+    chromium: Chromium, anvil_url: str, tmp_path: Path, revision: int
+) -> None:
+    vault = in_thread(with_signed_results, anvil_url, tmp_path, revision)
+    in_thread(vault.owner(BOB), "rescue", str(tmp_path / "out"))
+    phone, wallet = visit(chromium, vault, ALICE)
+    wallet.refuses = {"eth_getLogs"}
+    with hosted(tmp_path / "out") as url:
+        phone.connect(url)
+        phone.tap("Take it out")
+        if revision == 2:  # Only its events have the result.
+            phone.sees("may have a signed result that this page cannot use")
+            wallet.refuses = set()
+            phone.tap("Check again")
+        phone.sees("Redeem positions for 1.00", "signers have proposed", picture="signed-later")
+        pass_time(vault.web3, 3 * DAY)
+        phone.tap("Check again")
+        phone.tap("Redeem")
+        phone.tap("Take it out")
+        phone.sees("Nothing is left in the vault")
+    assert balance(vault, ALICE) == WON
 
 
 @pytest.mark.slow

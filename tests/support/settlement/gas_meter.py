@@ -48,7 +48,7 @@ class GasMeter:
             terms = encode((*kinds, "uint40"), (*values, deploy.WITHDRAWAL_DELAY_S))
         else:
             terms = encode(kinds, values)
-        name = "VaultV3Revision2" if version >= ROOT_VERSION else f"VaultV{version}"
+        name = "VaultV3Revision3" if version >= ROOT_VERSION else f"VaultV{version}"
         self.vault = self._do(b"", _code(name) + terms).created
         self._domain = domain_separator(CHAIN, self.vault)
         most = 2**63 - 1

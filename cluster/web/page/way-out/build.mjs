@@ -6,14 +6,19 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { findTexts, mistakesOf } from '../texts.mjs';
 
-const REVISIONS = ['VaultV3', 'VaultV3Revision2'];
+const REVISIONS = ['VaultV3', 'VaultV3Revision2', 'VaultV3Revision3'];
 /** All that the page can have a wallet send. */
-const SENT = 'requestExit freeze claim returnWithdrawal loadAccount loadPool settleEvenly redeem escape';
+const SENT = 'requestExit freeze claim returnWithdrawal loadAccount loadPool settlePrices settleEvenly redeem escape';
 const READ = `accountOf accounts accountsInRoot available cashOf creditsOf EVEN_DELAY extension freezableAt frozenAt
-  isCancelled isCashLoaded isLoaded isVoid keysChanging lastBatchAt leastCap limitEndsAt markets moveAt moveTo
-  pausedUntil positionOf pricesVetoedAt RESOLVE_WITHIN_MAX root successor totals usdc withdrawalCount withdrawals`;
-/** What Loading.sol hashes. */
-const LEAVES = { accountLeaf: 'uint256 bytes32 uint256', poolLeaf: 'uint256 uint64 uint40 uint32[] uint16[]' };
+  isCancelled isCashLoaded isLoaded isVoid keysChanging keySet lastBatchAt leastCap limitEndsAt markets moveAt moveTo
+  pausedUntil positionOf PRICES_DELAY pricesDigest pricesProposed pricesVetoedAt proposalCount proposals
+  RESOLVE_WITHIN_MAX root successor totals usdc withdrawalCount withdrawals`;
+/** What Loading.sol hashes, and the fields of the event PricesProposed. */
+const LAYOUTS = {
+  accountLeaf: 'uint256 bytes32 uint256',
+  poolLeaf: 'uint256 uint64 uint40 uint32[] uint16[]',
+  proposedEvent: 'bytes uint40 uint40',
+};
 
 const text = (path) => readFileSync(path, 'utf8');
 const artefact = (name) => JSON.parse(text(`../../../contracts/artifacts/${name}.json`));
@@ -30,12 +35,12 @@ function contract() {
   const { abi } = artefact(REVISIONS.at(-1));
   const entry = (name) => abi.find((one) => one.name === name);
   const functions = `${SENT} ${READ}`.split(/\s+/).map(entry);
-  const leaves = Object.entries(LEAVES).map(([name, types]) => ({
-    name,
-    inputs: types.split(' ').map((type) => ({ type })),
-  }));
+  const layouts = Object.entries(LAYOUTS).map(([name, types]) => {
+    const fields = types.split(' ').map((type) => ({ type }));
+    return { name, inputs: fields, outputs: fields };
+  });
   return {
-    abi: [...functions, ...leaves].map(({ name, inputs, outputs }) => ({
+    abi: [...functions, ...layouts].map(({ name, inputs, outputs }) => ({
       type: 'function',
       name,
       inputs: unnamed(inputs),
@@ -45,6 +50,7 @@ function contract() {
       abi.filter(({ type }) => type === 'error').map((one) => [hashOf(one).slice(0, 10), one.name]),
     ),
     queuedTopic: hashOf(entry('WithdrawalQueued')),
+    proposedTopic: hashOf(entry('PricesProposed')),
     revisions: REVISIONS.map((name) => ({ vault: codeOf(name), extension: codeOf(`${name}Extension`) })),
   };
 }

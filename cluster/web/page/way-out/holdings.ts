@@ -1,11 +1,12 @@
 // What the vault says about itself and about one account. The page remembers no progress: it reads this again.
+import { fallbackPrices, PRICE_SCALE } from './fallback';
 import type { Leaf, Pool, Proofs } from './proofs';
+import { findProposals, type Proposal } from './results';
 import type { Vault } from './vault';
 import { mapSome } from './wallet';
 import type { Withdrawal, Withdrawals } from './withdrawals';
 
 const PAIRS_A_LEAF = 128;
-const PRICE_SCALE = 10_000n;
 /** In place of the time of an exit: the exchange has served it. */
 const LEFT = 2n ** 40n - 1n;
 
@@ -13,10 +14,12 @@ export interface Position {
   market: bigint;
   /** Of YES if positive, else of NO. */
   lots: bigint;
-  /** In micro-USDC. Without a price, it is what an even split pays. */
+  /** In micro-USDC. Without a result, it is what the fallback price or an even split pays. */
   payout: bigint;
-  /** From when the market can be split evenly, while it has no price. */
+  /** From when the market can be settled without a result, while it has none. */
   splitAt?: bigint;
+  /** The proposal with its result, until that is final. */
+  signed?: Proposal;
   pool: Pool;
   isPoolLoaded: boolean;
   /** Its leaf, unless the vault has that. */
@@ -26,6 +29,8 @@ export interface Position {
 export interface Holdings {
   account: bigint;
   now: bigint;
+  block: bigint;
+  hasFallbackPrices: boolean;
   frozenAt: bigint;
   lastBatchAt: bigint;
   /** When a planned move can begin, if one is announced. */
@@ -50,10 +55,14 @@ export interface Holdings {
   lacksProofs: boolean;
   /** A file could leave out some of the leaves of a large account. */
   mayLackLeaves: boolean;
+  /** An older vault may have a signed result that this page cannot find, or cannot make final. */
+  mayLackResults: boolean;
 }
 
 export const largest = (...values: bigint[]): bigint => values.reduce((one, other) => (one > other ? one : other));
 export const smallest = (...values: bigint[]): bigint => values.reduce((one, other) => (one < other ? one : other));
+
+const payoutOf = (lots: bigint, price: bigint): bigint => (lots > 0n ? lots * price : -lots * (PRICE_SCALE - price));
 
 export async function readHoldings(
   vault: Vault,
@@ -65,6 +74,8 @@ export async function readHoldings(
   const found: Holdings = {
     account,
     now: await vault.now(),
+    block: await vault.blockNumber(),
+    hasFallbackPrices: vault.hasFallbackPrices,
     frozenAt: await vault.read('frozenAt'),
     lastBatchAt: await vault.read('lastBatchAt'),
     moveAt: BigInt(moveTo) && (await vault.read('moveAt')),
@@ -79,6 +90,7 @@ export async function readHoldings(
     withdrawals: await search.unpaid(proofs?.withdrawals),
     positions: [],
     lacksProofs: false,
+    mayLackResults: false,
     mayLackLeaves: Boolean(proofs && proofs.leaves[0]!.amounts.size >= PAIRS_A_LEAF),
   };
   if (!found.frozenAt) return found;
@@ -90,6 +102,7 @@ export async function readHoldings(
     found.cash = largest(0n, (await vault.read('creditsOf', account)) + found.cashLeaf.amounts.get(0n)!);
   }
   if (proofs) found.positions = await readPositions(vault, found, proofs);
+  if (found.positions.some(({ splitAt }) => splitAt)) await addSignedResults(vault, found);
   return found;
 }
 
@@ -104,7 +117,7 @@ async function readPositions(vault: Vault, { account, frozenAt }: Holdings, proo
       if (!lots) return undefined;
       const pool = proofs.poolOf.get(market)!;
       const { isPoolLoaded, price, isFinal } = await readPrice(vault, market, pool);
-      const payout = lots > 0n ? lots * price : -lots * (PRICE_SCALE - price);
+      const payout = payoutOf(lots, price);
       const splitAt = isFinal ? undefined : largest(smallest(pool.resolveBy, latest), frozenAt, vetoedAt) + delay;
       return { market, lots, payout, splitAt, pool, isPoolLoaded, leaf: isLoaded ? undefined : leaf };
     };
@@ -125,13 +138,33 @@ async function readPrice(
   const [isPoolLoaded, place] = [number > 0n, pool.markets.indexOf(market)];
   const own = isSettled ? late : pool.prices[place]!;
   if (own <= PRICE_SCALE) return { isPoolLoaded, price: own, isFinal: true };
-  if (pool.markets.length === 1) return { isPoolLoaded, price: PRICE_SCALE / 2n, isFinal: false };
-  const prices = isPoolLoaded
-    ? (await mapSome(pool.markets, stored)).map(([, , price, isFinal]) => (isFinal ? price : PRICE_SCALE + 1n))
+  const numbers = isPoolLoaded
+    ? (await mapSome(pool.markets, stored)).map(([, , price, isFinal], at) => (isFinal ? price : pool.prices[at]!))
     : pool.prices;
-  const countOpen = (some: bigint[]): bigint => BigInt(some.filter((price) => price > PRICE_SCALE).length);
-  const left = prices.reduce((rest, price) => (price > PRICE_SCALE ? rest : rest - price), PRICE_SCALE);
-  const open = largest(1n, countOpen(prices));
-  const extra = countOpen(prices.slice(0, place)) < left % open ? 1n : 0n; // the first ones get the remainder
-  return { isPoolLoaded, price: left / open + extra, isFinal: false };
+  return { isPoolLoaded, price: fallbackPrices(numbers, vault.hasFallbackPrices)[place]!, isFinal: false };
+}
+
+/** Gives open positions the results that the signers have proposed for them. */
+async function addSignedResults(vault: Vault, held: Holdings): Promise<void> {
+  const proposals = await findProposals(vault, held.now);
+  held.mayLackResults = !proposals;
+  const isReady = ({ readyAt }: Proposal): boolean => readyAt <= held.now;
+  for (const proposal of [
+    ...(proposals ?? []).filter(isReady),
+    ...(proposals ?? []).filter((other) => !isReady(other)),
+  ]) {
+    const named = held.positions.filter(({ market, splitAt }) => splitAt && proposal.prices.has(market));
+    if (!named.length) continue;
+    // Only a trial shows whether a list fits its pools, so these must be loaded first.
+    if (isReady(proposal) && named.every(({ isPoolLoaded }) => isPoolLoaded)) {
+      const refusal = await vault.refusal('settlePrices', ...proposal.values);
+      // An older vault needs the pools of the whole list, and an owner's file has only the owner's.
+      held.mayLackResults ||= refusal === 'BadMarket' && !vault.hasFallbackPrices;
+      if (refusal && refusal !== 'KeysChanging') continue;
+    }
+    for (const position of named) {
+      const payout = payoutOf(position.lots, proposal.prices.get(position.market)!);
+      Object.assign(position, { payout, splitAt: undefined, signed: proposal });
+    }
+  }
 }

@@ -1,5 +1,6 @@
 // The one thing that an owner should do next, with its date and its transactions.
-import { type Holdings, largest, type Position } from './holdings';
+import { sum } from './fallback';
+import { type Holdings, largest, type Position, smallest } from './holdings';
 import type { Leaf } from './proofs';
 import type { Vault } from './vault';
 import type { Withdrawal } from './withdrawals';
@@ -28,12 +29,12 @@ export interface Step {
   button?: string;
 }
 
-const sum = (amounts: bigint[]): bigint => amounts.reduce((total, one) => total + one, 0n);
 const from = (seconds: bigint): string => str`You can do this from ${date(seconds)}.`;
 
 const IS_DONE: Record<string, Transaction['isDone']> = {
   loadAccount: (isLoaded) => Boolean(isLoaded),
   loadPool: (market) => Boolean((market as unknown[])[0]),
+  settlePrices: (market) => Boolean((market as unknown[])[3]),
   settleEvenly: (market) => Boolean((market as unknown[])[3]),
   redeem: (lots) => !lots,
 };
@@ -49,7 +50,7 @@ const ofWithdrawal = (name: string, { number }: Withdrawal): Transaction =>
 /** A step that is possible comes before one that must wait. */
 export function nextStep(held: Holdings, revision: number): Step {
   const candidates = held.frozenAt
-    ? [claim(held), giveBack(held), escape(held), redeem(held), split(held, revision)]
+    ? [claim(held), giveBack(held), escape(held), redeem(held), awaitResult(held), split(held, revision)]
     : held.freezableAt
       ? [claim(held), freeze(held)]
       : [claim(held), exit(held)];
@@ -91,7 +92,8 @@ function claim(held: Holdings): Step | undefined {
   const waiting = held.withdrawals.filter(({ isCancelled }) => !isCancelled);
   if (!waiting[0]) return undefined;
   const dueAt = ({ payableAt }: Withdrawal): bigint => (held.frozenAt ? 0n : largest(payableAt, held.pausedUntil));
-  const due = waiting.filter((one) => dueAt(one) <= held.now);
+  const hasBlocks = ({ payableFrom }: Withdrawal): boolean => Boolean(held.frozenAt) || payableFrom <= held.block;
+  const due = waiting.filter((withdrawal) => dueAt(withdrawal) <= held.now && hasBlocks(withdrawal));
   const amount = sum((due.length ? due : waiting).map((one) => one.amount));
   const step: Step = {
     kind: 'claim',
@@ -104,7 +106,11 @@ function claim(held: Holdings): Step | undefined {
   if (isReserved && held.available < amount) return { ...step, transactions: [ofWithdrawal('claim', due[0]!)] };
   if (due.length) return limited({ ...step, transactions: due.map((one) => ofWithdrawal('claim', one)) }, amount, held);
   const pause = held.pausedUntil > held.now ? [msg('The vault’s guardian has paused all payments.')] : [];
-  return { ...step, lines: [...step.lines, ...pause, from(dueAt(waiting[0]))] };
+  const when =
+    dueAt(waiting[0]) > held.now
+      ? from(dueAt(waiting[0]))
+      : msg('The network has made too few blocks since your withdrawal. Check again in some minutes.');
+  return { ...step, lines: [...step.lines, ...pause, when] };
 }
 
 /** Only after a freeze. Before it, an exit must not wait for this: the vault refuses it while a theft is undone. */
@@ -180,24 +186,45 @@ function escape(held: Holdings): Step | undefined {
 function redeeming({ account }: Holdings, positions: Position[]): Transaction[] {
   const seen = new Set<object>();
   const isFirst = (one: object): boolean => !seen.has(one) && Boolean(seen.add(one));
-  return positions.flatMap(({ market, pool, isPoolLoaded, leaf, splitAt }) => {
-    const transactions = leaf && isFirst(leaf) ? [loadLeaf(leaf)] : [];
-    if (isFirst(pool)) {
-      if (!isPoolLoaded) transactions.push(transaction('loadPool', pool.values, 'markets', market));
-      if (splitAt) transactions.push(transaction('settleEvenly', [pool.markets[0], pool.markets], 'markets', market));
-    }
+  const loading = ({ market, pool, isPoolLoaded }: Position): Transaction[] =>
+    !isPoolLoaded && isFirst(pool) ? [transaction('loadPool', pool.values, 'markets', market)] : [];
+  // A list of signed prices settles only the markets whose pools are loaded by then.
+  const signedPools = positions.filter(({ signed }) => signed).flatMap(loading);
+  const others = positions.flatMap((position) => {
+    const { market, pool, leaf, splitAt, signed } = position;
+    const transactions = [...(leaf && isFirst(leaf) ? [loadLeaf(leaf)] : []), ...loading(position)];
+    if (signed && isFirst(signed)) transactions.push(transaction('settlePrices', signed.values, 'markets', market));
+    if (splitAt && isFirst(pool.markets))
+      transactions.push(transaction('settleEvenly', [pool.markets[0], pool.markets], 'markets', market));
     return [...transactions, transaction('redeem', [account, market], 'positionOf', account, market)];
   });
+  return [...signedPools, ...others];
 }
 
 function redeem(held: Holdings): Step | undefined {
-  const settled = held.positions.filter(({ splitAt, payout }) => !splitAt && payout);
+  const settled = held.positions.filter(
+    ({ splitAt, signed, payout }) => !splitAt && payout && (!signed || signed.readyAt <= held.now),
+  );
   if (!settled.length) return undefined;
   return {
     kind: 'redeem',
     title: str`Redeem positions for ${usdc(sum(settled.map(({ payout }) => payout)))}`,
     lines: [msg('Their markets have results. The payout becomes your cash in the vault, which you take out next.')],
     transactions: redeeming(held, settled),
+    button: msg('Redeem'),
+  };
+}
+
+function awaitResult({ positions, now }: Holdings): Step | undefined {
+  const waiting = positions.filter(({ signed, payout }) => signed && signed.readyAt > now && payout);
+  if (!waiting.length) return undefined;
+  return {
+    kind: 'redeem',
+    title: str`Redeem positions for ${usdc(sum(waiting.map(({ payout }) => payout)))}`,
+    lines: [
+      msg('The vault’s signers have proposed their results. The guardian has three days to refuse them.'),
+      from(smallest(...waiting.map(({ signed }) => signed!.readyAt))),
+    ],
     button: msg('Redeem'),
   };
 }
@@ -212,11 +239,22 @@ function split(held: Holdings, revision: number): Step | undefined {
     kind: 'split',
     title: str`Redeem open positions for ${usdc(sum((due.length ? due : open).map(({ payout }) => payout)))}`,
     lines: [
-      msg(
-        'Their markets have no result in the vault. Its signers can still give one. Otherwise you can have all outcomes paid equally, whatever they cost and whoever has won. That is final for all holders.',
-      ),
+      held.hasFallbackPrices
+        ? msg(
+            'Their markets have no result in the vault. Its signers can still give one. Otherwise you can have them paid at their fallback prices, which follow what they were traded for. That is final for all holders.',
+          )
+        : msg(
+            'Their markets have no result in the vault. Its signers can still give one. Otherwise you can have all outcomes paid equally, whatever they cost and whoever has won. That is final for all holders.',
+          ),
+      ...(held.mayLackResults
+        ? [
+            msg(
+              'This older vault may have a signed result that this page cannot use. It expires within 14 days, so redeem with the command line now.',
+            ),
+          ]
+        : []),
     ],
-    button: msg('Split evenly and redeem'),
+    button: held.hasFallbackPrices ? msg('Redeem at these prices') : msg('Split evenly and redeem'),
   };
   if (!due.length) return { ...step, lines: [...step.lines, from(open[0].splitAt!)] };
   if (revision > 1) return { ...step, transactions: redeeming(held, due) };

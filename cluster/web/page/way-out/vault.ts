@@ -17,6 +17,7 @@ declare const CONTRACT: {
   abi: ParsedABI;
   errors: Record<string, string>;
   queuedTopic: string;
+  proposedTopic: string;
   revisions: { vault: Code; extension: Code }[];
 };
 
@@ -27,12 +28,15 @@ const USDC: Record<number, string> = {
 };
 const functions = createContract(CONTRACT.abi);
 export const QUEUED_TOPIC = CONTRACT.queuedTopic;
+export const PROPOSED_TOPIC = CONTRACT.proposedTopic;
 
 export const bytesOf = (hex: string): Uint8Array => hexToBytes(hex.slice(2));
 export const hexOf = (bytes: Uint8Array): string => `0x${bytesToHex(bytes)}`;
 
 export const encode = (name: string, ...values: unknown[]): Uint8Array =>
   functions[name]!.encodeInput(values.length === 1 ? values[0] : values);
+
+export const decode = <T>(name: string, hex: string): T => functions[name]!.decodeOutput(bytesOf(hex)) as T;
 
 function isCode(hex: string, { digest, immutables }: Code): boolean {
   const code = bytesOf(hex);
@@ -54,6 +58,11 @@ export class Vault {
     readonly provider: Provider,
     readonly place: Place,
   ) {}
+
+  /** Since revision 3, open markets have fallback prices, and the vault stores its signers' proposals. */
+  get hasFallbackPrices(): boolean {
+    return this.revision >= 3;
+  }
 
   /** Fails unless both parts of the vault have the code of a release. */
   async checkCode(): Promise<void> {
@@ -78,7 +87,23 @@ export class Vault {
 
   async read<T = bigint>(name: string, ...values: unknown[]): Promise<T> {
     const call = { to: this.place.vault, data: hexOf(encode(name, ...values)) };
-    return functions[name]!.decodeOutput(bytesOf(await ask(this.provider, 'eth_call', call, 'latest'))) as T;
+    return decode<T>(name, await ask(this.provider, 'eth_call', call, 'latest'));
+  }
+
+  /** Returns the vault's reason if it would refuse a call now. */
+  async refusal(name: string, ...values: unknown[]): Promise<string | undefined> {
+    try {
+      await ask(this.provider, 'eth_call', { to: this.place.vault, data: hexOf(encode(name, ...values)) }, 'latest');
+      return undefined;
+    } catch (error) {
+      const reason = refusalIn(error);
+      if (!reason) throw error;
+      return reason;
+    }
+  }
+
+  async blockNumber(): Promise<bigint> {
+    return BigInt(await ask<string>(this.provider, 'eth_blockNumber'));
   }
 
   /** The chain's time, in seconds. The device's clock may be wrong. */

@@ -48,21 +48,34 @@ export const proofsHelp = (wanted: Wanted, pick: (event: Event) => void): Templa
       <input type="file" accept=".json,application/json" @change=${pick} />
     </label>`;
 
-function positionRow({ market, lots, payout, splitAt }: Position): TemplateResult {
+function positionNote({ splitAt, signed }: Position, hasFallbackPrices: boolean): string {
+  if (signed) return str`Its signed result counts from ${date(signed.readyAt)}.`;
+  if (!splitAt) return msg('It has its result.');
+  return hasFallbackPrices
+    ? str`No result yet. Its fallback price pays this from ${date(splitAt)}.`
+    : str`No result yet. An even split pays this from ${date(splitAt)}.`;
+}
+
+function positionRow({ market, lots, payout }: Position, note: string): TemplateResult {
   const name =
     market >= FIRST_PARLAY
       ? str`Parlay ${market}`
       : lots > 0n
         ? str`Market ${market}: ${shares(lots)} YES`
         : str`Market ${market}: ${shares(-lots)} NO`;
-  const note = splitAt ? str`No result yet. An even split pays this from ${date(splitAt)}.` : msg('It has its result.');
   return row(name, payout, note);
 }
 
 const row = (name: string, amount: bigint, note = ''): TemplateResult =>
   html`<li><span>${name}</span><b>${usdc(amount)}</b>${note && html`<small>${note}</small>`}</li>`;
 
-export function holdingsView({ cash, withdrawals, positions, frozenAt }: Holdings): TemplateResult | string {
+export function holdingsView({
+  cash,
+  withdrawals,
+  positions,
+  frozenAt,
+  hasFallbackPrices,
+}: Holdings): TemplateResult | string {
   if (!cash && !withdrawals.length && !positions.length) return '';
   const more = positions.length - POSITIONS_SHOWN;
   const noteOf = ({ isCancelled, payableAt }: Holdings['withdrawals'][number]): string =>
@@ -71,7 +84,7 @@ export function holdingsView({ cash, withdrawals, positions, frozenAt }: Holding
     <h2>${msg('Yours in the vault')}</h2>
     <ul>
       ${cash ? row(msg('Cash'), cash) : ''} ${withdrawals.map((one) => row(msg('Withdrawal'), one.amount, noteOf(one)))}
-      ${positions.slice(0, POSITIONS_SHOWN).map(positionRow)}
+      ${positions.slice(0, POSITIONS_SHOWN).map((position) => positionRow(position, positionNote(position, hasFallbackPrices)))}
     </ul>
     ${more > 0 ? html`<small>${str`More positions: ${more}`}</small>` : ''}
   </section>`;

@@ -10,6 +10,8 @@ export interface Withdrawal {
   account: bigint;
   amount: bigint;
   payableAt: bigint;
+  /** On Arbitrum, the chain must also have reached this block. */
+  payableFrom: bigint;
   /** The guardian has cancelled it, so it can only become cash again. */
   isCancelled: boolean;
 }
@@ -79,10 +81,13 @@ export class Withdrawals {
   }
 
   async #read(number: bigint): Promise<Withdrawal> {
-    const [account, held, payableAt] = await this.vault.read<[bigint, bigint, bigint]>('withdrawals', number);
+    const [account, held, payableAt, payableFrom] = await this.vault.read<[bigint, bigint, bigint, bigint]>(
+      'withdrawals',
+      number,
+    );
     const isCancelled = held > 0n && (await this.vault.read<boolean>('isCancelled', number));
     // An undo leaves the amount of a void withdrawal, although the root has that money.
     const isVoid = isCancelled && (await this.vault.read<boolean>('isVoid', number));
-    return { number, account, amount: isVoid ? 0n : held, payableAt, isCancelled };
+    return { number, account, amount: isVoid ? 0n : held, payableAt, payableFrom, isCancelled };
   }
 }

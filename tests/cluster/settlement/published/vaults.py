@@ -5,6 +5,7 @@ from contextlib import contextmanager
 from copy import deepcopy
 from pathlib import Path
 from typing import Any, Final
+from unittest.mock import patch
 
 from msgspec.structs import astuple, replace
 
@@ -15,9 +16,11 @@ from quorumbook.cluster.chain.vault_wallet import opened
 from quorumbook.cluster.settlement.state_tree.difference import Difference
 from quorumbook.cluster.settlement.state_tree.encoding import encode
 from quorumbook.cluster.settlement.state_tree.root_payload import Payment, RootPayload, write
+from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.node.wallet.keccak import keccak
 from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of
+from tests.cluster.settlement.test_vault_version_2 import signed
 from tests.support.settlement.root_vault import RootVault
 from tests.support.settlement.rpc_provider import Provider
 
@@ -42,9 +45,10 @@ def trade(*markets: int) -> Payload:
 class Exchange(RootVault):
     """A vault in which Alice and Bob have 100 USDC each, and the thief has 1."""
 
-    def __init__(self, url: str, folder: Path) -> None:
-        """Deploy the vault and make the deposits. Keys are kept in `folder`."""
-        super().__init__(url)
+    def __init__(self, url: str, folder: Path, revision: int | None = None) -> None:
+        """Deploy the vault, by default the newest, and make the deposits. `folder` gets keys."""
+        with patch.dict(deploy._CODES, {3: deploy._CODES[3][:revision]}):
+            super().__init__(url)
         self.folder = folder
         for owner, amount in ((ALICE, 100), (BOB, 100), (THIEF, 1)):
             self.deposit(owner, amount * USDC)
@@ -64,6 +68,15 @@ class Exchange(RootVault):
         self.owner(ALICE)("exit")
         wallet.pass_time(self.web3, wait_days * DAY)
         self.owner(ALICE)("freeze")
+
+    def propose(self, prices: dict[int, str]) -> None:
+        """Let a quorum sign prices of YES, by market, and propose them to the frozen vault."""
+        file = str(self.folder / f"prices-{self.web3.eth.block_number}.json")
+        named = [
+            word for market, price in prices.items() for word in ("--price", str(market), price)
+        ]
+        self.owner(BOB).look("prices prepare", file, *named)
+        self.owner(BOB)("prices settle", file, *signed(file, "prices", self.folder))
 
     def forged(
         self,

@@ -72,7 +72,8 @@ def test_error_names_missing_misplaced_and_unrelated_state_chunks() -> None:
         ([one, two[:-1], three], "neither full nor the last"),
         ([one, two, three[:18]], "chunk 2 has 18 bytes"),
         ([one + b"\0", two, three], "chunk 0 has 90001 bytes"),
-        ([b"\2" + one[1:], two, three], "unknown format 2"),
+        ([b"\2" + one[1:], two, three], "chunk 1 belongs to other data"),
+        ([b"\3" + one[1:], two, three], "unknown format 3"),
         ([b"\1\2" + one[2:], two, three], "unknown kind 2"),
     ):
         with pytest.raises(DataError, match=problem):
