@@ -8,8 +8,8 @@ from typing import Any, Final
 
 import msgspec
 
-from quorumbook.cluster.web.forkast.revocation import check_text
 from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.web.login.forkast_texts import check_text
 from quorumbook.cluster.web.login.server_key import ServerKey
 from quorumbook.cluster.web.serving.endpoint import Endpoint
 from quorumbook.cluster.web.serving.operations import Access, Caller

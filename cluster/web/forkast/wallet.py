@@ -9,9 +9,9 @@ from msgspec import Meta
 from quorumbook.cluster.web.fairness.long_work import parts_of
 from quorumbook.cluster.web.forkast.access import make_token
 from quorumbook.cluster.web.forkast.markets import Status
-from quorumbook.cluster.web.forkast.revocation import TEXTS, check_text
 from quorumbook.cluster.web.http.problems import Problem, invalid
 from quorumbook.cluster.web.login.exchange_orders import signer_of
+from quorumbook.cluster.web.login.forkast_texts import TEXTS, check_text
 from quorumbook.cluster.web.login.wallet_login import read_address, text_digest
 from quorumbook.cluster.web.routes.account import Position, read_positions
 from quorumbook.cluster.web.services import Services

@@ -9,8 +9,8 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.catalogue import key_wallets
-from quorumbook.cluster.web.forkast.revocation import revoke_texts
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
+from quorumbook.cluster.web.login.forkast_texts import revoke_texts
 from quorumbook.cluster.web.login.logins import COOKIE, LOGIN_SECONDS, ApiKey, read_networks
 from quorumbook.cluster.web.login.tables import slot_of
 from quorumbook.cluster.web.login.wallet_kinds import has_key

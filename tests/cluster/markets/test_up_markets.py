@@ -13,6 +13,7 @@ from typing import Any, Final
 import pytest
 from click.testing import CliRunner
 
+from quorumbook.client import Client, SyncClient
 from quorumbook.cluster.app import app
 from quorumbook.cluster.deploy.markets import require_unedited_file, run_markets
 from quorumbook.cluster.deploy.programs import MARKETS_FOLDERS
@@ -257,7 +258,6 @@ def test_up_keeps_the_periods_of_a_removed_series_shut(tmp_path: Path) -> None:
         report = terminal("up", "--detach")["markets"]["report"]
 
         assert "note: markets that are not in the file, and will not open: 2" in report
-        for number in (2, 3):
-            times = read(terminal.data, lambda client, n=number: client.queries.market_times(n))
-            assert times is not None
-            assert not times.opens_at_ns
+        with SyncClient(lambda: Client.local(terminal.data)) as operator:
+            waiting = [operator.queries.market_times(number) for number in (2, 3)]
+        assert [times and times.opens_at_ns for times in waiting] == [0, 0]

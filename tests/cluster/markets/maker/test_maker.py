@@ -2,6 +2,7 @@
 
 import asyncio
 import time
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -257,6 +258,10 @@ async def test_tiny_fills_do_not_multiply_the_orders(exchange: Exchange) -> None
     assert len(await exchange.operator.queries.open_orders(1)) <= 24
 
 
+def _has_left(status: MakerStatus) -> bool:
+    return bool(status.edited and not status.trouble)
+
+
 CUP = row("Red", "exclusive = true\nliquidity = 100", "Cup") + row(
     "Blue", "exclusive = true\nliquidity = 101", "Cup"
 )
@@ -284,7 +289,7 @@ async def test_maker_leaves_a_traded_market_until_its_edit_is_undone(
 
     for _ in range(2):  # The refused terms are not remembered.
         status, process = start(exchange, file_of(text.replace(old, new)), tmp_path)
-        await exchange.until(lambda status=status: status.edited and not status.trouble)
+        await exchange.until(partial(_has_left, status))
         assert await book(exchange) == ({}, {})
         assert MakerMetrics(status).trouble().startswith("market 1 has traded with other terms")
         await exchange.stop(process)
