@@ -150,6 +150,8 @@ class BlockingAdministration(Blocking[Administration]):
     set_market_times = blocking(Administration.set_market_times)
     name_outcome = blocking(Administration.name_outcome)
     resolve_event = blocking(Administration.resolve_event)
+    close_event = blocking(Administration.close_event)
+    propose_event = blocking(Administration.propose_event)
     propose_resolution = blocking(Administration.propose_resolution)
     decide_resolution = blocking(Administration.decide_resolution)
     pause = blocking(Administration.pause)

@@ -178,6 +178,10 @@ EXPLANATIONS: Final[dict[Code, str]] = {
         "the resolution is or was disputed; an operator decides, or resolvers if only they disputed"
     ),
     Code.RESOLUTION_NOT_DISPUTED: "only a disputed proposal can be decided",
+    Code.EVENT_CHANGED: (
+        "a market of the event was added or settled since the command was written; nothing was "
+        "changed, so write it again"
+    ),
     Code.RESOLUTION_PENDING: "a resolution must be proposed and become final first",
     Code.MARKET_IN_AUCTION: (
         "an auction accepts only orders that can rest, and none of an order group"

@@ -4,6 +4,7 @@ Behind the markets that trade there is a side stage: an event whose outcomes nev
 that are closed from the start, so that what needs those has some in every run.
 """
 
+from functools import partial
 from random import Random
 from typing import Final
 
@@ -12,6 +13,7 @@ from nacl.signing import SigningKey
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.client.commands.resolving import Attestation
 from quorumbook.node.domain import commands, terms
+from quorumbook.node.domain.event_results import winner_bits
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE, OUTCOMES_SIZE
 from quorumbook.node.protocol.attestation import attestation_statement
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -168,3 +170,29 @@ def grant_resolver(frames: CommandFrames, random: Random, known: Knowledge) -> N
     """Register one of the resolvers."""
     del known
     frames.key_grant(terms.RESOLVER, 0, bytes(random.choice(RESOLVERS).verify_key))
+
+
+def event_close(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    """Close an event that does not exist. Then list a small one, and close and resolve it whole."""
+    winners = [winner_bits(random.sample((0, 1), random.randint(0, 2))) for _ in range(2)]
+
+    def end(event: int, last: int) -> None:
+        known.sequels.append(lambda out: out.event_close(event, last))
+        known.sequels.append(lambda out: out.event_propose(event, last, 2, 0, EVIDENCE, winners[0]))
+        known.sequels.append(lambda out: out.event_propose(event, last, 2, 0, EVIDENCE, winners[1]))
+
+    def fill(event: int, out: CommandFrames) -> None:
+        out.market_create(event, 1, 0, 0, "first")
+        known.learn(out.next_sequence, partial(end, event))
+        out.market_create(event, 1, 0, 0, "second")
+
+    frames.event_close(0, 0)
+    known.learn(frames.next_sequence, lambda event: known.sequels.append(partial(fill, event)))
+    frames.event_create(terms.INDEPENDENT, "whole")
+
+
+def event_propose(frames: CommandFrames, random: Random, known: Knowledge) -> None:
+    """Void the event with outcomes, which fits only if they are closed and none is settled."""
+    del random
+    last = known.markets + OUTCOMES
+    frames.event_propose(OUTCOMES_EVENT, last, OUTCOMES, 1, EVIDENCE, winner_bits([]))

@@ -221,6 +221,8 @@ BOOKMAKER: Final = (
     Workload(commands.HOUSE_SET, 3, parlays.set_house),
     Workload(commands.MARKET_CREATE, 5, parlays.list_match),
     Workload(commands.MARKET_CLOSE, 4, parlays.end_match),
+    Workload(commands.EVENT_CLOSE, 1, lifecycle.event_close),
+    Workload(commands.EVENT_PROPOSE, 1, lifecycle.event_propose),
     Workload(commands.PARLAY_PLACE, 10, parlays.place),
     Workload(commands.PARLAY_CASH_OUT, 3, parlays.cash_out),
     Workload(commands.PARLAY_ACCEPT, 14, parlays.accept),

@@ -18,6 +18,7 @@ from quorumbook.client.units import (
     price_units,
 )
 from quorumbook.node.domain import commands
+from quorumbook.node.domain.event_results import winner_bits
 from quorumbook.node.domain.identifiers import RULES_HASH_SIZE
 from quorumbook.node.domain.terms import (
     AccountMode,
@@ -217,6 +218,31 @@ class Administration:
         market = await self._sender.names.market(market)
         units = price_units(price)
         return await self._sender.execute(lambda f: f.propose(market, units, evidence))
+
+    async def close_event(self, event: EventId, last_market: int) -> Reply:
+        """Close all markets of an event at once. It needs rules 9.
+
+        It is rejected if the event has got a market with a higher number than `last_market`.
+        """
+        event = await self._sender.names.event(event)
+        return await self._sender.execute(lambda f: f.event_close(event, last_market))
+
+    async def propose_event(
+        self, event: EventId, unsettled: list[int], winners: list[int] | None, evidence: bytes
+    ) -> Reply:
+        """Propose YES for `winners` and NO for the other markets of an event. It needs rules 9.
+
+        `unsettled` are the numbers of all its markets without a final price; it is rejected if they
+        have changed. It replaces every proposal and decides every dispute, or changes nothing.
+        With None as `winners`, the event is void, and all outcomes are paid the same.
+        """
+        event = await self._sender.names.event(event)
+        markets = sorted(set(unsettled))
+        if not markets or not set(winners or ()) <= set(markets):
+            raise ValueError("`unsettled` must have at least one market, and all `winners`")
+        bits = winner_bits([markets.index(market) for market in winners or ()])
+        fields = (event, markets[-1], len(markets), int(winners is None), evidence, bits)
+        return await self._sender.execute(lambda f: f.event_propose(*fields))
 
     async def decide_resolution(self, market: MarketId, price: Price, evidence: bytes) -> Reply:
         """Decide a disputed resolution. It is final after the rest of the challenge window.

@@ -125,5 +125,13 @@ FIELDS: Final[list[tuple[int, str, int, int, str]]] = [
     (115, "schedule", 40, 4, "number"),
     (117, "address", 16, 20, "bytes"),
     (117, "factor", 36, 4, "number"),
+    (118, "event", 16, 4, "number"),
+    (118, "last_market", 20, 4, "number"),
+    (119, "event", 16, 4, "number"),
+    (119, "last_market", 20, 4, "number"),
+    (119, "unsettled", 24, 4, "number"),
+    (119, "voids", 28, 4, "number"),
+    (119, "evidence", 32, 32, "bytes"),
+    (119, "winners", 64, 128, "bytes"),
 ]
 """Command, field, offset, size, and the name of its form or its enum."""

@@ -10,6 +10,7 @@ from quorumbook.client.record_types.member_records import MemberRecord, parse_me
 from quorumbook.client.units import (
     MarketId,
 )
+from quorumbook.node.domain import since
 from quorumbook.node.domain.signing import SIGNING_RULES
 from quorumbook.node.domain.withdrawal_terms import FIRST_RULES
 from quorumbook.node.protocol import messages
@@ -48,8 +49,11 @@ class PermissionQueries(Asking):
 
     async def votes(self, *, linearizable: bool = True) -> list[key_records.VoteRecord]:
         """Return the votes of operators that wait for a quorum."""
-        answer = await self._reader.ask_all(messages.VOTES, 0, linearizable=linearizable)
-        return key_records.parse_votes(answer.records)
+        if (await self.status(linearizable=linearizable)).rules_version < since.WHOLE_EVENTS:
+            answer = await self._reader.ask_all(messages.VOTES, 0, linearizable=linearizable)
+            return key_records.parse_votes(answer.records)
+        answer = await self._reader.ask_all(messages.VOTES, 1, linearizable=linearizable)
+        return list(map(key_records.VoteRecord._make, key_records.parse_long_votes(answer.records)))
 
     async def withdrawals(
         self, account: int | None = None, *, linearizable: bool = True

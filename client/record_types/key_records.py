@@ -73,6 +73,25 @@ class VoteRecord(NamedTuple):
     """The command after its sequence, filled with zeros."""
 
 
+class LongVoteRecord(NamedTuple):
+    """A VOTE with room for the longer commands of rules 9."""
+
+    number: int
+    """As in VOTE."""
+    key: int
+    """As in VOTE."""
+    command: int
+    """As in VOTE."""
+    expiry_ns: int
+    """As in VOTE."""
+    topic: int
+    """As in VOTE."""
+    length: int
+    """As in VOTE."""
+    body: bytes
+    """As in VOTE."""
+
+
 def parse_keys(records: bytes) -> list[KeyRecord]:
     """Read KEY records."""
     return list(map(KeyRecord._make, formats.KEY.iter_unpack(records)))
@@ -99,3 +118,8 @@ def parse_signing(record: bytes) -> SigningRecord:
 def parse_votes(records: bytes) -> list[VoteRecord]:
     """Read VOTE records."""
     return list(map(VoteRecord._make, formats.VOTE.iter_unpack(records)))
+
+
+def parse_long_votes(records: bytes) -> list[LongVoteRecord]:
+    """Read LONG_VOTE records."""
+    return list(map(LongVoteRecord._make, formats.LONG_VOTE.iter_unpack(records)))

@@ -18,6 +18,7 @@ from quorumbook.cluster.commands.reporting.result import Result, Table, prints_r
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.output.market_table import COLUMNS, as_dict, row
 from quorumbook.cluster.parsing.titles import log_name
+from quorumbook.cluster.venue.results import require_no_window
 from quorumbook.cluster.venue.settled_markets import for_event
 from quorumbook.node.domain.terms import EventKind
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -86,6 +87,8 @@ def resolve(event: int, winner: int, *, yes: bool, data: Path) -> Result:
     Example: quorumbook event resolve 1 3
     """
     del yes
+    advice = f"`quorumbook event propose {event} {winner}` proposes the winner"
+    read(data, lambda client: require_no_window(client, winner, advice))
     confirm_market(data, winner, "Pay out this result now?", PRICE_SCALE)
     index = trade(
         data, lambda client: for_event(client, event, client.admin.resolve_event(event, winner))

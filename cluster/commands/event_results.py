@@ -1,4 +1,8 @@
-"""The commands of `quorumbook event` that close an event, propose its winner and correct that."""
+"""The commands of `quorumbook event` that close an event, and propose or correct its result.
+
+Under rules 9, each is one command of the engine, and so one vote. Older rules need a command for
+each market, of which a joined vote would execute only the first.
+"""
 
 from collections.abc import Callable, Sequence
 from pathlib import Path
@@ -6,7 +10,7 @@ from typing import Final, NamedTuple
 
 import click
 
-from quorumbook.client import Client, ClientError
+from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.final_steps import (
@@ -26,12 +30,20 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.market_table import RESOLVED
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.parsing.joiners import without_joiners
-from quorumbook.cluster.venue.results import Step, proposed_price, steps_for, take
+from quorumbook.cluster.venue.results import Step, proposed_price, steps_for, take, void_prices_of
+from quorumbook.cluster.venue.roles import protection_of
+from quorumbook.cluster.venue.votes import with_texts
+from quorumbook.node.domain import since
+from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _EVIDENCE_MAX: Final = 20_000
+_RESULT_BY_MARKET: Final = (
+    "`quorumbook resolution propose` or `decide`. First stop each wrong result with `quorumbook "
+    "resolution dispute MARKET`, which needs no vote"
+)
 
 
 class Decision(NamedTuple):
@@ -42,6 +54,8 @@ class Decision(NamedTuple):
     before: dict[int, int]
     """What is proposed or disputed now."""
     steps: list[Step]
+    """What older rules need for that. There are none if it is proposed already."""
+    voids: bool
 
     def lines(self) -> list[str]:
         """Return the event, its money, and each market with its result."""
@@ -71,8 +85,13 @@ def close(event: int, *, yes: bool, data: Path) -> Result:
         confirm(lines, f"Close {len(trading)} markets, and cancel their orders?")
 
     async def work(client: Client) -> None:
-        for one in _trading(stake._replace(markets=await client.queries.markets(event))):
-            await client.admin.close_market(one.number)
+        still_trading = _trading(stake._replace(markets=await client.queries.markets(event)))
+        if still_trading and await _has_whole_events(client):
+            await client.admin.close_event(event, stake.unsettled[-1].number)
+            return
+        await _require_one_vote(client, len(still_trading), "`quorumbook market close MARKET`")
+        for market in still_trading:
+            await client.admin.close_market(market.number)
 
     trade(data, work)
     return Result(
@@ -82,14 +101,18 @@ def close(event: int, *, yes: bool, data: Path) -> Result:
     )
 
 
+_evidence_option: Final = click.option(
+    "--evidence",
+    default="",
+    help="A text or an address that shows the result. Traders see it; the log has its hash.",
+)
+
+
 def _result_options(command: Callable[..., None]) -> Callable[..., None]:
-    evidence = click.option(
-        "--evidence",
-        default="",
-        help="A text or an address that shows the result. Traders see it; the log has its hash.",
-    )
     winners = click.argument("winners", nargs=-1, required=True, metavar="WINNER...")
-    return click.argument("event", type=EVENT)(winners(evidence(yes_option(data_option(command)))))
+    return click.argument("event", type=EVENT)(
+        winners(_evidence_option(yes_option(data_option(command))))
+    )
 
 
 @click.command("propose", short_help="propose the winner of a closed event")
@@ -117,8 +140,10 @@ def correct(
 ) -> Result:
     """Replace the proposed result of EVENT: WINNER resolves to YES, the others to NO.
 
-    The challenge window starts again. Before rules 4, it does not if the result is disputed or
-    comes from resolvers: once the first window has passed, the correction is final at once.
+    While the correction waits for votes, the results that it replaces are disputed, so that they
+    are not paid. The challenge window starts again. Before rules 4, it does not if the result is
+    disputed or comes from resolvers: once the first window has passed, the correction is final at
+    once.
 
     Example: quorumbook event correct 1 "Crisp"
     """
@@ -126,9 +151,28 @@ def correct(
     return _resolve(data, event, winners, evidence, is_correction=True)
 
 
+@click.command("void", short_help="propose that a closed event has no winner")
+@click.argument("event", type=EVENT)
+@_evidence_option
+@yes_option
+@data_option
+@prints_result
+def void(event: int, *, evidence: str, yes: bool, data: Path) -> Result:
+    """Propose that the closed EVENT has no winner. This replaces any result that is not final.
+
+    Each market pays 0.50 to both sides. In an exclusive event, the named outcomes share 1 USDC
+    equally. Nothing is paid until the challenge window has passed.
+
+    Example: quorumbook event void 1 --evidence "The race was cancelled."
+    """
+    del yes
+    return _resolve(data, event, None, evidence, is_correction=False)
+
+
 def _resolve(
-    data: Path, event: int, winners: Sequence[str], evidence: str, *, is_correction: bool
+    data: Path, event: int, winners: Sequence[str] | None, evidence: str, *, is_correction: bool
 ) -> Result:
+    """Give an event its result. Without `winners`, it is void."""
     if (
         len(evidence) > _EVIDENCE_MAX
         or not without_joiners(evidence).replace("\n", " ").isprintable()
@@ -137,7 +181,10 @@ def _resolve(
 
     async def plan(client: Client) -> Decision:
         decision = await _decision(data, client, event, winners)
-        _require_fitting(decision, is_correction=is_correction)
+        if not decision.voids:
+            _require_fitting(decision, is_correction=is_correction)
+        if not await _has_whole_events(client):
+            await _require_one_vote(client, len(decision.steps), _RESULT_BY_MARKET)
         return decision
 
     decision = read(data, plan)
@@ -146,10 +193,12 @@ def _resolve(
 
     async def work(client: Client) -> tuple[int, bool]:
         digest = evidence_hash(evidence) if evidence else bytes(EVIDENCE_SIZE)
-        for step in decision.steps:
-            await take(client, step, digest)
-        if evidence:
-            _keep_evidence(data, client.cluster_id, decision, evidence)
+
+        async def keep_evidence() -> None:
+            if evidence:
+                _keep_evidence(data, client.cluster_id, decision, evidence)
+
+        await with_texts(_send(client, decision, digest), keep_evidence)
         pending = [await client.queries.resolution(one) for one in decision.prices]
         return max((one.final_at_ns for one in pending if one), default=0), not any(pending)
 
@@ -163,7 +212,50 @@ def _resolve(
     )
 
 
-async def _decision(data: Path, client: Client, event: int, winners: Sequence[str]) -> Decision:
+async def _has_whole_events(client: Client) -> bool:
+    return (await client.queries.status(linearizable=True)).rules_version >= since.WHOLE_EVENTS
+
+
+async def _require_one_vote(client: Client, commands: int, by_market: str) -> None:
+    """Raise DeploymentError if older rules would need more than one vote."""
+    if commands > 1 and (await protection_of(client)).operators:
+        raise DeploymentError(
+            f"under these rules, this takes {commands} separate votes, so none was cast. After "
+            f"`quorumbook config rules {since.WHOLE_EVENTS}`, it is one vote. Until then, vote "
+            f"on each market with {by_market}"
+        )
+
+
+async def _send(client: Client, decision: Decision, evidence: bytes) -> None:
+    if not decision.steps:
+        return
+    if not await _has_whole_events(client):
+        for step in decision.steps:
+            await take(client, step, evidence)
+        return
+    prices = decision.prices
+    winners = None if decision.voids else [market for market in prices if prices[market]]
+    if (await protection_of(client)).operators:
+        await _dispute_replaced(client, decision, evidence)
+    await client.admin.propose_event(decision.stake.event.number, list(prices), winners, evidence)
+
+
+async def _dispute_replaced(client: Client, decision: Decision, evidence: bytes) -> None:
+    """Keep wrong results from being paid while their correction waits. One key may do that."""
+    wrong = [market for market, old in decision.before.items() if old != decision.prices[market]]
+    for market in wrong:
+        try:
+            await client.resolving.dispute(market, evidence)
+        except RejectedError as error:
+            if error.code is not Code.RESOLUTION_DISPUTED:
+                raise
+    if wrong:
+        print_lines("the replaced result is disputed, and waits for this correction", err=True)
+
+
+async def _decision(
+    data: Path, client: Client, event: int, winners: Sequence[str] | None
+) -> Decision:
     stake = await read_stake(data, client, event)
     if not stake.unsettled:
         reason = "is resolved, and that is final" if stake.markets else "has no markets"
@@ -172,12 +264,17 @@ async def _decision(data: Path, client: Client, event: int, winners: Sequence[st
         raise DeploymentError(
             f"market {trading[0].number} is not closed; `quorumbook event close {event}` closes all"
         )
-    chosen = _winners(stake, winners)
-    prices = {one.number: PRICE_SCALE if one.number in chosen else 0 for one in stake.unsettled}
+    numbers = [market.number for market in stake.unsettled]
+    if winners is None:
+        prices = void_prices_of(stake.event, stake.unsettled)
+    else:
+        chosen = _winners(stake, winners)
+        prices = {market: PRICE_SCALE if market in chosen else 0 for market in numbers}
     proposed = {one: proposed_price(await client.queries.resolution(one)) for one in prices}
     before = {number: price for number, price in proposed.items() if price is not None}
-    steps = await steps_for(client, prices, exclusive=bool(stake.event.exclusive))
-    return Decision(stake, prices, before, steps)
+    has_one_winner = bool(stake.event.exclusive) and winners is not None
+    steps = await steps_for(client, prices, exclusive=has_one_winner)
+    return Decision(stake, prices, before, steps, voids=winners is None)
 
 
 def _require_fitting(decision: Decision, *, is_correction: bool) -> None:
@@ -259,4 +356,4 @@ def _as_dict(stake: Stake) -> dict[str, object]:
     }
 
 
-COMMANDS: Final = (close, propose, correct)
+COMMANDS: Final = (close, propose, correct, void)

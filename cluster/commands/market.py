@@ -1,6 +1,7 @@
 """`quorumbook market`: creates markets, changes their state and shows them."""
 
 from collections.abc import Awaitable, Callable
+from functools import partial
 from pathlib import Path
 
 import click
@@ -42,7 +43,10 @@ from quorumbook.cluster.parsing.titles import log_name, name_key
 from quorumbook.cluster.venue.closing_warnings import LOCKED, has_real_vault
 from quorumbook.cluster.venue.created import require_created_market
 from quorumbook.cluster.venue.market_rules import MarketTemplate, give_rules, model_of
+from quorumbook.cluster.venue.results import require_no_window
+from quorumbook.cluster.venue.roles import protection_of
 from quorumbook.cluster.venue.settled_markets import for_market
+from quorumbook.cluster.venue.votes import with_texts
 
 
 @click.group(
@@ -129,6 +133,14 @@ def create(
                 "--like also copies trading limits, which this key may not read: use an "
                 "operator's key, or leave out --like"
             )
+        needs_vote = bool(
+            model and any(model.limits or ()) and (await protection_of(client)).operators
+        )
+        if needs_vote and at_once:
+            raise DeploymentError(
+                f"the trading limits of market {like} need a vote, so leave out --open, and open "
+                "the new market after that vote"
+            )
         if at_once:
             await _require_rivals(client, event, "its first market", 1)
         fees = {"taker_fee_bps": taker_fee_bps, "maker_fee_bps": maker_fee_bps}
@@ -137,13 +149,15 @@ def create(
         ).result
         await require_created_market(client, number, event, name or "")
         await keep_texts(data, client, texts, market=number)
+        if is_real:
+            advice = f"Set one with `quorumbook market times {number} --closes TIME`"
+            print_lines(f"warning: the market has no closing time: {LOCKED}. {advice}", err=True)
+        if needs_vote:
+            print_lines(f"market {number} is created. Only its limits wait for a vote", err=True)
         if model:
             await give_rules(client, number, model)
         if at_once:
             await _open(client, number)
-        if is_real:
-            advice = f"Set one with `quorumbook market times {number} --closes TIME`"
-            print_lines(f"warning: the market has no closing time: {LOCKED}. {advice}", err=True)
         return number
 
     number = trade(data, work)
@@ -205,8 +219,20 @@ def name_outcome(market: int, name: str, *, data: Path) -> Result:
     texts = first_texts(data, name)
 
     async def work(client: Client) -> int:
-        reply = await client.admin.name_outcome(market, log_name(name))
-        await keep_texts(data, client, texts, market=market)
+        found = await client.queries.market(market)
+        # The engine rejects any other only at the last vote, and its texts must stay.
+        is_placeholder = found is not None and not found.name
+        reply = await with_texts(
+            client.admin.name_outcome(market, log_name(name)),
+            partial(
+                keep_texts,
+                data,
+                client,
+                texts if is_placeholder else {},
+                market=market,
+                name=log_name(name),
+            ),
+        )
         return reply.log_index
 
     index = trade(data, work)
@@ -278,6 +304,8 @@ def resolve(market: int, outcome: int, *, yes: bool, data: Path) -> Result:
     Example: quorumbook market resolve 1 1
     """
     del yes
+    advice = f"`quorumbook resolution propose {market} PRICE` proposes a result"
+    read(data, lambda client: require_no_window(client, market, advice))
     confirm_market(data, market, "Pay out this result now?", outcome)
     return _advance(
         data, market, "resolved", lambda client: client.admin.resolve_market(market, outcome)
@@ -292,9 +320,16 @@ def resolve(market: int, outcome: int, *, yes: bool, data: Path) -> Result:
 def void(market: int, *, yes: bool, data: Path) -> Result:
     """Void the closed MARKET: it has no winner, and all outcomes are paid the same.
 
+    Positions are paid at once. Markets with a challenge window need `quorumbook event void`.
+
     Example: quorumbook market void 1
     """
     del yes
+    advice = (
+        "`quorumbook event void` proposes to void its whole event, and `quorumbook resolution "
+        f"propose {market} 0.5` to pay half in this market"
+    )
+    read(data, lambda client: require_no_window(client, market, advice, may_decide=True))
     confirm_market(data, market, "Void this market, and pay it out now?")
     return _advance(data, market, "voided", lambda client: client.admin.void_market(market))
 

@@ -6,6 +6,7 @@ keep those that you leave out.
 
 import re
 from decimal import Decimal
+from functools import partial
 from math import ceil
 from pathlib import Path
 from typing import Final
@@ -41,8 +42,10 @@ from quorumbook.cluster.venue.market_rules import (
 )
 from quorumbook.cluster.venue.newer_commands import require_command
 from quorumbook.cluster.venue.roles import require_rules
+from quorumbook.cluster.venue.votes import with_texts
 from quorumbook.node.domain.commands import TAKER_DELAY_SET
 from quorumbook.node.domain.records import MOST_ATTESTATIONS
+from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import MAX_TAKER_DELAY_NS, NANOSECONDS_PER_SECOND
 
 
@@ -249,10 +252,14 @@ def set_terms(
 
     async def work(client: Client) -> tuple[int, TermsRecord]:
         await require_rules(client, "`market terms`")
-        reply = await change_terms(
-            client, market, challenge_seconds=challenge, quorum=quorum, rules=rules
+        new_texts = {"rules": rules} if texts and rules else {}
+        found = await client.queries.market(market)
+        if found is None or found.state != MarketState.CREATED:
+            new_texts = {}  # The engine rejects it only at the last vote, and the texts must stay.
+        reply = await with_texts(
+            change_terms(client, market, challenge_seconds=challenge, quorum=quorum, rules=rules),
+            partial(keep_texts, data, client, new_texts, market=market),
         )
-        await keep_texts(data, client, {"rules": rules} if texts and rules else {}, market=market)
         terms = await client.queries.market_terms(market)
         assert terms is not None
         return reply.log_index, terms

@@ -1,11 +1,12 @@
 """Runs a command's work with a client. A failure ends the program with its reason."""
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterable
 from pathlib import Path
 from typing import TypeVar
 
 from quorumbook.client import Client
 from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.output.failure import VotesMissingError
 from quorumbook.cluster.venue import clients
 
 _T = TypeVar("_T")
@@ -15,6 +16,19 @@ def trade(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = client
     """Run `work` in an open session of `key`."""
     with failures_explained():
         return clients.trade(data, work, key)
+
+
+def trade_each(data: Path, works: Iterable[Callable[[Client], Awaitable[object]]]) -> None:
+    """Run independent commands. All their votes are cast, so that others can join each of them."""
+    waiting = []
+    with failures_explained():
+        for work in works:
+            try:
+                clients.trade(data, work)
+            except VotesMissingError as error:
+                waiting.append(str(error))
+        if waiting:
+            raise VotesMissingError("\n".join(waiting))
 
 
 def read(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = clients.OPERATOR) -> _T:

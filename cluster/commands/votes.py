@@ -1,6 +1,7 @@
 """`quorumbook votes`: the commands that wait for more operators of a protected exchange."""
 
 import sys
+from functools import partial
 from pathlib import Path
 
 import click
@@ -16,10 +17,13 @@ from quorumbook.cluster.commands.resuming import (
     require_agreement,
 )
 from quorumbook.cluster.commands.venue_access import read, trade
+from quorumbook.cluster.commands.vote_words import VoteReader, Words
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.venue.roles import has_rules, protection_of, require_rules
+from quorumbook.cluster.venue.replica_keys import save_replica_keys
+from quorumbook.cluster.venue.roles import await_complete, has_rules, protection_of, require_rules
 from quorumbook.cluster.venue.votes import WaitingCommand, waiting_commands
+from quorumbook.node.domain import commands
 
 
 @click.group("votes", short_help="show and join the votes of operators")
@@ -43,7 +47,7 @@ def list_votes(*, data: Path) -> Result:
 
     Example: quorumbook votes list
     """
-    protection, waiting = read(data, protection_of), read(data, _waiting)
+    protection, waiting = read(data, protection_of), read(data, partial(_waiting, data))
     status = "the exchange is not protected"
     if protection.operators:
         state = "protected" if protection.complete else "being protected"
@@ -52,14 +56,19 @@ def list_votes(*, data: Path) -> Result:
         {
             "id": one.id,
             "command": one.text,
+            "about": [*words.summary, *words.rules],
             "keys": [vote.key for vote in one.votes],
             "missing": one.missing,
             "expiry_ns": one.votes[0].expiry_ns,
         }
-        for one in waiting
+        for one, words in waiting
     ]
     # Lines and no table, which would cut a long command short.
-    lines = [line for one in waiting for line in ("", *_lines(one), f"  {_join(one)}")]
+    lines = [
+        line
+        for one, words in waiting
+        for line in ("", *_lines(one, words.summary), f"  {_join(one)}")
+    ]
     return Result(
         {"protected": protection.complete, "operators": protection.operators, "votes": rows},
         status,
@@ -76,19 +85,21 @@ def list_votes(*, data: Path) -> Result:
 def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
     """Show the waiting command ID, ask, and send it with your own key.
 
+    Questions, answers, evidence and rules are checked against the log, and any difference is shown.
     A thief can cast votes too. Join only what you have agreed on with the other operator. A
     restored exchange is compared with its vault before a vote to end its halt.
 
     Example: quorumbook votes join 3f2a9c0d5e7b1846
     """
-    found = next((one for one in read(data, _waiting) if one.id == name.strip().lower()), None)
-    if found is None:
+    waiting = read(data, partial(_waiting, data, only=name.strip().lower()))
+    if not waiting:
         raise click.ClickException(
             f"no command {name} waits: it was executed, or its votes have ended; `quorumbook votes "
             "list` shows those that wait"
         )
+    ((found, words),) = waiting
     if not yes:
-        print_lines(*_lines(found), err=True)
+        print_lines(*_lines(found, [*words.summary, *words.rules]), err=True)
         if not sys.stdin.isatty():
             raise click.ClickException("nobody can be asked here; check the command, and add --yes")
         require_yes("Vote for it?")
@@ -96,10 +107,14 @@ def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
     index = trade(data, lambda client: client.admin.join_vote(found.votes[0])).log_index
     if agrees:
         note_resumed(data)
+    protects = found.votes[0].command in {commands.PROTECT, commands.SIGNATURES_REQUIRE}
+    next_steps = read(data, partial(_finish_protection, data)) if protects else []
     return Result(
         {"id": found.id, "command": found.text, "log_index": index},
         *(["the restored exchange has every batch of the vault"] * agrees),
         f"executed at log index {index}: {found.text}",
+        *(f"  {line}" for line in words.summary),
+        *next_steps,
     )
 
 
@@ -120,14 +135,33 @@ def withdraw(*, data: Path) -> Result:
     return Result({"log_index": index}, f"no vote of this key waits, as of log index {index}")
 
 
-async def _waiting(client: Client) -> list[WaitingCommand]:
-    return await waiting_commands(client) if await has_rules(client) else []
+async def _waiting(
+    data: Path, client: Client, only: str | None = None
+) -> list[tuple[WaitingCommand, Words]]:
+    """Return the commands that wait, or the one with an id, and what each is about."""
+    found = await waiting_commands(client) if await has_rules(client) else []
+    reader = VoteReader(data, client)
+    return [
+        (waiting, await reader.words(waiting.votes[0]))
+        for waiting in found
+        if only in {None, waiting.id}
+    ]
 
 
-def _lines(waiting: WaitingCommand) -> list[str]:
+async def _finish_protection(data: Path, client: Client) -> list[str]:
+    """Do what `quorumbook protect` does after its votes, and return what is left to do."""
+    await await_complete(client)
+    await save_replica_keys(client, data)
+    if (await client.queries.signing()).required:
+        return [f"every command must be signed. Copy {data} into the safe now"]
+    return ["commands are not signed yet: `quorumbook protect --signed-commands` is the next vote"]
+
+
+def _lines(waiting: WaitingCommand, words: list[str]) -> list[str]:
     keys = ", ".join(str(vote.key) for vote in waiting.votes)
     until = at_text(waiting.votes[0].expiry_ns)
-    return [waiting.text, f"  voted by key {keys}; needs {waiting.missing} more until {until}"]
+    voters = f"voted by key {keys}; needs {waiting.missing} more until {until}"
+    return [waiting.text, *(f"  {line}" for line in (*words, voters))]
 
 
 def _join(waiting: WaitingCommand) -> str:

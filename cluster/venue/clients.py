@@ -144,6 +144,6 @@ async def _next_step(client: Client, error: RejectedError) -> str:
                 what = f" for {one.text}"
                 who = who if one.missing == 1 else f"{one.missing} more operators"
     return (
-        f"Your vote{what} is counted. Nothing has changed yet. {who} must type this within an "
+        f"Your vote{what} is counted, but not executed yet. {who} must type this within an "
         f"hour: quorumbook votes join {name}"
     )

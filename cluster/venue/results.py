@@ -1,15 +1,18 @@
 """The commands that give closed markets a result, whatever has been proposed or disputed so far."""
 
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from enum import Enum
 from typing import Final, NamedTuple
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.life_records import ResolutionRecord
-from quorumbook.cluster.venue.roles import has_rules
+from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.venue.roles import has_rules, protection_of
 from quorumbook.node.domain import since
-from quorumbook.node.domain.terms import ResolutionStage
+from quorumbook.node.domain.event_results import void_prices
+from quorumbook.node.domain.terms import MarketState, ResolutionStage
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 _MARGIN_NS: Final = 60 * NANOSECONDS_PER_SECOND
@@ -38,6 +41,37 @@ class Step(NamedTuple):
 def proposed_price(found: ResolutionRecord | None) -> int | None:
     """Return the price that is proposed or disputed; None before any proposal."""
     return None if found is None or found.stage == ResolutionStage.ATTESTING else found.price
+
+
+def void_prices_of(event: EventRecord, unsettled: Sequence[MarketRecord]) -> dict[int, int]:
+    """Return what each unsettled market pays if the event has no winner."""
+    are_named = [bool(market.name) for market in unsettled]
+    prices = void_prices(bool(event.exclusive), event.price_sum, are_named)
+    return {market.number: price for market, price in zip(unsettled, prices, strict=True)}
+
+
+async def require_no_window(
+    client: Client, market: int, advice: str, *, may_decide: bool = False
+) -> None:
+    """Raise DeploymentError if a vote to pay a market at once would be rejected for its window.
+
+    The engine finds that out only at the last vote. With `may_decide`, the command can also decide
+    a dispute whose window has passed.
+    """
+    if not (await protection_of(client)).operators:
+        return
+    found, terms = await client.queries.market(market), await client.queries.market_terms(market)
+    if found is None or terms is None or found.state in {MarketState.RESOLVED, MarketState.VOIDED}:
+        return
+    pending = await client.queries.resolution(market)
+    is_disputed = pending is not None and pending.stage == ResolutionStage.DISPUTED
+    if may_decide and pending and is_disputed and pending.final_at_ns <= time.time_ns():
+        return
+    if terms.challenge_seconds > 0 or proposed_price(pending) is not None:
+        raise DeploymentError(
+            f"market {market} has a challenge window, so it cannot be paid at once, and no vote "
+            f"was cast. {advice}"
+        )
 
 
 async def step_for(client: Client, market: int, price: int) -> Step | None:

@@ -1,21 +1,24 @@
 """The commands that wait for more operators, in words that an operator can check."""
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from enum import IntEnum
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, TypeVar
 
 from blake3 import blake3
 
-from quorumbook.client import Client
+from quorumbook.client import Client, RejectedError
 from quorumbook.client.formats.voted_commands import FIELDS
 from quorumbook.client.record_types.key_records import KeyRecord, VoteRecord
 from quorumbook.cluster.output.console import price, shares, usdc
 from quorumbook.cluster.output.times import at_text
 from quorumbook.node.domain import commands, terms
+from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_types import CommandType
+from quorumbook.node.domain.event_results import winner_places
 from quorumbook.node.domain.limits import Limit
 
+_T = TypeVar("_T")
 _ID_MASK: Final = (1 << 63) - 1
 _PRICES: Final = frozenset({"price", "tick", "edge", "edge_tick", "reference", "band", "move"})
 _WITHOUT_PRICE: Final = frozenset({"MARKET_OPEN", "MARKET_CLOSE", "MARKET_VOID"})
@@ -33,6 +36,30 @@ class WaitingCommand(NamedTuple):
 def id_text(number: int) -> str:
     """Return a command's id, which is the result of VOTES_MISSING, as operators type it."""
     return f"{number:016x}"
+
+
+async def with_texts(command: Awaitable[_T], keep_texts: Callable[[], Awaitable[None]]) -> _T:
+    """Await a command, and keep its texts also if it is only a vote so far.
+
+    The operator who joins it has only the hashes, and its sender may have left by then.
+    """
+    try:
+        reply = await command
+    except RejectedError as error:
+        if error.code is Code.VOTES_MISSING:
+            await keep_texts()
+        raise
+    await keep_texts()
+    return reply
+
+
+def fields_of(kind: int, body: bytes) -> dict[str, bytes]:
+    """Return the bytes of each field of a command, by name."""
+    return {
+        name: body[offset - commands.COMMAND_BODY :][:size]
+        for its_kind, name, offset, size, _ in FIELDS
+        if its_kind == kind
+    }
 
 
 async def waiting_commands(client: Client) -> list[WaitingCommand]:
@@ -79,6 +106,8 @@ def _is_ignored(command: str, field: str) -> bool:
 def _value(command: str, field: str, form: str, raw: bytes, keys: Mapping[bytes, KeyRecord]) -> str:
     if form == "text":
         return repr(raw.rstrip(b"\0").decode(errors="replace"))
+    if field == "winners":
+        return f"at places {[place + 1 for place in winner_places(raw)]}" if any(raw) else "none"
     if form == "bytes":
         key = keys.get(raw)
         role = "" if key is None else f" (key {key.number}, {_name(terms.Role, key.role)})"

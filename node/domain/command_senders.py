@@ -104,6 +104,8 @@ _SENDERS: Final[dict[int, int]] = {
     commands.HOUSE_SET: OPERATOR,
     commands.KEEP_ALIVE: ACCOUNT,
     commands.RATE_SET: OPERATOR,
+    commands.EVENT_CLOSE: OPERATOR,
+    commands.EVENT_PROPOSE: OPERATOR,
 }
 COMMAND_SENDERS: Final[list[int]] = [
     _SENDERS.get(kind, 0) for kind in range(commands.MAX_COMMAND + 1)
@@ -134,6 +136,8 @@ _SINCE: Final[dict[int, int]] = {
     commands.HOUSE_SET: 7,
     commands.KEEP_ALIVE: 7,
     commands.RATE_SET: 7,
+    commands.EVENT_CLOSE: 9,
+    commands.EVENT_PROPOSE: 9,
 }
 COMMAND_SINCE: Final[list[int]] = [_SINCE.get(kind, 1) for kind in range(commands.MAX_COMMAND + 1)]
 """The first rules that have a command, by its number. Older rules reject it as unknown."""

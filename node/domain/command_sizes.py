@@ -95,6 +95,8 @@ COMMAND_SIZES: Final[dict[int, int]] = {
     commands.HOUSE_SET: commands.HOUSE_SET_SIZE,
     commands.KEEP_ALIVE: commands.KEEP_ALIVE_SIZE,
     commands.RATE_SET: commands.RATE_SET_SIZE,
+    commands.EVENT_CLOSE: commands.EVENT_CLOSE_SIZE,
+    commands.EVENT_PROPOSE: commands.EVENT_PROPOSE_SIZE,
 }
 
 CLIENT_COMMAND_SIZES: Final[list[int]] = [

@@ -97,3 +97,5 @@ class CommandType(IntEnum):
     HOUSE_SET = commands.HOUSE_SET
     KEEP_ALIVE = commands.KEEP_ALIVE
     RATE_SET = commands.RATE_SET
+    EVENT_CLOSE = commands.EVENT_CLOSE
+    EVENT_PROPOSE = commands.EVENT_PROPOSE

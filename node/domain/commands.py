@@ -371,6 +371,26 @@ PROPOSE_PRICE: Final = 20  # i32
 PROPOSE_EVIDENCE: Final = 24  # bytes 32
 PROPOSE_SIZE: Final = 56
 
+EVENT_CLOSE: Final = 118
+"""Closes every market of an event that is not closed yet. `result` is their number."""
+EVENT_CLOSE_EVENT: Final = 16  # i32
+EVENT_CLOSE_LAST_MARKET: Final = 20  # i32
+EVENT_CLOSE_SIZE: Final = 24
+
+EVENT_PROPOSE: Final = 119
+"""Proposes the results of all unsettled markets of a closed event, or of none.
+
+It replaces proposals and decides disputes, like PROPOSE, DISPUTE and DECIDE. In an exclusive event,
+all windows then end together.
+"""
+EVENT_PROPOSE_EVENT: Final = 16  # i32
+EVENT_PROPOSE_LAST_MARKET: Final = 20  # i32
+EVENT_PROPOSE_UNSETTLED: Final = 24  # i32
+EVENT_PROPOSE_VOIDS: Final = 28  # i32
+EVENT_PROPOSE_EVIDENCE: Final = 32  # bytes 32
+EVENT_PROPOSE_WINNERS: Final = 64  # bytes 128
+EVENT_PROPOSE_SIZE: Final = 192
+
 DECIDE: Final = 56
 """Decides a dispute."""
 # As in PROPOSE: market, price, evidence.

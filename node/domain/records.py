@@ -413,6 +413,17 @@ VOTE_LENGTH: Final = 32  # i32
 VOTE_BODY: Final = 40  # bytes 128
 VOTE_SIZE: Final = 168
 
+LONG_VOTE: Final = 68
+"""A VOTE with room for the longer commands of rules 9."""
+LONG_VOTE_NUMBER: Final = 0  # i64
+LONG_VOTE_KEY: Final = 8  # i32
+LONG_VOTE_COMMAND: Final = 12  # i32
+LONG_VOTE_EXPIRY: Final = 16  # i64
+LONG_VOTE_TOPIC: Final = 24  # i64
+LONG_VOTE_LENGTH: Final = 32  # i32
+LONG_VOTE_BODY: Final = 40  # bytes 256
+LONG_VOTE_SIZE: Final = 296
+
 # PARLAY_LEG: One leg of a parlay.
 PARLAY_LEG_OUTCOME: Final = 0  # i32
 PARLAY_LEG_PRICE: Final = 4  # i16
@@ -640,8 +651,10 @@ FILLS_PER_PREVIEW: Final = 4_000
 MOST_ATTESTATIONS: Final = 16
 """The slots of a RESOLUTION record. Unused ones are 0."""
 
-VOTE_BODY_MOST: Final = 128
+LONG_VOTE_BODY_MOST: Final = 256
 """The longest body of a command that needs votes."""
+VOTE_BODY_MOST: Final = 128
+"""The longest body that fits into a VOTE record."""
 VOTES_PER_KEY: Final = 256
 """The most votes of one operator that can wait."""
 VOTE_SECONDS: Final = 3_600

@@ -114,6 +114,8 @@ ROWS: Final[dict[int, Row]] = {
     commands.MARKET_RESOLVE: _GOVERN,
     commands.MARKET_VOID: _GOVERN,
     commands.EVENT_RESOLVE: _GOVERN,
+    commands.EVENT_CLOSE: _GOVERN,
+    commands.EVENT_PROPOSE: _GOVERN,
     commands.PROPOSE: _GOVERN,
     commands.DECIDE: _GOVERN,
     # The exchange itself.

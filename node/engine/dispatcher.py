@@ -35,6 +35,7 @@ from quorumbook.node.engine.markets import (
     resolution,
     trading_hours,
     trading_rules,
+    whole_event,
 )
 from quorumbook.node.engine.matching import circuit_breaker, order_groups
 from quorumbook.node.engine.orders import cancel, quote
@@ -392,6 +393,10 @@ class Dispatcher:
             return lifecycle.void_market(state, frame, offset)
         if kind == layout.EVENT_RESOLVE:
             return outcomes.resolve_event(state, frame, offset)
+        if kind == layout.EVENT_CLOSE:
+            return whole_event.close_event(state, frame, offset, result)
+        if kind == layout.EVENT_PROPOSE:
+            return whole_event.propose_event(state, key, frame, offset)
         if kind == layout.PROPOSE:
             return resolution.propose(state, frame, offset)
         require(kind == layout.DECIDE, "an operator's command without a handler")

@@ -160,6 +160,54 @@ class LifecycleFrames(VaultFrames):
         write_i32_le(out, as_i32(price))
         out.write(evidence)
 
+    def event_close(self, event: i64, last_market: i64) -> None:
+        """Write the command EVENT_CLOSE.
+
+        Closes every market of an event that is not closed yet. `result` is their number.
+
+        - `event`: number of the event
+        - `last_market`: highest number of its unsettled markets; with a higher one, the reply is
+          EVENT_CHANGED
+        """
+        out = self._begin(commands.EVENT_CLOSE_SIZE, commands.EVENT_CLOSE)
+        write_i32_le(out, as_i32(event))
+        write_i32_le(out, as_i32(last_market))
+
+    def event_propose(
+        self,
+        event: i64,
+        last_market: i64,
+        unsettled: i64,
+        voids: i64,
+        evidence: bytes,
+        winners: bytes,
+    ) -> None:
+        """Write the command EVENT_PROPOSE.
+
+        Proposes the results of all unsettled markets of a closed event, or of none. It replaces
+        proposals and decides disputes, like PROPOSE, DISPUTE and DECIDE. In an exclusive event, all
+        windows then end together.
+
+        - `event`: number of the event
+        - `last_market`: highest number of its unsettled markets
+        - `unsettled`: how many of its markets are not settled; if either field differs, the reply
+          is EVENT_CHANGED
+        - `voids`: 1 if there is no winner: each market gets 5,000, or the named outcomes of an
+          exclusive event share what is left of 10,000; else 0
+        - `evidence`: hash of the evidence
+        - `winners`: one bit for each unsettled market, the lowest number first: 1 for 10,000, and 0
+          for 0. An exclusive event has one winner
+        """
+        assert len(evidence) == 32
+        assert len(winners) == 128
+        out = self._begin(commands.EVENT_PROPOSE_SIZE, commands.EVENT_PROPOSE)
+        write_i32_le(out, as_i32(event))
+        write_i32_le(out, as_i32(last_market))
+        write_i32_le(out, as_i32(unsettled))
+        write_i32_le(out, as_i32(voids))
+        out.write(evidence)
+        out.write(winners)
+
     def decide(self, market: i64, price: i64, evidence: bytes) -> None:
         """Write the command DECIDE.
 

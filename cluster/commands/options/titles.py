@@ -15,6 +15,7 @@ from quorumbook.cluster.parsing.titles import log_name
 from quorumbook.config import ConfigError
 
 if TYPE_CHECKING:
+    from quorumbook.cluster.catalogue.tables import Entry, Key
     from quorumbook.cluster.markets.texts import CatalogueAccess
 
 _SINGLY_MAX: Final = 100
@@ -41,10 +42,10 @@ def catalogue_of(data: Path, *, writes: bool = True) -> "closing[CatalogueAccess
     return closing(CatalogueAccess(catalogue_address(data, writes=writes)))
 
 
-def read_titles(
+def read_texts(
     data: Path, events: Iterable[EventRecord], markets: Iterable[MarketRecord]
-) -> Titles:
-    """Return the titles of events and of markets in them; none while the database fails."""
+) -> "dict[Key, Entry]":
+    """Return the catalogue's entries of events and their markets; none while the database fails."""
     from quorumbook.cluster.catalogue.tables import Subjects
 
     cluster_id = bytes.fromhex(open_deployment(data).cluster_id)
@@ -53,10 +54,17 @@ def read_titles(
     )
     try:
         with catalogue_of(data, writes=False) as catalogue:
-            entries = catalogue.entries(subjects)
+            return catalogue.entries(subjects)
     except (ClientError, ConfigError, DeploymentError, OSError) as error:
         print_lines(f"warning: titles are missing: {error}", err=True)
-        entries = {}
+        return {}
+
+
+def read_titles(
+    data: Path, events: Iterable[EventRecord], markets: Iterable[MarketRecord]
+) -> Titles:
+    """Return the titles of events and of markets in them; none while the database fails."""
+    entries = read_texts(data, events, markets)
     found: dict[str, dict[int, str]] = {"event": {}, "market": {}}
     for (kind, number), entry in entries.items():
         if entry["title"]:
@@ -95,14 +103,25 @@ def first_texts(data: Path, title: str, rules: str = "") -> dict[str, str]:
 
 
 async def keep_texts(
-    data: Path, client: Client, texts: Mapping[str, str], *, event: int = 0, market: int = 0
+    data: Path,
+    client: Client,
+    texts: Mapping[str, str],
+    *,
+    event: int = 0,
+    market: int = 0,
+    name: str = "",
 ) -> None:
-    """Write the first texts of a new event or market, if there are any."""
+    """Write the first texts of a new event or market, if there are any.
+
+    `name` is the one that a placeholder will have in the log.
+    """
     if not texts:
         return
     from quorumbook.cluster.catalogue.tables import Kind, Subjects, write_entry
 
     found = await client.queries.market(market) if market else None
+    if found and name:
+        found = found._replace(name=name)
     parent = await client.queries.event(found.event if found else event)
     assert parent is not None
     subjects = Subjects(

@@ -18,7 +18,7 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.commands.settlement.settler_options import config_option
 from quorumbook.cluster.commands.settlement.vault_options import signer_option
-from quorumbook.cluster.commands.venue_access import trade
+from quorumbook.cluster.commands.venue_access import trade_each
 from quorumbook.cluster.local.deployment import read_key
 from quorumbook.cluster.output.error_hints import advised_refusal
 from quorumbook.cluster.output.failure import DeploymentError
@@ -199,8 +199,7 @@ def propose(
         newcomers = [_public_key(one) for one in grant]
         found = read_message(proposal, rotation.Proposal)
         rotation.propose(answering(config.chain), found, signatures, payer(config), gas)
-    for key in newcomers:
-        trade(data, partial(_grant, key))
+    trade_each(data, (partial(_grant, key) for key in newcomers))
     return _standing(config)
 
 
@@ -251,8 +250,7 @@ def finish(
         leaving = [_public_key(one) for one in revoke]
         place = answering(config.chain), config.chain.vault
         rotation.finish(*place, payer(config), now=now, gas=gas)
-    for key in leaving:
-        trade(data, partial(_revoke, key))
+    trade_each(data, (partial(_revoke, key) for key in leaving))
     return _standing(config)
 
 

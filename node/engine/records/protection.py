@@ -26,15 +26,25 @@ class Vote(Record):
         """Return the number of the operator's key."""
         return self.number // records.VOTES_PER_KEY
 
+    @property
+    def is_long(self) -> bool:
+        """Return whether the command does not fit into a VOTE record."""
+        return len(self.body) > records.VOTE_BODY_MOST
+
     def encode(self, out: BytesWriter) -> None:
-        """Append the record's bytes."""
+        """Append the bytes of a VOTE record, or of a LONG_VOTE if the command needs it."""
+        self.encode_with(
+            out, records.LONG_VOTE_BODY_MOST if self.is_long else records.VOTE_BODY_MOST
+        )
+
+    def encode_with(self, out: BytesWriter, room: i64) -> None:
+        """Append a record that has `room` for the body. A longer one is cut off."""
         write_i64_le(out, self.number)
         write_pair(out, self.key, self.kind)
         write_i64_le(out, self.expiry_ns)
         write_i64_le(out, self.topic)
         write_pair(out, len(self.body), 0)
-        out.write(self.body)
-        out.write(b"\x00" * (records.VOTE_BODY_MOST - len(self.body)))
+        out.write((self.body + bytes(room))[:room])
 
 
 def command_bytes(kind: i64, body: bytes) -> bytes:
@@ -48,14 +58,19 @@ class Votes:
     def __init__(self, pages: Pages) -> None:
         """Start with none."""
         self.table: PageTable = PageTable(pages, records.VOTE)
+        self.long_table: PageTable = PageTable(pages, records.LONG_VOTE)
         self.by_number: dict[int, Vote] = {}
         # The order within these lists differs after a restore, so nothing may depend on it.
         self.by_command: dict[bytes, list[Vote]] = {}
         self.by_topic: dict[int, list[Vote]] = {}
 
+    def table_of(self, vote: Vote) -> PageTable:
+        """Return the table that stores a vote."""
+        return self.long_table if vote.is_long else self.table
+
     def add(self, vote: Vote) -> None:
         """Index a vote whose slot is free."""
-        self.table.put(vote.number, vote)
+        self.table_of(vote).put(vote.number, vote)
         self.by_number[vote.number] = vote
         self.by_command.setdefault(command_bytes(vote.kind, vote.body), []).append(vote)
         if vote.topic != 0:
@@ -63,7 +78,7 @@ class Votes:
 
     def drop(self, vote: Vote) -> None:
         """Delete a vote."""
-        self.table.drop(vote.number)
+        self.table_of(vote).drop(vote.number)
         del self.by_number[vote.number]
         command = command_bytes(vote.kind, vote.body)
         self.by_command[command].remove(vote)

@@ -44,6 +44,7 @@ RECORD_SIZES: dict[int, int] = {
     records.PARLAY: records.PARLAY_SIZE,
     records.HEARTBEAT: records.HEARTBEAT_SIZE,
     records.HANDOVER: records.HANDOVER_SIZE,
+    records.LONG_VOTE: records.LONG_VOTE_SIZE,
     records.VOTE: records.VOTE_SIZE,
     records.WITHDRAWAL_TERMS: records.WITHDRAWAL_TERMS_SIZE,
     records.WITHDRAWAL_FEE: records.WITHDRAWAL_FEE_SIZE,

@@ -12,7 +12,7 @@ from quorumbook.node.engine.state.state import State
 
 
 def load_protection(state: State, kind: i64, value: bytes, offset: i64) -> None:
-    """Load a PROTECTION, a SIGNING or a VOTE record."""
+    """Load a PROTECTION, a SIGNING, a VOTE or a LONG_VOTE record."""
     if kind == records.SIGNING:
         state.signing.require(
             read_i64_le(value, offset + records.SIGNING_SINCE_INDEX),
@@ -26,7 +26,8 @@ def load_protection(state: State, kind: i64, value: bytes, offset: i64) -> None:
         protection.complete = i32_at(value, offset + records.PROTECTION_COMPLETE)
         return
     start = offset + records.VOTE_BODY
-    length = min(i32_at(value, offset + records.VOTE_LENGTH), records.VOTE_BODY_MOST)
+    room: i64 = records.VOTE_BODY_MOST if kind == records.VOTE else records.LONG_VOTE_BODY_MOST
+    length = min(i32_at(value, offset + records.VOTE_LENGTH), room)
     protection.votes.add(
         Vote(
             read_i64_le(value, offset + records.VOTE_NUMBER),

@@ -132,7 +132,7 @@ class Loader:
             load_handover(self.state, value, offset)
         elif kind == records.LATE_LIMIT:
             self.state.registers.late_limit.set(read_i64_le(value, offset))
-        elif kind == records.PROTECTION or kind == records.VOTE or kind == records.SIGNING:
+        elif kind in (records.PROTECTION, records.VOTE, records.LONG_VOTE, records.SIGNING):
             load_protection(self.state, kind, value, offset)
         elif kind == records.TERMS or kind == records.EVENT_KEY or kind == records.WINDOW_CLOCK:
             load_life(self.state, kind, value, offset)

@@ -246,7 +246,7 @@ class VenueReads:
             now_ns = max(self._venue.stamp_ns, self._wall_ns())
             return find_rate_limits(self._venue.state, number, now_ns, cursor, most_bytes)
         if subject in {messages.PROTECTION, messages.SIGNING, messages.VOTES}:
-            return find_of_protection(self._venue.state, subject, cursor, most_bytes)
+            return find_of_protection(self._venue.state, subject, number, cursor, most_bytes)
         if subject in _SIZES:
             record = self._one(subject, number, identifier)
             return (

@@ -81,6 +81,8 @@ MARKET_CLOSE         operator                   | votes
 MARKET_RESOLVE       operator                   | votes
 MARKET_VOID          operator                   | votes
 EVENT_RESOLVE        operator                   | votes
+EVENT_CLOSE          operator                   | votes
+EVENT_PROPOSE        operator                   | votes
 PROPOSE              operator                   | votes
 DECIDE               operator                   | votes
 KEY_GRANT            operator                   | votes
@@ -116,6 +118,8 @@ VALID: dict[str, c.Command] = {
     "PAUSE": life.Pause(PauseScope.MARKET, 1, PauseLevel.POST_ONLY),
     "KEY_REVOKE": c.KeyRevoke(KEYS[Role.BROKER]),
     "PROTECT": r.Protect(2),
+    "EVENT_CLOSE": life.EventClose(2, 3),
+    "EVENT_PROPOSE": life.EventPropose(2, 3, 1, voids=1),
 }
 """Commands whose sender is judged by more than their first number."""
 SET_UP = (
@@ -134,6 +138,7 @@ SET_UP = (
 def venue(request: pytest.FixtureRequest) -> ProtectedVenue:
     made = ProtectedVenue()
     made.execute(c.MarketCreate(1))
+    made.apply_commands([c.EventCreate(), c.MarketCreate(2), c.MarketClose(3)])
     made.execute(HouseSet(address_of(3)))
     made.execute(a.Stop(0, Scope.MARKET, 1))
     return made.protect() if request.param else made
@@ -193,4 +198,4 @@ def test_market_that_has_opened_is_not_set_up_by_one_key(name: str) -> None:
 def test_every_command_that_needs_votes_fits_into_a_vote() -> None:
     for kind, row in role_table.ROWS.items():
         if {role_table.VOTE, role_table.LIMITED_OR_VOTE} & {*(row.cells | row.protected).values()}:
-            assert CLIENT_COMMAND_SIZES[kind] - COMMAND_BODY <= records.VOTE_BODY_MOST
+            assert CLIENT_COMMAND_SIZES[kind] - COMMAND_BODY <= records.LONG_VOTE_BODY_MOST

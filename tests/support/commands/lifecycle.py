@@ -125,6 +125,38 @@ class Propose(Command):
 
 
 @dataclass(frozen=True)
+class EventClose(Command):
+    """Close all markets of an event."""
+
+    kind = 118
+    event: int
+    last_market: int
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return struct.pack("<ii", self.event, self.last_market)
+
+
+@dataclass(frozen=True)
+class EventPropose(Command):
+    """Propose all results of an event. `winners` are places among its unsettled markets."""
+
+    kind = 119
+    event: int
+    last_market: int
+    unsettled: int
+    winners: tuple[int, ...] = ()
+    voids: int = 0
+    evidence: bytes = bytes(32)
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        bits = sum(1 << place for place in set(self.winners)).to_bytes(128, "little")
+        numbers = (self.event, self.last_market, self.unsettled, self.voids)
+        return struct.pack("<iiii32s128s", *numbers, self.evidence, bits)
+
+
+@dataclass(frozen=True)
 class Decide(Propose):
     """Decide a dispute."""
 

@@ -74,7 +74,19 @@ attestations = st.builds(
     turn=st.sampled_from((0, 0, 0, 1, 1, 2)),
     evidence=evidences,
 )
-resolutions = st.one_of(proposals, attestations, attestations, disputes, decisions)
+whole_events = st.one_of(
+    st.builds(life.EventClose, event=st.just(1), last_market=st.sampled_from((3, 3, 9, 2))),
+    st.builds(
+        life.EventPropose,
+        event=st.sampled_from((1, 1, 1, 1, 9)),
+        last_market=st.sampled_from((3, 3, 3, 2)),
+        unsettled=st.sampled_from((3, 3, 3, 2)),
+        winners=st.sampled_from(((), (), (0,), (1,), (2,), (0, 2), (3,))),
+        voids=st.sampled_from((0, 0, 0, 1, 1, 2)),
+        evidence=evidences,
+    ),
+)
+resolutions = st.one_of(proposals, attestations, attestations, disputes, decisions, whole_events)
 terms = st.builds(
     life.MarketTerms,
     market=st.sampled_from((3, 3, 4, 1, 9)),

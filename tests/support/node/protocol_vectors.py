@@ -201,11 +201,15 @@ def records(transcript: Transcript, full: set[str]) -> Iterator[tuple[str, bytes
     driver = transcript.driver
     reads = VenueReads(driver.venue)
     for subject, name in RECORDS.items():
-        for number in range(4) if f"{name} record" not in full else ():
+        numbers = range(1 if subject == Subject.VOTES else 4)  # With 1, they are LONG_VOTE records.
+        for number in numbers if f"{name} record" not in full else ():
             order_id = 2 if subject == Subject.DELAY_RESULT else 0
             answer = reads.find(subject, number, order_id, 0, 10_000)
             if answer is not None and answer.record_count:
                 yield f"{name} record", answer.records[: answer.record_size]
+    votes = reads.find(Subject.VOTES, 1, 0, 0, 10_000)
+    if votes is not None and votes.record_count:
+        yield "LONG_VOTE record", votes.records[: votes.record_size]
     for market in reads.current_markets:
         yield "TICKER", reads.ticker(market)
         orders = reads.queue(market)

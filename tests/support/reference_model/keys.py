@@ -71,6 +71,7 @@ class ModelKeys(ModelRisk):
         require(is_known, Code.UNKNOWN_COMMAND)
         require(self.rules >= 3 or command.kind < 68, Code.UNKNOWN_COMMAND)
         require(self.rules >= 4 or command.kind < 104, Code.UNKNOWN_COMMAND)
+        require(self.rules >= 9 or command.kind < 118, Code.UNKNOWN_COMMAND)
         require(self.sender_key not in self.revoked, Code.KEY_REVOKED)
         super()._permit(command, role, own_account)
 

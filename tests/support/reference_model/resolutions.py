@@ -57,6 +57,78 @@ class ModelResolutions(ModelOutcomes):
                     self._set_proposal(other, 0, command.evidence)
         return Outcome(Code.OK)
 
+    def _unsettled(self, event: int) -> list[ModelMarket]:
+        require(event in self.events, Code.UNKNOWN_EVENT)
+        markets = [market for market in self.events[event].markets if market.state not in SETTLED]
+        require(bool(markets), Code.EVENT_SETTLED)
+        return markets
+
+    def _eventclose(self, command: life.EventClose) -> Outcome:
+        markets = self._unsettled(command.event)
+        require(all(market.number <= command.last_market for market in markets), Code.EVENT_CHANGED)
+        alive = [market for market in markets if market.state != MarketState.CLOSED]
+        for market in alive:
+            self._close_market(market)
+        return Outcome(Code.OK, len(alive))
+
+    def _eventpropose(self, command: life.EventPropose) -> Outcome:
+        markets = self._unsettled(command.event)
+        seen = (command.last_market, command.unsettled)
+        require(seen == (markets[-1].number, len(markets)), Code.EVENT_CHANGED)
+        for market in markets:
+            require(market.state == MarketState.CLOSED, Code.MARKET_STATE_INVALID)
+            known = self.resolutions.get(market.number, ModelResolution())
+            require(not self._has_ended(known), Code.RESOLUTION_PENDING)
+        results = list(zip(markets, self._event_prices(command, markets), strict=True))
+        if not markets[0].event.exclusive:
+            for result in results:
+                self._propose_together([result], command.evidence)
+            return Outcome(Code.OK)
+        needed = [
+            (market, price)
+            for market, price in results
+            if command.voids or price or self._proposed_price(market) is not None
+        ]
+        self._propose_together(needed, command.evidence)
+        return Outcome(Code.OK)
+
+    def _event_prices(self, command: life.EventPropose, markets: list[ModelMarket]) -> list[int]:
+        is_exclusive, named = markets[0].event.exclusive, [one for one in markets if one.is_named]
+        if command.voids == 1 and not command.winners:
+            require(bool(named), Code.OUTCOME_UNNAMED)
+            if not is_exclusive:
+                return [WHOLE // 2 for _ in markets]
+            share, rest = divmod(WHOLE - self._prices(markets[0]), len(named))
+            shares = {market.number: share + (place < rest) for place, market in enumerate(named)}
+            return [shares.get(market.number, 0) for market in markets]
+        fits = command.voids == 0 and all(place < len(markets) for place in command.winners)
+        require(fits and (not is_exclusive or len(command.winners) == 1), Code.WINNER_INVALID)
+        if is_exclusive:
+            self._proposable(markets[command.winners[0]].number, WHOLE)
+        return [WHOLE * (place in command.winners) for place in range(len(markets))]
+
+    def _proposed_price(self, market: ModelMarket) -> int | None:
+        known = self.resolutions.get(market.number, ModelResolution())
+        return None if known.stage == ResolutionStage.ATTESTING else known.price
+
+    def _propose_together(self, results: list[tuple[ModelMarket, int]], evidence: bytes) -> None:
+        ends = [
+            self.now_ns,
+            *(self._resolution(market.number).final_at_ns for market, _ in results),
+        ]
+        if any(self._proposed_price(market) != price for market, price in results):
+            ends.append(self.now_ns + self._window(results[0][0]) * SECOND_NS)
+        for market, price in results:
+            known = self._resolution(market.number)
+            is_proposed = known.stage == ResolutionStage.PROPOSED
+            stays = is_proposed and known.price == price
+            if is_proposed and not stays and (known.turn or known.words):
+                self._set_disputed(known)
+            if known.stage == ResolutionStage.DISPUTED:
+                known.is_held, known.words = True, {}
+            known.final_at_ns = max(ends)
+            self._set_proposal(market, price, known.evidence if stays else evidence)
+
     def _is_operator(self) -> bool:
         """Return whether an operator has sent the command."""
         raise NotImplementedError

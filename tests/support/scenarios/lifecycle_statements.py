@@ -93,6 +93,24 @@ def _resolve_event(names: Names, _: str, match: re.Match[str]) -> Meaning:
     return Meaning(life.EventResolve(event, names.market(match["winner"])))
 
 
+@sentence(r"closes event (?P<event>\w+) up to (?P<last>\w+)")
+def _close_event(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    event = names.events.get(match["event"], NOBODY)
+    return Meaning(life.EventClose(event, names.market(match["last"])))
+
+
+@sentence(
+    r"proposes for event (?P<event>\w+) of (?P<markets>[\w ]+): "
+    r"(?:(?P<winners>[\w ]+) wins|no result)(?: on (?P<evidence>\w+))?"
+)
+def _propose_event(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    event, markets = names.events.get(match["event"], NOBODY), match["markets"].split()
+    winners = [name for name in (match["winners"] or "").split() if name != "nobody"]
+    places = tuple(markets.index(name) if name in markets else len(markets) for name in winners)
+    seen, voids = (names.market(markets[-1]), len(markets)), int(not match["winners"])
+    return Meaning(life.EventPropose(event, *seen, places, voids, evidence_of(match["evidence"])))
+
+
 @sentence(r"creates placeholder (?P<name>\w+) in (?P<event>\w+)")
 def _create_placeholder(names: Names, _: str, match: re.Match[str]) -> Meaning:
     event = names.events.get(match["event"], NOBODY)

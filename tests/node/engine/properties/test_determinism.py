@@ -41,7 +41,14 @@ from tests.support.flows.strategies import Step as FlowStep
 # These commands end a log entry, so that their background jobs run before the next command.
 SWEEPING = (c.MarketClose, c.MarketResolve, c.MarketVoid, r.GridSet, a.Stop, a.BoundsSet)
 OF_A_MARKET = (c.MarketClose, c.MarketResolve, c.MarketVoid, r.GridSet)
-RESOLVING = (life.Propose, life.Decide, life.Dispute, life.Attest)
+RESOLVING = (
+    life.EventClose,
+    life.EventPropose,
+    life.Propose,
+    life.Decide,
+    life.Dispute,
+    life.Attest,
+)
 GROUPS_OF_ORDERS = (o.OrderGroupSet, o.OrderGroupTrigger)
 ENDS_GROUP = (
     *SWEEPING,

@@ -152,6 +152,13 @@ class Tour:
         sale = self.execute(bets.ParlayCashOut(1, parlay, 2_000, 71))
         self.execute(bets.ParlayDecline(house, parlay, sale))
 
+    def end_whole_event(self) -> None:
+        """Send every command of rules 9."""
+        self.need_rules(9)
+        event = self.execute(c.EventCreate(exclusive=EventKind.INDEPENDENT))
+        last = self.execute(c.MarketCreate(event, 100), c.MarketCreate(event, 100))
+        self.execute(life.EventClose(event, last), life.EventPropose(event, last, 2, (1,)))
+
 
 @pytest.mark.parametrize("rules", [1, NEWEST_RULES])
 def test_engine_and_reference_model_accept_a_command_of_every_kind(rules: int) -> None:
@@ -165,6 +172,7 @@ def test_engine_and_reference_model_accept_a_command_of_every_kind(rules: int) -
     tour.own()
     tour.end()
     tour.bet()
+    tour.end_whole_event()
     tour.pair.check()
     others = {c.Redeem.kind, r.Protect.kind, r.SignaturesRequire.kind, r.VotesWithdraw.kind}
     others |= {p.BrokerApprove.kind, p.ApprovalSet.kind, p.ApprovalEnd.kind, p.ApprovalTighten.kind}

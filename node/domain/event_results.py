@@ -1,0 +1,39 @@
+"""How EVENT_PROPOSE names the results of an event, for the engine and for those who vote on it."""
+
+from typing import Final
+
+from quorumbook.node.domain.units import PRICE_SCALE
+
+WINNERS_SIZE: Final = 128
+"""Bytes, for the 1,024 markets that an event can have."""
+
+
+def winner_bits(places: list[int]) -> bytes:
+    """Return the field `winners` for these places among the unsettled markets, counted from 0."""
+    bits = bytearray(WINNERS_SIZE)
+    for place in places:
+        bits[place // 8] |= (1, 2, 4, 8, 16, 32, 64, 128)[place % 8]
+    return bytes(bits)
+
+
+def winner_places(bits: bytes) -> list[int]:
+    """Return the places that the field `winners` names, in rising order."""
+    return [place for place in range(8 * len(bits)) if bits[place // 8] >> (place % 8) & 1]
+
+
+def void_prices(is_exclusive: bool, settled_sum: int, are_named: list[bool]) -> list[int]:
+    """Return the price of each unsettled market of an event that has no winner.
+
+    In an exclusive event, the named outcomes share what the settled ones have left. The first get
+    one unit more, so that the sum is exact.
+    """
+    if not is_exclusive:
+        return [PRICE_SCALE // 2] * len(are_named)
+    prices: list[int] = []
+    left, sharing = PRICE_SCALE - settled_sum, sum(are_named)
+    for is_named in are_named:
+        price = -(-left // sharing) if is_named else 0  # Rounds up.
+        prices.append(price)
+        left -= price
+        sharing -= int(is_named)
+    return prices
