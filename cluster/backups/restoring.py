@@ -262,7 +262,7 @@ def _has_same_backup_key(root: Path, content: bytes) -> bool:
     return own is not None and bool(own.secret) and own.secret.hex().encode() in content
 
 
-def point_of(store: Store, reached: Reached, *, halted: bool, is_verified: bool) -> RestorePoint:
+def point_of(store: Store, reached: Reached, *, is_verified: bool) -> RestorePoint:
     """Return the record of a restore that happens now. The state must not be halted yet."""
     state, identity = reached.state, store.identity()
     genesis, digests = state.genesis.encode(), state.digests()
@@ -280,8 +280,8 @@ def point_of(store: Store, reached: Reached, *, halted: bool, is_verified: bool)
         digests.chain.hex(),
         digests.state.hex(),
         digests.ledger.hex(),
-        halted,
-        store.key.public.hex() if store.key and is_verified else "",
+        is_halted=True,
+        backup_key=store.key.public.hex() if store.key and is_verified else "",
     )
 
 
@@ -293,12 +293,12 @@ def give_state(
     scratch: Path,
     secrets: dict[Path, bytes],
     *,
-    halted: bool = False,
     is_verified: bool = False,
 ) -> RestorePoint:
     """Turn the cluster in `root`, which never ran, into the restored one.
 
-    One with a vault is always halted: the vault may have paid what this state does not know.
+    It starts halted: cancelled orders are back in the book, and a vault may have paid what this
+    state does not know.
     """
     state = reached.state
     genesis = state.genesis.encode()
@@ -307,9 +307,8 @@ def give_state(
             f"{root} has the keys of the old nodes, which could join the restored cluster; "
             "restore into a new folder"
         )
-    point = point_of(store, reached, halted=halted or state.has_vault, is_verified=is_verified)
-    if point.is_halted:
-        state.halt(time.time_ns())
+    point = point_of(store, reached, is_verified=is_verified)
+    state.halt(time.time_ns())
     state.write_nodes(nodes, scratch)
     copies = sorted(root.rglob(_GENESIS))
     for file in copies:

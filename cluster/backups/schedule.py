@@ -109,6 +109,15 @@ class Schedule:
         shutil.rmtree(self._scratch, ignore_errors=True)
         self._scratch.mkdir(mode=0o700)
 
+    def add_dumps(self, dump_if_due: Callable[[], object]) -> None:
+        """Also keep a history in PostgreSQL, which no backup contains. Call it before `running`."""
+
+        def dump() -> None:
+            self.log.binding.require_in_place()
+            dump_if_due()
+
+        self.jobs.append(Job("dump", dump, _AGAIN_SECONDS, _RETRY_SECONDS_MAX))
+
     @property
     def backup_age_seconds(self) -> float:
         """Return the age of the newest whole backup; infinite if none is known."""
@@ -207,7 +216,10 @@ class Schedule:
                 thread.join(max(0, deadline - time.monotonic()))
 
     def _repeat(self, job: Job) -> None:
-        if job is self._backup_job:  # The others are short, and must keep up with a busy node.
+        if job.name in {
+            "backup",
+            "dump",
+        }:  # The others are short, and must keep up with a busy node.
             lower_priority()
         retry_seconds = 0.5
         needs_store = job not in (self._log_job, self._hold_job, self._report_job)

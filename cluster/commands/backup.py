@@ -4,7 +4,7 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands import backup_key, backup_restore, backup_store
+from quorumbook.cluster.commands import backup_dump, backup_key, backup_restore, backup_store
 from quorumbook.cluster.commands.backup_restore import backup_result, restore
 from quorumbook.cluster.commands.options.backup_options import (
     KeyChoice,
@@ -113,5 +113,10 @@ def verify(backup: str, *, key: Path | None, unverified: bool, data: Path) -> Re
     return backup_result(done, store.address, manifest, verified=is_verified)
 
 
-for one in (*backup_restore.COMMANDS, *backup_store.COMMANDS, backup_key.command):
+for one in (
+    *backup_restore.COMMANDS,
+    *backup_store.COMMANDS,
+    backup_dump.command,
+    backup_key.command,
+):
     command.add_command(one)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 import click
 import msgspec
 
+from quorumbook.cluster.commands.backup_dump import dumps_in
 from quorumbook.cluster.commands.options.backup_options import (
     KeyChoice,
     PastTime,
@@ -19,6 +20,7 @@ from quorumbook.cluster.commands.options.backup_options import (
     warn,
     web_config_option,
 )
+from quorumbook.cluster.commands.options.launch_options import person_here
 from quorumbook.cluster.commands.options.replica_options import (
     keep_replica_keys,
     replica_keys,
@@ -52,7 +54,6 @@ class _NewCluster(NamedTuple):
     log_index: int | None
     time_ns: int | None
     secrets: Path | None
-    halted: bool
     base_port: int | None
     replicas: list[bytes]
     to_confirmed: bool
@@ -79,7 +80,9 @@ class _NewCluster(NamedTuple):
     help="A copy of the old cluster's folder, whose keys the new cluster gets. Its backup.key "
     "verifies BACKUP.",
 )
-@click.option("--halted", is_flag=True, help="Start halted. With a vault, the cluster always does.")
+@click.option(
+    "--halted", is_flag=True, help="A new cluster always starts halted, also without this."
+)
 @click.option("--base-port", type=int, help="For an empty TARGET: as with `quorumbook up`.")
 @scratch_option
 @key_options
@@ -109,7 +112,7 @@ def restore(  # noqa: PLR0913 - one argument for each option
 
     With --latest, --to-index, --to-time or --confirmed it makes a new cluster instead, from a
     backup or a whole store. TARGET is then a folder that `quorumbook create` has just written, or
-    an empty one for three nodes on this machine.
+    an empty one for three nodes on this machine. It starts halted, until `quorumbook pause none`.
 
     Example: quorumbook backup restore s3://backups/exchange new --to-time "2027-01-31 14:00 UTC"
     """
@@ -134,9 +137,7 @@ def restore(  # noqa: PLR0913 - one argument for each option
             if confirmed and not keys:
                 raise click.UsageError("--confirmed needs --replicas, or replicas.txt in --secrets")
             last = restore_of(replicas, secrets)
-            options = _NewCluster(
-                to_index, to_time, secrets, halted, base_port, keys, confirmed, last
-            )
+            options = _NewCluster(to_index, to_time, secrets, base_port, keys, confirmed, last)
             return _restore_cluster(backup, target, options, scratch, choice)
         return _restore_node(backup, target, scratch, choice)
 
@@ -194,7 +195,7 @@ def _restore_cluster(
     from quorumbook.cluster.backups import restoring
     from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
 
-    index, time_ns, secrets, halted, base_port, replicas, to_confirmed, last_restore = options
+    index, time_ns, secrets, base_port, replicas, to_confirmed, last_restore = options
     plan = Plan(3, DEFAULT_BASE_PORT if base_port is None else base_port, "default")
     store, is_verified = choice.open(address, restores=True)
     keys = restoring.read_secrets(secrets) if secrets is not None else {}
@@ -225,7 +226,7 @@ def _restore_cluster(
                     )
         progress("writing the nodes' folders")
         point = restoring.give_state(
-            target, nodes, store, reached, folder, keys, halted=halted, is_verified=is_verified
+            target, nodes, store, reached, folder, keys, is_verified=is_verified
         )
         if reached.state.requires_signatures:
             keep_replica_keys(target, reached.state)
@@ -259,7 +260,8 @@ def _next_steps(
         *([] if has_keys else [f"copy operator.key and the other keys into {target}"]),
         f"quorumbook backup restore-database {address} --data {target}{options_of_key}",
         "start all programs, and give `backup run` a new folder or prefix",
-        *([f"quorumbook pause none --data {target}   (it starts halted)"] * point.is_halted),
+        "tell the traders that orders which they cancelled after that time are back in the book",
+        f"quorumbook pause none --data {target}   (it starts halted)",
     ]
 
 
@@ -281,6 +283,8 @@ def restore_database(
     data: Path,
 ) -> Result:
     """Add what the database lacks from STORE. It may be empty, or have survived.
+
+    A PostgreSQL without a history first gets the newest dump of `backup dump`.
 
     If --data has the restored.json of a new cluster, API keys that were made after its point are
     revoked, and the history is made to end there. A revoked key stays revoked. Run it before web
@@ -309,6 +313,8 @@ def restore_database(
             tables = database_restore.restore_tables(opened, database, point, folder, warn)
             history = "was not compared with the log" + ("" if point else f": {data} has no {FILE}")
             if point is not None and not no_history:
+                if "://" in address:
+                    _load_dump(store, choice, address, folder)
                 history = align_history(opened, database, point, folder, progress, warn)
     return Result(
         {
@@ -326,6 +332,15 @@ def restore_database(
         "permissions.db knows of later revocations.",
         f"History: {history}",
     )
+
+
+def _load_dump(store: str, choice: KeyChoice, address: str, scratch: Path) -> None:
+    """Give a database that has no history the store's newest dump, if there is one."""
+    from quorumbook.cluster.launch.upkeep.dumps import Folders
+
+    if dumps := dumps_in(store, choice.key()):
+        folders = Folders(scratch / "dump", Path("/var/lib/postgresql"))
+        dumps.load_into(address, folders, person_here(None))
 
 
 COMMANDS: Final = (restore, restore_database)

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Final
 import click
 
 from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.commands.backup_dump import dump_if_due
 from quorumbook.cluster.commands.history.recorder import metrics_option
 from quorumbook.cluster.commands.options.backup_options import (
     KeyChoice,
@@ -99,6 +100,9 @@ def run(  # noqa: PLR0913 - one argument for each option
         with work_folder(node / backup_progress.FOLDER) as work:
             check = partial(require_current, deployment, number)
             schedule = Schedule(node, work, opened, database, periods, check)
+            # Among several machines, a node's role may not read the history.
+            if database and "://" in database and opened.key and not deployment.is_spread:
+                schedule.add_dumps(partial(dump_if_due, store, opened.key, database))
             if once:
                 await_commit_record(deployment, number)
                 with_low_priority(schedule.run_once)

@@ -17,7 +17,7 @@ from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option
 from quorumbook.cluster.commands.reporting.result import Result
 from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.kinds import Kind, Traits
+from quorumbook.cluster.deploy.kinds import Kind, Traits, require_development_chain
 from quorumbook.cluster.deploy.programs import MAKER, PAYER
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
@@ -90,6 +90,8 @@ def command(
     With --url, machines/HOST has all that one machine needs, and the rest stays with the operator.
     Without --own-keys, that includes all keys. docs/exchange/deployment.md has the steps.
 
+    An exchange with a vault on a public chain is made with `quorumbook launch` instead.
+
     With only --host, there is a folder for each node: copy node-N to machine N, and keep
     operator.key and authority/ where no node runs.
 
@@ -109,6 +111,8 @@ def command(
         hosts = tuple(map(checked_host, hosts))
         plan = Plan(len(hosts), base_port, profile, client_tls=client_tls, hosts=hosts)
         kept = read_kept_keys(secrets) if secrets and (given.url or given.compose) else KeptKeys()
+        if given.chain_id and not kept.roles.keys:  # A lost exchange must be able to come back.
+            require_development_chain(given.chain_id)
         play = _kept_currency(kept, kind, play) if kept.roles.keys else play
         asked = Description(plan, kind, given.settlement(), play, signed_commands=signed_commands)
         placement = given.placement(asked)

@@ -12,13 +12,14 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.joined_server import findings_here, is_joined_server
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
+from quorumbook.cluster.deploy.kinds import traits_of
 from quorumbook.cluster.deploy.starter import program_states
 from quorumbook.cluster.local.deployment import (
     Deployment,
     holds_cluster,
     open_deployment,
 )
-from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.local.status import NodeStatus, poll_status
 from quorumbook.cluster.monitoring import file_checks, machine_checks
 from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.cluster.monitoring.key_placement import check_key_placement
@@ -79,6 +80,7 @@ def _findings(root: Path) -> Iterator[Finding]:
     yield file_checks.check_secrets(root)
     yield file_checks.check_owners(root)
     yield from _web_addresses(deployment)
+    yield from _firewall(root)
     if deployment.members_elsewhere():
         yield from check_key_placement(deployment)
     asked = poll_status(deployment)
@@ -97,9 +99,23 @@ def _findings(root: Path) -> Iterator[Finding]:
     if statuses and not is_joined_server(root):
         yield from _programs(root)
     if any(one.role == "leader" and one.ready for one in statuses):
-        vault = bound_vault(root)
-        is_development = bool(vault and vault.usdc)
-        yield from check_protection(deployment, is_development=is_development, statuses=statuses)
+        yield from _safety_of_money(deployment, statuses)
+
+
+def _safety_of_money(deployment: Deployment, statuses: list[NodeStatus]) -> Iterator[Finding]:
+    """Yield what the users' money lacks. On a public chain, that is an error."""
+    vault = bound_vault(deployment.root)
+    is_public = any(traits and traits.is_on_public_chain for traits in map(traits_of, statuses))
+    yield from check_protection(
+        deployment,
+        is_development=bool(vault and vault.usdc),
+        statuses=statuses,
+        unsafe="error" if is_public else "warning",
+    )
+    if is_public:
+        from quorumbook.cluster.commands.doctor_real_money import check_real_money  # It is slow.
+
+        yield from check_real_money(deployment)
 
 
 def _unfinished_change(root: Path) -> Iterator[Finding]:
@@ -109,6 +125,15 @@ def _unfinished_change(root: Path) -> Iterator[Finding]:
 
         found = f"is unfinished: {', '.join(read_unfinished(root).names)}"
         yield Finding("change", "error", found, "repeat `quorumbook launch FILE --change`")
+
+
+def _firewall(root: Path) -> Iterator[Finding]:
+    """Yield a finding in the folder of an operator of a launched exchange."""
+    if (root / "agreement.json").exists() and (root / "operator.key").exists():
+        from quorumbook.cluster.commands.doctor_firewall import check_firewall  # These are slow.
+        from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
+
+        yield from check_firewall(read_exchange(root / FILE).hosts.prometheus)
 
 
 def _web_addresses(deployment: Deployment) -> Iterator[Finding]:

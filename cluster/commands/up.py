@@ -27,6 +27,7 @@ from quorumbook.cluster.deploy.settlement import (
     SettlementOptions,
 )
 from quorumbook.cluster.deploy.starting import Started, start_exchange
+from quorumbook.cluster.deploy.wanted import read_wanted
 from quorumbook.cluster.local.deployment import (
     DEFAULT_BASE_PORT,
     Deployment,
@@ -93,7 +94,7 @@ _LOOK_EVERY_SECONDS = 0.25
     envvar="QUORUMBOOK_CHAIN",
     help="Chain for deposits and withdrawals; choose it before the first deposit. `dev` runs a "
     "development chain, `anvil` runs anvil if it is installed, anything else is the URL "
-    "of a chain node, or several. If one contains an API key, put them in QUORUMBOOK_CHAIN.",
+    "of a development chain's node, or several. A public chain needs `quorumbook launch`.",
 )
 @click.option(
     "--vault",
@@ -167,7 +168,7 @@ _LOOK_EVERY_SECONDS = 0.25
     default="",
     metavar="STORE",
     help="Also keep backups in this folder or at s3://BUCKET/PREFIX, with --history. The cluster "
-    "keeps this for later starts, but not the AWS_ variables.",
+    "keeps this for later starts, but not the AWS_ variables. --url needs it; `none` goes without.",
 )
 @click.option(
     "--protect",
@@ -224,6 +225,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     )
     with failures_explained():
         end_on_sigterm()
+        fields["backups"] = _chosen_backups(data, fields["backups"], fields["url"])
         if holds_cluster(data):
             _say_ignored(open_deployment(data))
         try:
@@ -243,6 +245,20 @@ def command(  # noqa: PLR0913 - each option is an argument
         _stay(started.deployment)
     if failure:
         raise click.ClickException(failure if detach else failures)
+
+
+def _chosen_backups(data: Path, store: str, url: str) -> str:
+    """Return the store, or "". An exchange that gets a public address must have decided on one."""
+    has_store = bool(read_wanted(data).backups)
+    if store == NONE and has_store:
+        raise click.UsageError(f"this exchange has backups, which `--backups {NONE}` does not end")
+    if url and not store and not has_store:
+        raise click.UsageError(
+            "all nodes share one disk, so its loss would end the exchange. With --url, give "
+            "--backups a folder on another disk or s3://BUCKET/PREFIX. "
+            f"`--backups {NONE}` accepts that risk"
+        )
+    return "" if store == NONE else store
 
 
 def _limits_of_a_launch() -> tuple[int, ...]:

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from quorumbook.cluster.local.status import NodeStatus
 from quorumbook.cluster.markets.source import DEVELOPMENT_CHAINS
+from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.play_money import currency_in
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 
@@ -78,8 +79,8 @@ class Traits(NamedTuple):
         if self.is_on_public_chain and not self.has_signed_commands:
             found.append(
                 f"warning: the vault is on the public chain {self.chain_id}, and the exchange has "
-                "no signed commands. A thief on one node's machine can take all its money. Give a "
-                "new exchange --kind real; for a running one, see docs/exchange/signed-commands.md"
+                "no signed commands. A thief on one node's machine can take all its money. "
+                "`quorumbook doctor` names the steps that make it safe"
             )
         if self.is_on_public_chain and self.has_old_vault:
             found.append(
@@ -87,6 +88,16 @@ class Traits(NamedTuple):
                 "keys than the newest: see docs/exchange/old-vaults.md"
             )
         return found
+
+
+def require_development_chain(chain_id: int) -> None:
+    """Raise DeploymentError for a public chain: only `launch` gives real money every protection."""
+    if chain_id not in DEVELOPMENT_CHAINS:
+        raise DeploymentError(
+            f"a vault on the public chain {chain_id} may hold real money, so its exchange needs "
+            "separate machines, several operators and backups. Make it with `quorumbook launch`: "
+            "see docs/exchange/real-money-launch.md"
+        )
 
 
 def traits_of(status: NodeStatus) -> Traits | None:

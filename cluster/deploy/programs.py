@@ -64,6 +64,8 @@ class ProgramKind:
     unit_data: str = "/var/lib/quorumbook"
     after: str = ""
     """Units that start before it."""
+    starts: str = ""
+    """Units that start with it, and fail by themselves."""
     hung_seconds: int = 600
     """After so long without a sign of life, its supervisor kills it and starts it again.
 
@@ -409,6 +411,7 @@ BACKUP_TRIAL: Final = ProgramKind(
     title="trial of the newest backup",
     page="exchange/backups.md",
     command="backup try --scratch /var/cache/quorumbook-backup-trial --json",
+    starts="quorumbook-backup-dump.service",
     unit=f"""
 Type=oneshot
 TimeoutStartSec=12h
@@ -421,6 +424,24 @@ ReadWritePaths=-/var/backups/quorumbook
 InaccessiblePaths=-/var/lib/quorumbook""",
 )
 """It ends by itself, and its timer starts it. So it has a unit, but no place in `PROGRAMS`."""
+BACKUP_DUMP: Final = ProgramKind(
+    name="backup-dump",
+    title="weekly dump of the history",
+    page="exchange/backups.md",
+    command="backup dump --json",
+    unit=f"""
+Type=oneshot
+TimeoutStartSec=2d
+# A server that has joined has quorumbook-dump instead.
+ExecCondition=/usr/bin/test ! -e /etc/quorumbook/host
+EnvironmentFile=/etc/quorumbook/backup.env
+# The recorder's login can read the history.
+EnvironmentFile=-/etc/quorumbook/recorder.env{_LOW_PRIORITY}
+Nice=19
+ReadWritePaths=-/var/backups/quorumbook
+InaccessiblePaths=-/var/lib/quorumbook""",
+)
+"""The trial starts it every night, so an exchange needs no further timer."""
 
 OF_SETTLEMENT: Final = (CHAIN, SETTLER)
 OF_MARKETS: Final = (SCHEDULER, RESOLVER, MAKER)

@@ -13,6 +13,7 @@ import msgspec
 from nacl.signing import SigningKey
 
 from quorumbook.client import Client, RejectedError
+from quorumbook.cluster.deploy.kinds import require_development_chain
 from quorumbook.cluster.deploy.programs import CHAIN, SETTLER
 from quorumbook.cluster.deploy.settings_text import settings_text, settler_values
 from quorumbook.cluster.deploy.settler_nodes import follow_nodes, settler_numbers
@@ -300,6 +301,8 @@ def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
 
     with chain_failures_explained():
         chain_id, fee_owner = wallet.look_at_vault(wish.chain, wish.vault)
+    if read(deployment.root, lambda client: client.vault.state(linearizable=True)) is None:
+        require_development_chain(chain_id)  # A restored exchange has its vault already.
     _check_providers(wish.chain, is_new=True)
     obstacle = fast_deposits.obstacle(chain_id, opinions([wish.chain]))
     if wish.deposits == "fast" and obstacle:

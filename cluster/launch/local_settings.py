@@ -102,7 +102,7 @@ def _whole(machine: Machine, usual: Path) -> _Found:
         if written.exists() and file.exists() and _lines(written) != _lines(file):
             yield file, _WHOLE
     file = machine.root / ALERTMANAGER_FILE
-    if file.exists() and not read_exchange(machine.settings / PUBLIC_FILE).alerts:
+    if file.exists() and not read_exchange(machine.settings / PUBLIC_FILE).receivers:
         yield file, _WHOLE
 
 

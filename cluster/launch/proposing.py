@@ -5,12 +5,13 @@ import time
 from pathlib import Path
 from typing import Final
 
-from msgspec import structs
+from msgspec import UNSET, structs
 
 from quorumbook.cluster.backups import backup_key
 from quorumbook.cluster.backups.files import StoreError, is_address
 from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE, S3Settings
 from quorumbook.cluster.launch import kept_secrets, restored_data
+from quorumbook.cluster.launch.changes.holders import holders_for_restore
 from quorumbook.cluster.launch.changes.stores import key_of, missing_prefix, old_store, store_of
 from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Secrets, decode, encode
 from quorumbook.cluster.launch.operator_folder import (
@@ -117,7 +118,9 @@ def propose(
         replaced=host,
         quorum=quorum,
         applied=old.applied,
-        former_holders=before.proposal.former_holders,
+        former_holders=(
+            before.proposal.former_holders if runs else holders_for_restore(before) or UNSET
+        ),
         secrets_from_safe=not (data / _PASSWORDS).exists(),
     )
     if runs:

@@ -56,7 +56,7 @@ def confirmed_state(
     """Return that point, and the quorum that operators had voted for by then."""
     with scratch_in(folder) as scratch:
         reached = _replay(store, replicas, scratch, person, index)
-        point = restoring.point_of(store, reached, halted=True, is_verified=True)
+        point = restoring.point_of(store, reached, is_verified=True)
         return point, _quorum_in(reached.state)
 
 

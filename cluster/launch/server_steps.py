@@ -209,7 +209,7 @@ class Joining:
                 raise FixedTextError("this invitation is for another host than --public-address")
             with own_errors():
                 self._machine.take_public_address(address, file.base_port)
-        sends_alerts = bool(file.alerts) and needs.runs("prometheus")
+        sends_alerts = bool(file.receivers) and needs.runs("prometheus")
         self._machine.check(self._host, needs.parts + [ALERTMANAGER] * sends_alerts)
         self._database.check()
         if needs.runs(DATABASE_CLIENT):
@@ -231,7 +231,7 @@ class Joining:
         with own_errors():
             providers = checked_providers(file, person) if needs.has_chain else ()
             if sends_alerts:  # The names of its variables are too short to spell a fingerprint.
-                self._kept = kept_secrets.with_alert_secrets(self._kept, file.alerts, person)
+                self._kept = kept_secrets.with_alert_secrets(self._kept, file.receivers, person)
             person.passphrase()  # Now, because nobody may be here when the operators have approved.
         return Local(providers, self._options.certificate)
 

@@ -5,7 +5,14 @@ from collections import defaultdict
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import BACKUP_TRIAL, EXPORTER, NODE, PROGRAMS, ProgramKind
+from quorumbook.cluster.deploy.programs import (
+    BACKUP_DUMP,
+    BACKUP_TRIAL,
+    EXPORTER,
+    NODE,
+    PROGRAMS,
+    ProgramKind,
+)
 from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST, PORTS_PER_NODE
 from quorumbook.cluster.machines.units import OF_A_MACHINE, unit_name, unit_text
 
@@ -30,7 +37,7 @@ def generated_files(project: Path) -> dict[Path, str]:
     """Return what each file should contain."""
     files = {
         project / "config" / "deployment" / f"{unit_name(kind)}.service": unit_text(kind)
-        for kind in (*PROGRAMS, BACKUP_TRIAL, *OF_A_MACHINE)
+        for kind in (*PROGRAMS, BACKUP_TRIAL, BACKUP_DUMP, *OF_A_MACHINE)
         if kind.unit is not None
     }
     name, mark = _JOBS

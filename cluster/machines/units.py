@@ -2,7 +2,14 @@
 
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import MAKER, PAYER, SIGNER, ProgramKind
+from quorumbook.cluster.deploy.programs import (
+    BACKUP_DUMP,
+    BACKUP_TRIAL,
+    MAKER,
+    PAYER,
+    SIGNER,
+    ProgramKind,
+)
 from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST
 
 MARKETS_FOLDER: Final = "/etc/quorumbook"
@@ -166,10 +173,12 @@ def unit_text(kind: ProgramKind) -> str:
     if not is_timed:
         own.append(_WATCHDOG.format(kind.hung_seconds))
     return _UNIT.format(
-        started=unit_name(kind, "N") + ".timer" * is_timed,
+        started=unit_name(BACKUP_TRIAL if kind is BACKUP_DUMP else kind, "N") + ".timer" * is_timed,
         title=kind.title + " %i" * kind.is_numbered,
         page=kind.page,
-        targets=" ".join(one for one in after if one.endswith(".target")),
+        targets=" ".join(
+            [*(one for one in after if one.endswith(".target")), *kind.starts.split()]
+        ),
         after=" ".join(after),
         mounts=f"RequiresMountsFor={kind.unit_data}\n" * ("{data}" in kind.command),
         service="\n".join([*defaults, *own, *_command(kind), *sandbox, *calls]),

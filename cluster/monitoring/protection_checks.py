@@ -7,7 +7,7 @@ from quorumbook.client import Client
 from quorumbook.client.record_types.key_records import KeyRecord
 from quorumbook.cluster.local.deployment import Deployment, read_public_key
 from quorumbook.cluster.local.status import NodeStatus
-from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.monitoring.finding import Finding, Status
 from quorumbook.cluster.monitoring.market_checks import check_minimum_sizes
 from quorumbook.cluster.monitoring.signing_checks import Signing, check_signing
 from quorumbook.cluster.output.failure import DeploymentError
@@ -31,9 +31,16 @@ class Protection(NamedTuple):
 
 
 def check_protection(
-    deployment: Deployment, *, is_development: bool, statuses: Sequence[NodeStatus] = ()
+    deployment: Deployment,
+    *,
+    is_development: bool,
+    statuses: Sequence[NodeStatus] = (),
+    unsafe: Status = "warning",
 ) -> list[Finding]:
-    """Ask the running exchange with this machine's key, and return the findings."""
+    """Ask the running exchange with this machine's key, and return the findings.
+
+    What lets one thief take the money gets the status `unsafe`.
+    """
     root, voters = deployment.root, deployment.voters
     try:
         found = read(root, _ask)
@@ -45,7 +52,7 @@ def check_protection(
     voting = [one for one in statuses if one.node in voters]
     signing = Signing(found.is_signed, sorted(replicas), len(voters), voting)
     has_real_money = found.has_vault and not is_development
-    more = list(check_signing(root, signing, has_real_money=has_real_money))
+    more = list(check_signing(root, signing, has_real_money=has_real_money, unsafe=unsafe))
     if not has_real_money:
         state = "protected" if found.quorum else "not protected"
         return [Finding(_CHECK, "ok", f"{state}; no vault holds real money"), *more]
@@ -54,7 +61,7 @@ def check_protection(
         more.append(read(root, check_minimum_sizes))
     except DeploymentError as error:
         more.append(Finding("minimum sizes", "warning", f"not checked: {error}", "run it again"))
-    return [*judge(found, {read_public_key(file) for file in files}), *more]
+    return [*judge(found, {read_public_key(file) for file in files}, unsafe), *more]
 
 
 async def _ask(client: Client) -> Protection:
@@ -65,17 +72,19 @@ async def _ask(client: Client) -> Protection:
     return Protection(has_vault, quorum, limits[Limit.CHALLENGE_SECONDS], keys, signing.required)
 
 
-def judge(found: Protection, keys_here: set[bytes]) -> Iterator[Finding]:
+def judge(
+    found: Protection, keys_here: set[bytes], unsafe: Status = "warning"
+) -> Iterator[Finding]:
     """Yield the findings for an exchange with real money, and the public keys on this machine."""
     operators = {
         key.public_key for key in found.keys if key.role == Role.OPERATOR and not key.revoked
     }
     if not found.quorum:
         problem = "one stolen key of a broker or an operator can take any user's cash"
-        yield Finding(_CHECK, "warning", problem, "`quorumbook protect`")
+        yield Finding(_CHECK, unsafe, problem, "`quorumbook protect`")
     elif len(operators & keys_here) >= found.quorum:
         problem = f"this machine has the keys of {len(operators & keys_here)} operators"
-        yield Finding(_CHECK, "warning", problem, "keep each operator's key on its own machine")
+        yield Finding(_CHECK, unsafe, problem, "keep each operator's key on its own machine")
     elif len(operators) <= found.quorum:
         problem = f"if one of the {len(operators)} operators loses a key, nobody can replace it"
         yield Finding(_CHECK, "warning", problem, "`quorumbook keys grant NAME operator`")

@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.local.status import NodeStatus
-from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.monitoring.finding import Finding, Status
 from quorumbook.node.confirmation.replica_keys import FILE, read_replica_keys
 
 _CHECK: Final = "signed commands"
@@ -25,7 +25,9 @@ class Signing(NamedTuple):
     """Of the voters that answer."""
 
 
-def check_signing(root: Path, found: Signing, *, has_real_money: bool) -> Iterator[Finding]:
+def check_signing(
+    root: Path, found: Signing, *, has_real_money: bool, unsafe: Status = "warning"
+) -> Iterator[Finding]:
     """Yield the findings. Without real money, only those about a switch that is or was on."""
     if found.is_required:
         problems = [*_confirmations(found), *_record(root, found)]
@@ -34,9 +36,7 @@ def check_signing(root: Path, found: Signing, *, has_real_money: bool) -> Iterat
         problem = f"{root / FILE} says that commands are signed, and the exchange accepts others"
         yield Finding(_CHECK, "error", problem, f"after a restore to an earlier time, {_SWITCH}")
     elif has_real_money:
-        yield Finding(
-            _CHECK, "warning", "a thief on one node's machine can take everything", _SWITCH
-        )
+        yield Finding(_CHECK, unsafe, "a thief on one node's machine can take everything", _SWITCH)
     if not has_real_money:
         return
     if found.voters < _NODES:
@@ -46,7 +46,7 @@ def check_signing(root: Path, found: Signing, *, has_real_money: bool) -> Iterat
     if others and (root / "operator.key").exists():
         problem = f"the operator's machine has keys of other machines: {', '.join(others)}"
         advice = "see `Who has which key` in docs/exchange/deployment.md"
-        yield Finding("keys here", "warning", problem, advice)
+        yield Finding("keys here", unsafe, problem, advice)
 
 
 def _confirmations(found: Signing) -> Iterator[Finding]:

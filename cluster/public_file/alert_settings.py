@@ -13,6 +13,8 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.public_file import exchange_fields as fields
 
 RECEIVERS: Final = ("pager", "chat", "heartbeat")
+NO_PAGER: Final = "none"
+"""As the only value, it says that the file routes no alerts."""
 _SECRET_KEYS: Final = {
     "webhook": "url",
     "slack": "api_url",
@@ -42,7 +44,7 @@ _ADDRESS: Final = re.compile(r"https?://([\w.~%:-]+@)?([\w.-]+|\[[\w:]+\])(:\d+)
 
 def receiver(value: object) -> str:
     """Return a value such as "slack:ALERT_CHAT". Raises ValueError, which never repeats it."""
-    if not _RECEIVER.fullmatch(text := fields.text(value)):
+    if (text := fields.text(value)) != NO_PAGER and not _RECEIVER.fullmatch(text):
         raise ValueError(
             'the file is public, so write the name of a variable, such as "ALERT_PAGER". Unless '
             "that has a plain webhook, put slack:, discord: or pagerduty: before the name"

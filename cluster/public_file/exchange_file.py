@@ -136,6 +136,11 @@ class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
         """How many open parlays the house may have; 0 if it is off."""
         return parlay_settings.parlay_settings(self.parlays).open_parlays if self.parlays else 0
 
+    @property
+    def receivers(self) -> dict[str, str]:
+        """Where alerts go; nowhere if [alerts] is missing, or says so."""
+        return {} if alert_settings.NO_PAGER in self.alerts.values() else self.alerts
+
     def administrators_of(self, host: str) -> set[str]:
         """Return who is root on a server; nobody if the file does not say."""
         return {name for name, hosts in self.administrators.items() if host in hosts}
@@ -405,6 +410,8 @@ def _of_settings(exchange: ExchangeFile) -> Iterator[Mistake]:
         yield f"parlays.{name}", reason
     if exchange.alerts and "pager" not in exchange.alerts:
         yield "alerts.pager", "it is missing, and critical alerts must reach somebody"
+    if not exchange.receivers and len(exchange.alerts) > 1:
+        yield "alerts", f'"{alert_settings.NO_PAGER}" is only for `pager`, and then stands alone'
     if ":" in exchange.alerts.get("heartbeat", ""):
         yield "alerts.heartbeat", "it must be a plain webhook, which is called every minute"
 

@@ -5,11 +5,13 @@ still be able to upgrade and to restore.
 """
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 from ipaddress import ip_address
 from typing import Final
 
 from quorumbook.cluster.machines.placement import DATABASE_PORT, PORTS, PROMETHEUS_PORT, is_address
+from quorumbook.cluster.public_file.alert_settings import NO_PAGER
 from quorumbook.cluster.public_file.exchange_file import (
     DEVELOPMENT_CHAINS,
     LAUNCH_LIMITS,
@@ -64,6 +66,8 @@ def errors_of_limits(file: ExchangeFile) -> Iterator[Mistake]:
     if is_short and file.vault.chain_id not in DEVELOPMENT_CHAINS:
         reason = f"people need at least {_LEAST_CHALLENGE_SECONDS} seconds to dispute a result"
         yield "limits.challenge_seconds", reason
+    if file.vault.chain_id not in DEVELOPMENT_CHAINS:
+        yield from _omissions(file)
     yield from errors_of_parlays(file)
 
 
@@ -88,6 +92,9 @@ def _with_real_money(file: ExchangeFile) -> Iterator[Mistake]:
                 f"hosts.{name}",
                 "it reads data from the internet, so it must not run beside a signer",
             )
+    for host, count in Counter(file.hosts.resolvers).items():
+        if count >= file.limits.get("resolver_quorum", 2):
+            yield "hosts.resolvers", f"{host} has a quorum of them, and could decide results alone"
     seen = set()
     for name in file.hosts.__struct_fields__:
         value = getattr(file.hosts, name)
@@ -98,6 +105,22 @@ def _with_real_money(file: ExchangeFile) -> Iterator[Mistake]:
                 yield f"hosts.{key}", f"no other machine can reach {host}"
 
 
+def _omissions(file: ExchangeFile) -> Iterator[Mistake]:
+    """Yield the protections that founders may do without, but only by saying so."""
+    if not file.alerts:
+        reason = (
+            "without it, nobody hears of a theft in time. Name a `pager` under [alerts], or write "
+            f'pager = "{NO_PAGER}" if you set up Alertmanager by hand'
+        )
+        yield "alerts", reason
+    if "resume_seconds" not in file.limits:
+        reason = (
+            "without it, makers have no time to cancel old prices after an outage. "
+            f"Write {LAUNCH_LIMITS['resume_seconds']}, or 0 to accept that"
+        )
+        yield "limits.resume_seconds", reason
+
+
 def _is_local(host: str) -> bool:
     return ip_address(host).is_loopback if is_address(host) else host.endswith("localhost")
 
@@ -105,9 +128,7 @@ def _is_local(host: str) -> bool:
 def warnings_of(file: ExchangeFile) -> Iterator[Mistake]:
     """Yield the risks that founders may accept."""
     hosts = file.hosts
-    if not file.alerts:
-        yield "alerts", "no alert reaches anybody, unless you set up Alertmanager by hand"
-    elif "heartbeat" not in file.alerts:
+    if file.receivers and "heartbeat" not in file.receivers:
         yield (
             "alerts.heartbeat",
             "without it, nobody hears that the machine with the alerts is down",
@@ -115,12 +136,6 @@ def warnings_of(file: ExchangeFile) -> Iterator[Mistake]:
     if not file.late_limit:
         yield "late_limit", "with 0, withdrawals may wait for administrators after each outage"
     yield from warnings_of_parlays(file)
-    if "resume_seconds" not in file.limits:
-        reason = (
-            "without it, makers have no time to cancel old prices after an outage. "
-            f"Write {LAUNCH_LIMITS['resume_seconds']}, or 0 to accept that"
-        )
-        yield "limits.resume_seconds", reason
     if not hosts.claimer:
         yield "hosts.claimer", "without it, users need ETH to deposit and to get a withdrawal"
     if file.passkeys:

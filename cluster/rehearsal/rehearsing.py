@@ -288,8 +288,7 @@ class Rehearsal:
 
     def _teller(self, name: str) -> Callable[[str], None]:
         def tell(line: str) -> None:
-            if ", alerts: " not in line:  # The rehearsal itself has left that table out.
-                self._tell(f"  [{name}] {line}")
+            self._tell(f"  [{name}] {line}")
 
         return tell
 

@@ -45,7 +45,7 @@ def main() -> None:
             cluster.create("--kind", "real", "--web")
             open_market(cluster)
             key = approved_key(cluster, "alice", "--spend", "100000")
-            cluster.up("--url", "https://localhost")
+            cluster.up("--url", "https://localhost", "--backups", "none")
             cluster.installed = Installed(work / "new")
             cluster.up("--web-processes", str(options.web_processes))
             first = load_settings(cluster.data / "web-1/web.toml").own.port

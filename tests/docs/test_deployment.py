@@ -229,7 +229,7 @@ def test_exchange_trades_loses_all_machines_and_trades_again_with_the_same_api_k
         api_key, last = site.type("cat alice.api-key"), site.order()
         book = first_book(URL, f"10.0.0.{PROXY}", outside / "authority.pem")
         await_backup(site, last["log_index"])
-        site.machines[DATABASE].run("systemctl start quorumbook-backup-trial")
+        site.machines[DATABASE].run("systemctl start quorumbook-backup-{trial,dump}")
 
         for machine in site.machines.values():
             assert machine.run(FORBIDDEN_CALLS) == ""
@@ -238,8 +238,9 @@ def test_exchange_trades_loses_all_machines_and_trades_again_with_the_same_api_k
         site = Site(network, outside, s3.environment)
         site.type(RESTORE)
         site.install()
-        site.type(RESTORE_DATABASE, DATABASE)
+        assert "from the newest dump" in site.type(f"exec 2>&1\n{RESTORE_DATABASE}", DATABASE)
         site.start()
+        site.type("quorumbook pause none")
         restored = first_book(URL, f"10.0.0.{PROXY}", outside / "authority.pem")
         assert restored["bids"] == book["bids"] != []
         site.type(f"echo {api_key.strip()} >alice.api-key")

@@ -104,6 +104,7 @@ def test_founder_gets_an_exchange_with_its_own_name_behind_tls(
     monkeypatch.delenv("QUORUMBOOK_DATA", raising=False)
     base_port, (port,) = free_base_port(), free_ports(1)
     text = PAGE.read_text().replace("play.example", f"localhost:{port}")
+    text = text.replace("/mnt/backups", str(tmp_path / "backups"))
     text = text.replace(f":{WEB.port_of(DEFAULT_BASE_PORT)}", f":{WEB.port_of(base_port)}")
     blocks = re.findall(r"```(\w*)\n(.*?)```", text, re.DOTALL)
     (proxy,) = (block for language, block in blocks if language == "caddyfile")

@@ -15,6 +15,7 @@ from quorumbook.cluster.app import app
 from quorumbook.cluster.backups.log_copy import LogCopy
 from quorumbook.cluster.backups.schedule import Periods, Schedule
 from quorumbook.cluster.backups.store import Store
+from quorumbook.node.audit.past_state import PastState
 from quorumbook.node.audit.replay import Replay, StateDigests
 from quorumbook.node.consensus.journal.journal import Journal, JournalEntry
 from quorumbook.node.storage.data_directory import DataDirectory
@@ -88,6 +89,16 @@ def digests_at(index: int) -> StateDigests:
     replay = Replay(GENESIS)
     replay.feed(ENTRIES[:index])
     return replay.digests()
+
+
+@cache
+def halted_digests_at(index: int) -> StateDigests:
+    """Return those of a cluster that was restored to that index, and so starts halted."""
+    state = PastState(GENESIS.encode())
+    for entry in ENTRIES[:index]:
+        state.apply(entry)
+    state.halt(0)
+    return state.digests()
 
 
 def stored_entries(store: Store) -> list[JournalEntry]:

@@ -25,6 +25,7 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     rpc_option,
 )
 from quorumbook.cluster.commands.venue_access import read, trade
+from quorumbook.cluster.deploy.kinds import require_development_chain
 from quorumbook.cluster.output.console import print_lines, usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.output.times import at_text
@@ -82,9 +83,10 @@ def bind(
     """Bind the venue to a vault: from now on all deposits and withdrawals go through it.
 
     This cannot be undone, and must happen before the first deposit. So the values are first
-    compared with the vault, through --rpc or the providers of a settler in --data.
+    compared with the vault, through --rpc or the providers of a settler in --data. On a public
+    chain, only `quorumbook launch` binds a vault.
 
-    Example: quorumbook settlement bind --chain-id 42161 --vault 0x... --fee-owner 0x...
+    Example: quorumbook settlement bind --chain-id 31337 --vault 0x... --fee-owner 0x...
     """
     addresses = address(vault), address(fee_owner)
 
@@ -92,6 +94,7 @@ def bind(
         await require_no_play_money(client)
         if await client.vault.state(linearizable=True) is None:
             await asyncio.to_thread(_check_binding, data, rpc, chain_id, vault, fee_owner)
+            require_development_chain(chain_id)
         return (await client.vault.bind(chain_id, *addresses)).result
 
     account = trade(data, work)

@@ -41,7 +41,7 @@ def check_plan(proposal: Proposal, old: Safe) -> None:
             "the proposal takes the last change for interrupted, but you have seen its end. The "
             "leader must first repeat `quorumbook approve` for that one"
         )
-    holders = former_holders(old.agreement.proposal, proposal.file, change)
+    holders = former_holders(old.agreement, proposal.file, change)
     if (change, proposal.holders) != (planning.plan(old, proposal, wishes_in(change)), holders):
         raise RefusedError(
             f"the file needs another plan, or has other programs than are proposed. {MISSED}"

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 from typing import Final
 
 from quorumbook.cluster.launch.machine_keys import PROGRAMS_WALLETS
-from quorumbook.cluster.launch.messages import Proposal
+from quorumbook.cluster.launch.messages import Agreement, digest_of
 from quorumbook.cluster.public_file.change_plans import Change, program_in
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile
 
@@ -12,11 +12,35 @@ WEB: Final = "web"
 """Stands for all keys of the web servers, which always go together."""
 _KEYS: Final = {name.removesuffix("-wallet"): name for name in (*PROGRAMS_WALLETS, WEB)}
 """By the names of their programs."""
+_OF_A_KEY: Final = "public-key."
 
 
-def former_holders(before: Proposal, file: ExchangeFile, change: Change) -> dict[str, list[str]]:
+def holders_in(agreement: Agreement) -> dict[str, list[str]]:
+    """Return an agreement's record. What a restore has noted for a key counts for its server."""
+    found = {name: {*some} for name, some in agreement.proposal.holders.items()}
+    for host, machine in agreement.machines.items():
+        for name in found.keys() & map(_name_of_key, machine.keys.values()):
+            found.setdefault(host, set()).update(found[name])
+    return {name: sorted(some) for name, some in found.items() if not name.startswith(_OF_A_KEY)}
+
+
+def holders_for_restore(before: Agreement) -> dict[str, list[str]]:
+    """Add who was root beside each key. Nobody knows yet which new server gets which old safe."""
+    found, old = holders_in(before), before.proposal.file
+    for host, machine in before.machines.items():
+        people = old.administrators_of(host) | {*found.get(host, ())}
+        for name in map(_name_of_key, machine.keys.values()) if people else ():
+            found[name] = sorted(people.union(found.get(name, ())))
+    return found
+
+
+def _name_of_key(public: str) -> str:
+    return _OF_A_KEY + digest_of(public)[:16].hex()
+
+
+def former_holders(before: Agreement, file: ExchangeFile, change: Change) -> dict[str, list[str]]:
     """Return the former servers and people of each moved key, and those people of each server."""
-    old, found = before.file, {name: {*some} for name, some in before.holders.items()}
+    old, found = before.proposal.file, {name: {*some} for name, some in holders_in(before).items()}
     for host in old.hosts.all:
         people = old.administrators_of(host) | found.get(host, set())
         found[host] = people - file.administrators_of(host)

@@ -188,7 +188,7 @@ def tasks_of(proposal: Proposal) -> dict[str, str]:
             f"On {', '.join(staying)}, replace the keys of the chain providers and of the markets' "
             "sources. If a back door is possible, install the server anew, with `launch --replace`."
         )
-    if "prometheus" in exposed and proposal.file.alerts:
+    if "prometheus" in exposed and proposal.file.receivers:
         tasks["alerts"] = "Replace the webhooks and keys that [alerts] names."
     if "caddy" in exposed:
         tasks["site"] = "Revoke the site's TLS certificate, and get one with a new key."

@@ -10,7 +10,7 @@ from msgspec import to_builtins
 from quorumbook.cluster.deploy.programs import BACKUP, MAKER, NODE, PAYER, SETTLER, SIGNER, WEB
 from quorumbook.cluster.deploy.settings_text import dotted
 from quorumbook.cluster.launch.changes import people
-from quorumbook.cluster.launch.changes.holders import known_to
+from quorumbook.cluster.launch.changes.holders import holders_in, known_to
 from quorumbook.cluster.launch.changes.keys import plan_keys
 from quorumbook.cluster.launch.changes.stores import key_of, old_store
 from quorumbook.cluster.launch.changes.wishes import PAGE, Wishes
@@ -56,7 +56,7 @@ class _Planning:
             self._had, self._has = (needs_of(p, Path(scratch)) for p in (before.proposal, proposal))
         self._people = found = people.people_between(self._old, self._new)
         self._exposed = {*wishes.exposed, *found.exposed, *(earlier.exposed if earlier else ())}
-        holders = before.proposal.holders
+        holders = holders_in(before)
         self._exposed |= known_to(holders, found.leavers | self._exposed) & self._had.keys()
         self._known = known_to(holders, found.leavers | self._exposed)
         self._newcomers = found.newcomers | {*(earlier.newcomers if earlier else ())}

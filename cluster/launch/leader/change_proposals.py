@@ -86,7 +86,7 @@ def with_change(
     change = planning.plan(old, proposal, wishes)
     if request.adds:
         additions.require_addition(change, old.file.hosts.nodes)
-    holders = former_holders(before, file, change)
+    holders = former_holders(old.agreement, file, change)
     proposal = structs.replace(proposal, planned=change, former_holders=holders or UNSET)
     is_needed = request.new_secrets or planning.needs_fresh_secrets(old, proposal)
     if change.renews and (is_needed or proposal.secrets_from_safe):

@@ -50,7 +50,7 @@ def server_states(machine: Machine, file: ExchangeFile) -> list[UnitState]:
         checks[CADDY] = partial(_why_no_site, machine, file)
     if machine.host == hosts.prometheus:
         ends = {PROMETHEUS: Endpoint(machine.host, PROMETHEUS_PORT)}
-        if file.alerts or _is_enabled(ALERTMANAGER):
+        if file.receivers or _is_enabled(ALERTMANAGER):
             ends[ALERTMANAGER] = Endpoint(LOCAL_HOST, ALERTMANAGER_PORT)
         checks |= {name: partial(why_unready, end, "/-/ready") for name, end in ends.items()}
     states = [_state(name, check) for name, check in checks.items()]

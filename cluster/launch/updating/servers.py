@@ -35,7 +35,7 @@ _WEB_SECONDS_MAX: Final = 120
 def debians_units(needs: Needs, file: ExchangeFile) -> list[str]:
     """Return the units of Debian's packages that a server runs for the exchange."""
     units = [name for name in (CADDY, PROMETHEUS, POSTGRESQL) if name in needs.parts]
-    return units + [ALERTMANAGER] * (PROMETHEUS in units and bool(file.alerts))
+    return units + [ALERTMANAGER] * (PROMETHEUS in units and bool(file.receivers))
 
 
 def await_web_processes(machine: Machine, old: ExchangeFile, new: ExchangeFile) -> None:

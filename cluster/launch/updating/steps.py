@@ -137,7 +137,7 @@ class Updating(Joining):
             raise FixedTextError("a server that runs already needs none of these options")
         with self._screen.failing_as("this program is not the release that the public file names"):
             person.check_release(file.release)
-        sends_alerts = bool(file.alerts) and PROMETHEUS in added
+        sends_alerts = bool(file.receivers) and PROMETHEUS in added
         machine.check(self._host, added + [ALERTMANAGER] * sends_alerts)
         self._database_change.check()
         self._check_certificate()
@@ -158,7 +158,7 @@ class Updating(Joining):
             providers = checked_providers(file, person) if has_chain else ()
             if sends_alerts:
                 kept = kept_secrets.read_kept(machine)
-                kept = kept_secrets.with_alert_secrets(kept, file.alerts, person)
+                kept = kept_secrets.with_alert_secrets(kept, file.receivers, person)
                 kept_secrets.write_kept(machine, kept)
             if new.parts:
                 person.passphrase()

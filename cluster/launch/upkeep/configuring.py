@@ -173,9 +173,9 @@ def write_house_settings(machine: Machine, file: ExchangeFile) -> None:
 
 def write_alert_settings(machine: Machine, file: ExchangeFile) -> None:
     """Give Alertmanager its receivers, if it runs here and they have changed."""
-    if machine.host != file.hosts.prometheus or not file.alerts:
+    if machine.host != file.hosts.prometheus or not file.receivers:
         return
-    content = alertmanager_settings(file.alerts, read_kept(machine).alerts).encode()
+    content = alertmanager_settings(file.receivers, read_kept(machine).alerts).encode()
     path, unfinished = machine.root / ALERTMANAGER_FILE, machine.progress / "alerts-unfinished"
     if unfinished.exists() or not path.exists() or path.read_bytes() != content:
         unfinished.touch()

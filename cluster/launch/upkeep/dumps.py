@@ -13,13 +13,14 @@ last file shows that the database's machine has written it.
 
 import dataclasses
 import hmac
+import math
 import shutil
 import time
 from collections.abc import Callable, Generator, Iterable, Mapping
 from contextlib import closing, suppress
 from functools import partial
 from pathlib import Path
-from typing import IO, Final
+from typing import IO, Final, NamedTuple
 
 from blake3 import blake3
 
@@ -65,6 +66,14 @@ _UNREADABLE: Final = """
     WHERE relkind IN ('r', 'p', 'S') AND nspname !~ '^(pg_|information_schema$)'
     AND NOT (has_schema_privilege(n.oid, 'USAGE') AND has_table_privilege(c.oid, 'SELECT'))"""
 Show = Callable[[str], None]
+
+
+class Folders(NamedTuple):
+    """Where a load needs room."""
+
+    download: Path
+    database: Path
+    """PostgreSQL's. If it is not on this machine, its room is not checked."""
 
 
 def is_due(machine: Machine) -> bool:
@@ -147,6 +156,11 @@ class Dumps:
                 self._plain.delete([f"{old}.hash", *names])
         return f"{self._files.address}/{name}.dump"
 
+    def newest_age_seconds(self) -> float:
+        """Return the age of the newest authentic dump; infinite if there is none."""
+        name = next(iter(self._own()), None)
+        return time.time() - int(name.rpartition("/")[2]) / 1e9 if name else math.inf
+
     def newest_bytes(self) -> int | None:
         """Return about how large the newest authentic dump is; None if there is none."""
         name = next(iter(self._own()), None)
@@ -175,6 +189,17 @@ class Dumps:
     def load_newest(
         self, machine: Machine, person: Person, complete: Callable[[Show], None] | None = None
     ) -> None:
+        """Do `load_into` for the database of a server that has joined."""
+        folders = Folders(load_folder(machine), machine.root / "var/lib/postgresql")
+        self.load_into(machine.database(), folders, person, complete)
+
+    def load_into(
+        self,
+        address: str,
+        folders: Folders,
+        person: Person,
+        complete: Callable[[Show], None] | None = None,
+    ) -> None:
         """Give a new database the history, unless its administrator has loaded one.
 
         Nobody can use the history until `complete` has returned. After an interruption, this goes
@@ -182,7 +207,7 @@ class Dumps:
         """
         from quorumbook.cluster.history.binding import create_tables
 
-        with closing(open_database(machine.database())) as database, Progress() as progress:
+        with closing(open_database(address)) as database, Progress() as progress:
             if loading_mark.read_loading(database) is None and self.newest_bytes() is None:
                 person.tell("The bucket has no dump of the history.")
                 return
@@ -190,7 +215,7 @@ class Dumps:
                 return
             show = loading_mark.Steps(database, progress)
             try:
-                self._load(machine, database, person, show)
+                self._load(address, folders, database, person, show)
                 show("migrating the tables")
                 create_tables(database)
                 if complete:
@@ -201,16 +226,18 @@ class Dumps:
             loading_mark.end_loading(database)
         person.tell("The history was loaded from the newest dump.")
 
-    def _load(self, machine: Machine, database: Database, person: Person, show: Show) -> None:
-        loading, file = loading_mark.read_loading(database), load_folder(machine) / WHOLE
+    def _load(
+        self, address: str, folders: Folders, database: Database, person: Person, show: Show
+    ) -> None:
+        loading, file = loading_mark.read_loading(database), folders.download / WHOLE
         assert loading is not None
         if not loading.has_dump:
             if not file.exists():
                 with database.transaction() as transaction:  # They may be from another dump.
                     loading_mark.drop_history(transaction)
                 self._download(file, person, show)
-            check = partial(_require_room, machine.root / "var/lib/postgresql", 0)
-            DumpArchive(file, machine.database(), database).load(show, person.warn, check)
+            check = partial(_require_room, folders.database, 0)
+            DumpArchive(file, address, database).load(show, person.warn, check)
         file.unlink(missing_ok=True)
 
     def _download(self, file: Path, person: Person, show: Show) -> None:

@@ -218,10 +218,12 @@ class _Sync:
 
     def _route_alerts(self) -> None:
         machine, file = self._machine, self._file
-        if machine.host != file.hosts.prometheus or not file.alerts:
+        if machine.host != file.hosts.prometheus or not file.receivers:
             return
         before = kept_secrets.read_kept(machine)
-        if (kept := kept_secrets.with_alert_secrets(before, file.alerts, self._person)) != before:
+        if (
+            kept := kept_secrets.with_alert_secrets(before, file.receivers, self._person)
+        ) != before:
             kept_secrets.write_kept(machine, kept)
             self._person.tell(
                 "The secrets of the alerts have changed: run `quorumbook safe write`."

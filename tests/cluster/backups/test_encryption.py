@@ -17,6 +17,7 @@ from tests.support.backups import (
     GrowingNode,
     backup_command,
     digests_at,
+    halted_digests_at,
     round_of,
     stored_entries,
 )
@@ -71,7 +72,7 @@ def test_encrypted_store_restores_only_with_its_key(node: GrowingNode, tmp_path:
     assert "is encrypted" in backup_command(*words, "--unverified", code=1)
     assert backup_command("try", store, env={VARIABLE: KEY.for_reading().line})["log_index"] == 60
     backup_command(*words, "--backup-key", key)
-    assert snapshot_digests(tmp_path / "new/node-1") == digests_at(60)
+    assert snapshot_digests(tmp_path / "new/node-1") == halted_digests_at(60)
     backup_command("restore", next(store.glob("backups/*")), tmp_path / "one", "--backup-key", key)
     assert snapshot_digests(tmp_path / "one") == digests_at(40)
 

@@ -23,6 +23,7 @@ from tests.support.backups import (
     GrowingNode,
     backup_command,
     digests_at,
+    halted_digests_at,
     round_of,
     stored_entries,
 )
@@ -83,7 +84,7 @@ def test_appended_entries_fail_the_trial_and_never_run(
     assert f"{NEXT} is forged" in refused(source, "--to-index", 65)
     new = source.parent / "new"
     assert backup_command("restore", source, new, "--to-index", 60, env=READER)["verified"]
-    assert snapshot_digests(new / "node-1") == digests_at(60)
+    assert snapshot_digests(new / "node-1") == halted_digests_at(60)
 
 
 @pytest.mark.slow

@@ -30,7 +30,7 @@ def test_halted_cluster_has_the_balances_and_names_the_digests_of_the_point(
 ) -> None:
     node.grow(60)
     node.schedule(store).run_once()
-    result = backup_command("restore", store.address, tmp_path / "new", "--latest", "--halted")
+    result = backup_command("restore", store.address, tmp_path / "new", "--latest")
 
     assert (result["is_halted"], result["state_digest"]) == (True, digests_at(60).state.hex())
     halted = PastState(GENESIS.encode(), tmp_path / "new" / "node-3").digests()

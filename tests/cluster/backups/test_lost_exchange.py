@@ -1,5 +1,6 @@
 """An exchange is backed up while it trades, lost with all its files, and restored to a point."""
 
+import re
 import shutil
 import time
 from collections.abc import Iterator
@@ -15,6 +16,7 @@ from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.node.audit.verify import verify
 from tests.support.backups import backup_command, backup_program
+from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until
 from tests.support.web.web_process import (
@@ -57,6 +59,8 @@ def test_running_node_is_backed_up_and_a_new_cluster_goes_on_from_there(tmp_path
 
     with restored(old.data, tmp_path / "backup", "--latest") as new:
         new("up", "--detach")
+        assert new("status")["restrictions"] == ["halted"]
+        new("pause", "none")
         assert new("account", "show", "alice") == before
         new("account", "deposit", "alice", "1")
 
@@ -127,6 +131,8 @@ def test_store_outlives_a_member_and_the_new_cluster_has_its_own_members(tmp_pat
     assert backup_command("try", store)["compared_from_index"] == 0
     with restored(old.data, store, "--latest") as new:
         new("up", "--detach")
+        assert new("status")["restrictions"] == ["halted"]
+        new("pause", "none")
         new("account", "deposit", "alice", "1")
         assert new("account", "show", "alice")["cash_free"] == 78_000_000
         assert [one.number for one in new.deployment.members] == [1, 2, 3]
@@ -162,6 +168,7 @@ def test_keys_catalogue_and_history_follow_a_restore_to_an_index(tmp_path: Path)
         result = new("backup", "restore-database", str(store))
         assert (result["valid_keys"], result["later_keys"]) == (1, 1)
         new("up", "--detach", "--web")
+        new("pause", "none")
         url = new("status")["web"][0]["url"]
         wait_until(lambda: is_ready(url), 120)
         bot = at(url, early)
@@ -173,3 +180,40 @@ def test_keys_catalogue_and_history_follow_a_restore_to_an_index(tmp_path: Path)
         wait_until(lambda: len(new("history", "orders", "1")["items"]) == 2, 120)
         assert "unchanged" in new("backup", "restore-database", str(store))["history"]
         assert "was restored from" in new("backup", "run", "1", str(store), "--once", code=1)
+
+
+@pytest.mark.slow
+def test_history_in_postgresql_is_dumped_and_a_restore_goes_on_from_the_dump(
+    tmp_path: Path,
+) -> None:
+    server, store = PostgresqlServer(), tmp_path / "store"
+    try:
+        server.start()
+        lost, empty = server.create_database("lost"), server.create_database("empty")
+        with running_cluster(tmp_path / "old") as old:
+            old("up", "--detach", "--history", lost)
+            old("event", "create", "Weather", "--independent")
+            old("market", "create", "1", "Rain", "--open")
+            old("account", "create", "alice", "--deposit", "70")
+            order = ("--market", "1", "--buy", "yes", "--price", "0.4", "--shares", "10")
+            old("order", "place", "alice", *order)
+            wait_until(lambda: old("history", "orders", "1")["items"])
+            old("up", "--detach", "--backups", str(store))
+            wait_until(lambda: list(store.glob("history-dumps/*/*.hash")))
+            assert old("backup", "dump", str(store))["dump"] is None
+            old("order", "place", "alice", *order)
+            index = commit_index(old)
+            wait_until(
+                lambda: any(part.last >= index for part in open_store(str(store)).segments())
+            )
+            wait_until(lambda: open_store(str(store)).backups())
+        backup_command("verify", store, "--data", old.data)
+
+        with restored(old.data, store, "--latest") as new:
+            words = ("restore-database", store, "--data", new.data)
+            history = backup_command(*words, env={"QUORUMBOOK_HISTORY": empty})["history"]
+            new("up", "--detach", "--history", empty)
+            assert len(new("history", "orders", "1")["items"]) == 2
+        assert re.match(r"recorded from log index [1-9]", history)
+    finally:
+        server.remove()

@@ -14,7 +14,14 @@ from quorumbook.cluster.local.deployment import Plan, create_deployment
 from quorumbook.node.audit.directory import read_journal
 from quorumbook.node.audit.log_tail import LogTail
 from quorumbook.node.audit.past_state import snapshot_digests, stamp_of
-from tests.support.backups import ENTRIES, GrowingNode, backup_command, digests_at, flip_bit
+from tests.support.backups import (
+    ENTRIES,
+    GrowingNode,
+    backup_command,
+    digests_at,
+    flip_bit,
+    halted_digests_at,
+)
 from tests.support.node.data_directories import GENESIS
 from tests.support.terminal import Terminal
 
@@ -51,7 +58,7 @@ def restored(source: Path, *words: object) -> Any:
     target = source.parent / "new"
     result = backup_command("restore", source, target, *words)
     for number in (1, 2, 3):
-        assert snapshot_digests(target / f"node-{number}") == digests_at(result["log_index"])
+        assert snapshot_digests(target / f"node-{number}") == halted_digests_at(result["log_index"])
     return result
 
 

@@ -83,18 +83,28 @@ def create(data: Path, options: str) -> Result:
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize(
-    ("options", "warns"),
-    [("42161", True), ("42161 --json", True), ("31337", False), ("42161 --kind real", False)],
-)
-def test_create_warns_of_a_public_chain_without_signed_commands(
-    tmp_path: Path, options: str, *, warns: bool
+@pytest.mark.parametrize("options", ["42161", "42161 --kind real", "421614 --signed-commands"])
+def test_create_leaves_a_new_vault_on_a_public_chain_to_launch(
+    tmp_path: Path, options: str
 ) -> None:
     result = create(tmp_path / "new", f"{VAULT} {options}")
 
+    assert (result.exit_code, "`quorumbook launch`" in result.output) == (1, True)
+    assert not (tmp_path / "new").exists()
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize(("kind", "is_signed"), [("", False), ("--kind real", True)])
+def test_create_restores_an_exchange_on_a_public_chain_and_warns_without_signed_commands(
+    tmp_path: Path, kind: str, *, is_signed: bool
+) -> None:
+    assert create(tmp_path / "old", f"{VAULT} 31337").exit_code == 0
+
+    result = create(tmp_path / "new", f"{VAULT} 42161 {kind} --secrets {tmp_path / 'old'}")
+
     assert result.exit_code == 0, result.output
-    assert ("no signed commands" in result.stderr) == warns
-    assert read_roles(tmp_path / "new").signed_commands == ("real" in options)
+    assert ("no signed commands" not in result.stderr) == is_signed
+    assert read_roles(tmp_path / "new").signed_commands == is_signed
 
 
 @pytest.mark.integration

@@ -38,7 +38,7 @@ SMALLEST: Final = f"{NODES} --url trade.example --web 10.0.0.4"
 VAULT: Final = "0x" + "11" * 20
 EVERYTHING: Final = (
     f"{SMALLEST} --web 10.0.0.5 --proxy 10.0.0.6 --database db.example --prometheus 10.0.0.8 "
-    f"--recorder 10.0.0.7 --publish --backups s3://bucket/first --vault {VAULT} --chain-id 42161"
+    f"--recorder 10.0.0.7 --publish --backups s3://bucket/first --vault {VAULT} --chain-id 31337"
 )
 VARIABLES: Final = {
     "AWS_ACCESS_KEY_ID": "id",
@@ -203,7 +203,7 @@ def markets(tmp_path: Path) -> str:
     (tmp_path / "pictures" / "btc.gif").write_bytes(b"GIF89a")
     (tmp_path / "m.toml").write_text(f'{SERIES}picture = "pictures/btc.gif"')
     more = f"--markets {tmp_path / 'm.toml'} --maker 10.0.1.1 --claimer 10.0.1.2 --audit 10.0.1.3"
-    return f"{EVERYTHING.replace('42161', '31337')} {more}"
+    return f"{EVERYTHING} {more}"
 
 
 def test_markets_file_claimer_and_audit_get_units_keys_and_jobs(
@@ -345,7 +345,7 @@ def test_restored_exchange_keeps_the_wallets_of_maker_and_claimer(
 
 @pytest.mark.parametrize(
     ("options", "reason"),
-    [("--chain-id 42161", "only for test money"), ("--resolver 10.0.1.4", "the quorum is 2")],
+    [("--chain-id 42161", "`quorumbook launch`"), ("--resolver 10.0.1.4", "the quorum is 2")],
 )
 def test_markets_that_could_not_resolve_are_refused(
     tmp_path: Path, markets: str, options: str, reason: str
@@ -440,7 +440,7 @@ def test_url_is_written_as_browsers_write_it(typed: str, url: str) -> None:
         (f"{SMALLEST} --encrypt-backups", "", "needs --backups"),
         (f"{SMALLEST} --backups /mnt/backups", "", "s3://BUCKET"),
         (f"{SMALLEST} --vault {VAULT}", "", "need each other"),
-        (f"{SMALLEST} --vault 0x11 --chain-id 1", "", "not an address"),
+        (f"{SMALLEST} --vault 0x11 --chain-id 1337", "", "not an address"),
         (f"{SMALLEST} --claimer 10.0.0.5", "", "--claimer needs --vault"),
         (f"{SMALLEST} --resolver 10.0.0.5", "", "--resolver needs --markets"),
         (f"{SMALLEST} --base-port 65500", "", "base port 65500"),

@@ -4,12 +4,14 @@ import json
 import os
 import re
 import shlex
+import socket
 import subprocess
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from quorumbook.cluster.commands import doctor_firewall
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Plan, create_deployment
 from quorumbook.cluster.local.status import poll_status
@@ -122,3 +124,17 @@ def test_doctor_reports_nodes_that_run_another_version(tmp_path: Path) -> None:
 
     assert found["versions"]["found"].count("node") == 3
     assert check_versions(statuses, "0.0.1").status == "error"
+
+
+def test_doctor_warns_if_prometheus_answers_at_a_public_address(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    def statuses(port: int) -> list[str]:
+        return [finding.status for finding in doctor_firewall.check_firewall("127.0.0.1", port)]
+
+    with socket.create_server(("127.0.0.1", 0)) as prometheus:
+        port = prometheus.getsockname()[1]
+        assert statuses(port) == []
+        monkeypatch.setattr(doctor_firewall, "is_public", lambda _: True)
+        assert statuses(port) == ["warning"]
+    assert statuses(port) == ["ok"]

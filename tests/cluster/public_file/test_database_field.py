@@ -10,7 +10,7 @@ from quorumbook.cluster.machines.database_roles import LOGINS, new_passwords
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.public_file.exchange_file import ExchangeFile, exchange_text, parse_exchange
 from quorumbook.cluster.public_file.file_checks import errors_of, warnings_of
-from tests.cluster.machines.example_file import EXAMPLE
+from tests.cluster.machines.example_file import EXAMPLE, REFUSALS
 
 WEB, FIRST, SECOND = "192.0.2.4", "192.0.2.7", "192.0.2.9"
 PAIR = f'["{FIRST}", "{SECOND}"]'
@@ -18,7 +18,7 @@ URL = '"postgresql://owner@db.example:6432,[2001:db8::1]/exchange"'
 
 
 def text_with(value: str) -> str:
-    return EXAMPLE.replace("[vault]", f"database = {value}\n[vault]")
+    return EXAMPLE.replace("[vault]", f"database = {value}\n[vault]") + REFUSALS
 
 
 def file_with(value: str) -> ExchangeFile:

@@ -17,7 +17,7 @@ def test_copy_in_the_safe_has_all_hosts(tmp_path: Path, monkeypatch: pytest.Monk
         monkeypatch.setenv(name, "hidden")
     file = parse_exchange(EXAMPLE.replace("[vault]", 'audit = "192.0.2.9"\n[vault]'), "x")
     terminal = Terminal(tmp_path / "exchange")
-    options = f"--url {file.url} --backups {file.backups} --vault {GUARDIAN} --chain-id 42161"
+    options = f"--url {file.url} --backups {file.backups} --vault {GUARDIAN} --chain-id 31337"
     hosts = [*(f"--host={one}" for one in file.hosts.nodes), "--web=192.0.2.4", "--audit=192.0.2.9"]
     terminal("create", "--kind=real", *hosts, *options.split())
     safe = (terminal.data / "machines").rename(tmp_path / "safe")

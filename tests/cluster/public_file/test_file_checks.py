@@ -14,7 +14,7 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.public_file.alert_settings import alertmanager_settings
 from quorumbook.cluster.public_file.exchange_file import exchange_text, merged_text, parse_exchange
 from quorumbook.cluster.rehearsal.local_file import without_placeholders
-from tests.cluster.machines.example_file import EXAMPLE, RELEASE
+from tests.cluster.machines.example_file import EXAMPLE, REFUSALS, RELEASE
 from tests.support.paths import ROOT
 
 SETTINGS = """
@@ -89,12 +89,23 @@ def test_guides_file_has_no_warning_and_shows_permanent_amounts(tmp_path: Path) 
     assert result.exit_code == 0, result.output
     assert "warning:" not in result.output
     assert "at least 10,000 USDC" in result.output
-    assert "no alert reaches anybody" in check(tmp_path, EXAMPLE).output
+
+
+def test_launch_needs_a_decision_on_alerts_and_on_the_time_to_resume(tmp_path: Path) -> None:
+    result = check(tmp_path, EXAMPLE)
+    assert result.exit_code == 1
+    assert "alerts: without it" in result.output
+    assert "limits.resume_seconds: without it" in result.output
+
+    assert check(tmp_path, EXAMPLE + REFUSALS).exit_code == 0
+    file = parse_exchange(EXAMPLE + REFUSALS, "x")
+    assert (file.receivers, parse_exchange(exchange_text(file), "x")) == ({}, file)
+    assert "stands alone" in check(tmp_path, f'{EXAMPLE}{REFUSALS}chat = "ALERT_CHAT"').output
 
 
 def test_market_without_a_closing_time_gets_a_warning(tmp_path: Path) -> None:
     (tmp_path / "m.csv").write_text("event,market,closes\nSky,Rain,\nSky,Snow,in 30d\n")
-    result = check(tmp_path, f'markets = "m.csv"\n{EXAMPLE}')
+    result = check(tmp_path, f'markets = "m.csv"\n{EXAMPLE}{REFUSALS}')
     assert result.exit_code == 0, result.output
     assert "no closing time for 'Rain': if the vault" in " ".join(result.output.split())
 

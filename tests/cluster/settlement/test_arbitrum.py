@@ -15,7 +15,9 @@ from quorumbook.cluster.machines.placement import Vault
 from quorumbook.cluster.machines.program_settings import settler_settings
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.procedures import chain_findings
+from quorumbook.cluster.venue.clients import trade
 from quorumbook.contracts import deploy
+from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.arbitrum.chain import USDC, running_arbitrum
 from tests.support.arbitrum.provider import DOWN, ArbitrumProvider
@@ -92,7 +94,9 @@ def test_bind_refuses_wrong_terms_and_account_show_explains_a_plain_transfer(sit
         assert f"fee owner is {owner}" in terminal(*bind, UNUSED, code=1)
         assert "not 1" in terminal(*bind, owner, "--chain-id", "1", code=1)
         assert "has no vault" in terminal(*bind, owner, "--vault", USDC, code=1)
-        terminal(*bind, owner)
+        assert "`quorumbook launch`" in terminal(*bind, owner, code=1)
+        addresses = parse_address(site.vault), parse_address(owner)
+        trade(terminal.data, lambda client: client.vault.bind(42161, *addresses))
 
         chain.deposit(site.vault, UNUSED, 5_000_000)
         sent = chain.do(chain.usdc.functions.transfer(site.vault, 7_000_000))["transactionHash"]

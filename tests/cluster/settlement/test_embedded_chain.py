@@ -189,7 +189,7 @@ def test_cluster_with_a_vault_refuses_accounts_that_the_vault_could_not_pay(
     cluster("account", "create", "bob")
     side = str(cluster("account", "subaccount", "bob")["account"])
     addresses = ("--vault", "0x" + 40 * "1", "--fee-owner", "0x" + 40 * "2")
-    cluster("settlement", "bind", "--chain-id", "42161", *addresses)
+    cluster("settlement", "bind", "--chain-id", "31337", *addresses)
 
     assert "first deposit" in cluster("account", "create", "alice", code=1)
     for account, reason in (("bob", "placeholder address"), (side, "is a subaccount")):

@@ -100,6 +100,8 @@ class OldBackup:
             )
             if has_vault := steps.has_vault(cluster):
                 check("it has the vault's batches, and resumes", lambda: _resume(cluster))
+            else:
+                cluster.quorumbook("pause", "none")
             traders.web.key = self._key
             with traders.running(new, new):  # The key alone would get no fill, and so no batch.
                 check("the old API key trades there", lambda: steps.key_trades(traders))
