@@ -13,6 +13,7 @@ from quorumbook.chaos.simulation.settler_host import SettlerHost
 from quorumbook.chaos.simulation.world import World
 from quorumbook.chaos.workloads.vaults import CHAIN, FEE_OWNER, VAULT, address_of
 from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, VaultSettings
+from quorumbook.cluster.chain.vault_versions import FALLBACK_REVISION
 
 FAULTS: Final = {
     "settler-kill": "End a settler and start it again with nothing but its saved batches.",
@@ -74,7 +75,10 @@ class Settlement:
         version = world.setting.vault_version
         self.has_root = version >= ROOT_VERSION
         """Whether the vault is of version 3."""
-        self.chain.terms = VaultSettings(CHAIN, VAULT, FEE_OWNER, threshold, signers, 1, version)
+        revision = FALLBACK_REVISION if self.has_root else 0
+        self.chain.terms = VaultSettings(
+            CHAIN, VAULT, FEE_OWNER, threshold, signers, 1, version, revision
+        )
         self.chain.vault = new_vault(self.chain.terms)
 
     @property
@@ -231,7 +235,11 @@ class Settlement:
         if venue is None or self._world.scheduler.now_ns < self._restless_until_ns:
             return False
         seen = self.chain.progress("finalized")
-        waits = venue.changed or self._world.replay.venue.state.registers.withdrawals.open
+        waits = (
+            venue.changed
+            or venue.revalued
+            or self._world.replay.venue.state.registers.withdrawals.open
+        )
         return (
             not waits
             and venue.sequence + 1 not in venue.pieces  # The open batch has a sealed piece.

@@ -44,13 +44,16 @@ class Vault:
         self._sender = sender
         self._reader = reader
 
-    async def bind(self, chain_id: int, vault: bytes, fee_owner: bytes, version: int = 0) -> Reply:
+    async def bind(
+        self, chain_id: int, vault: bytes, fee_owner: bytes, version: int = 0, revision: int = 0
+    ) -> Reply:
         """Bind the venue to a vault, for all deposits and withdrawals. Only before any deposit.
 
         `version` is that of the vault's contract. With 0, and before rules 3, the venue learns it
-        from the first signatures.
+        from the first signatures. The same holds for its `revision` since rules 9. Trades count
+        towards fallback prices only once the venue knows both.
         """
-        bound = (chain_id, vault, fee_owner, version)
+        bound = (chain_id, vault, fee_owner, version, revision)
         return await self._sender.execute(lambda f: f.vault_bind(*bound))
 
     async def report_inbox_entry(
@@ -61,14 +64,20 @@ class Vault:
         return await self._sender.execute(lambda f: f.inbox_seen(*seen))
 
     async def sign_batch(
-        self, sequence: int, digest: bytes, signature: bytes, vault_version: int = 0
+        self,
+        sequence: int,
+        digest: bytes,
+        signature: bytes,
+        vault_version: int = 0,
+        vault_revision: int = 0,
     ) -> Reply:
         """Add a signature to a batch; `result` is how many keys have signed this digest.
 
         `vault_version` is that of the vault's contract, 0 if you do not know it. Under rules 2,
-        batches for version 2 also carry new closing times of markets.
+        batches for version 2 also carry new closing times of markets. Under rules 9, those for
+        version 3 carry fallback prices from `vault_revision` 3 on.
         """
-        signed = (sequence, digest, signature, vault_version)
+        signed = (sequence, digest, signature, vault_version, vault_revision)
         return await self._sender.execute(lambda f: f.batch_sign(*signed))
 
     async def report_progress(self, posted: int, safe: int, final: int) -> Reply:

@@ -98,6 +98,7 @@ FIELDS: Final[list[tuple[int, str, int, int, str]]] = [
     (59, "position_lots", 56, 8, "number"),
     (60, "chain_id", 16, 8, "number"),
     (60, "vault", 24, 20, "bytes"),
+    (60, "revision", 44, 4, "number"),
     (60, "fee_owner", 48, 20, "bytes"),
     (60, "version", 68, 4, "number"),
     (72, "exclusive", 16, 4, "number"),

@@ -264,8 +264,9 @@ def parse_batch(record: bytes) -> WholeBatch:
     """Read an answer to BATCH."""
     batch = BatchRecord._make(formats.BATCH.unpack_from(record))
     payload_at = formats.BATCH.size + batch.signatures * formats.SIGNATURE.size
-    signatures = formats.SIGNATURE.iter_unpack(record[formats.BATCH.size : payload_at])
-    return WholeBatch(batch, list(map(SignatureRecord._make, signatures)), record[payload_at:])
+    rows = formats.SIGNATURE.iter_unpack(record[formats.BATCH.size : payload_at])
+    signatures = [SignatureRecord._make((*signed, version)) for *signed, _, version in rows]
+    return WholeBatch(batch, signatures, record[payload_at:])
 
 
 def parse_piece(record: bytes) -> tuple[PiecesRecord, bytes]:

@@ -22,6 +22,7 @@ from quorumbook.cluster.venue.clients import read, trade
 from quorumbook.cluster.venue.maker_votes import RATE_FACTOR, RULES, missing_votes
 from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
+from quorumbook.contracts.deploy import newest_code
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Role
 from quorumbook.node.domain.withdrawal_terms import DEFAULT_MINIMUM, DEFAULT_PER_DAY
@@ -99,7 +100,9 @@ class Voting:
         if await client.vault.state(linearizable=True) is None:
             vault = self._file.vault
             address, owner = parse_address(self._agreement.vault), parse_address(vault.fee_owner)
-            bind = partial(client.vault.bind, vault.chain_id, address, owner, DEFAULT_VERSION)
+            bind = partial(
+                client.vault.bind, vault.chain_id, address, owner, *newest_code(DEFAULT_VERSION)
+            )
             missing = {"bind": bind, **missing}
         if missing:
             await self._send(missing if self._is_first else {})

@@ -133,3 +133,5 @@ STUCK_EXITS_END: Final = 9
 """The switch to these rules answers every exit again, because rules 5 to 7 could leave one open."""
 SILENT_SETTLERS_STOP_ORDERS: Final = 9
 """Orders are refused when no settler has reported for two days."""
+FALLBACK_PRICES: Final = 9
+"""Pieces for a vault of revision 3 have the prices that it pays for open markets once frozen."""

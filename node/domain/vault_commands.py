@@ -8,6 +8,7 @@ VAULT_BIND: Final = 60
 """Binds the venue to its vault contract."""
 VAULT_BIND_CHAIN_ID: Final = 16  # i64
 VAULT_BIND_VAULT: Final = 24  # bytes 20
+VAULT_BIND_REVISION: Final = 44  # i32
 VAULT_BIND_FEE_OWNER: Final = 48  # bytes 20
 VAULT_BIND_VERSION: Final = 68  # i32
 VAULT_BIND_SIZE: Final = 72
@@ -27,6 +28,7 @@ BATCH_SIGN: Final = 62
 BATCH_SIGN_BATCH: Final = 16  # i64
 BATCH_SIGN_DIGEST: Final = 24  # bytes 32
 BATCH_SIGN_SIGNATURE: Final = 56  # bytes 65
+BATCH_SIGN_VAULT_REVISION: Final = 122  # i16
 BATCH_SIGN_VAULT_VERSION: Final = 124  # i32
 BATCH_SIGN_SIZE: Final = 128
 

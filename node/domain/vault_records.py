@@ -90,6 +90,7 @@ SIGNATURE_KEY: Final = 8  # i32
 SIGNATURE_PLACE: Final = 12  # i32
 SIGNATURE_DIGEST: Final = 16  # bytes 32
 SIGNATURE_SIGNATURE: Final = 48  # bytes 65
+SIGNATURE_VAULT_REVISION: Final = 114  # i16
 SIGNATURE_VAULT_VERSION: Final = 116  # i32
 SIGNATURE_SIZE: Final = 120
 
@@ -143,6 +144,24 @@ The page number is the batch's sequence << 24 plus the piece's index.
 """
 PIECE_BYTES: Final = 0  # bytes 1024
 PIECE_SIZE: Final = 1024
+
+FALLBACK: Final = 41
+"""The trades from which a market's fallback price follows. The record number is the market's."""
+FALLBACK_MARKET: Final = 0  # i32
+FALLBACK_START: Final = 4  # i32
+FALLBACK_ESTABLISHED: Final = 8  # i32
+FALLBACK_DUE: Final = 12  # i32
+FALLBACK_PUBLISHED: Final = 16  # i64
+FALLBACK_VALUE: Final = 24  # i64
+FALLBACK_LOTS: Final = 32  # i64
+FALLBACK_ENDS_AT: Final = 40  # i64
+FALLBACK_PAIR: Final = 48  # i64
+FALLBACK_SIZE: Final = 56
+
+REVISION: Final = 42
+"""The revision of the vault's contract, if that has fallback prices."""
+REVISION_NUMBER: Final = 0  # i64
+REVISION_SIZE: Final = 8
 
 PIECES_SHIFT: Final = 24
 """A batch has fewer than 2 to the power of this many pieces."""

@@ -2,17 +2,24 @@
 # Change that, and run `python -m quorumbook.node.schema`.
 """Encodes the commands about a vault: an operator's, and those of the replicas' settlers."""
 
-from librt.strings import write_i32_le, write_i64_le
+from librt.strings import write_i16_le, write_i32_le, write_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import vault_commands
-from quorumbook.node.protocol.frame_buffer import FrameBuffer, as_i32
+from quorumbook.node.protocol.frame_buffer import FrameBuffer, as_i16, as_i32
 
 
 class VaultFrames(FrameBuffer):
     """Writes these commands for `CommandFrames`, which inherits them."""
 
-    def vault_bind(self, chain_id: i64, vault: bytes, fee_owner: bytes, version: i64 = 0) -> None:
+    def vault_bind(
+        self,
+        chain_id: i64,
+        vault: bytes,
+        fee_owner: bytes,
+        version: i64 = 0,
+        revision: i64 = 0,
+    ) -> None:
         """Write the command VAULT_BIND.
 
         Binds the venue to its vault contract.
@@ -22,13 +29,15 @@ class VaultFrames(FrameBuffer):
         - `fee_owner`: fee owner's address, with which the vault was deployed
         - `version`: version of the vault's contract, 0 to learn it from BATCH_SIGN. Read from rules
           3 on
+        - `revision`: revision of that version of the contract, 0 to learn it from BATCH_SIGN. Read
+          from rules 9 on
         """
         assert len(vault) == 20
         assert len(fee_owner) == 20
         out = self._begin(vault_commands.VAULT_BIND_SIZE, vault_commands.VAULT_BIND)
         write_i64_le(out, chain_id)
         out.write(vault)
-        write_i32_le(out, 0)
+        write_i32_le(out, as_i32(revision))
         out.write(fee_owner)
         write_i32_le(out, as_i32(version))
 
@@ -70,6 +79,7 @@ class VaultFrames(FrameBuffer):
         digest: bytes,
         signature: bytes,
         vault_version: i64 = 0,
+        vault_revision: i64 = 0,
     ) -> None:
         """Write the command BATCH_SIGN.
 
@@ -79,6 +89,8 @@ class VaultFrames(FrameBuffer):
         - `digest`: EIP-712 digest of the batch's header
         - `signature`: r, s, v
         - `vault_version`: version of the vault's contract, 0 if unknown. Read from rules 2 on
+        - `vault_revision`: revision of the vault's contract, 0 if it does not say. Read from rules
+          9 on
         """
         assert len(digest) == 32
         assert len(signature) == 65
@@ -86,7 +98,8 @@ class VaultFrames(FrameBuffer):
         write_i64_le(out, sequence)
         out.write(digest)
         out.write(signature)
-        out.write(bytes(3))
+        out.write(bytes(1))
+        write_i16_le(out, as_i16(vault_revision))
         write_i32_le(out, as_i32(vault_version))
 
     def vault_seen(self, posted: i64, safe: i64, final: i64) -> None:

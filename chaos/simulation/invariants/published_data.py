@@ -2,7 +2,6 @@
 
 from quorumbook.chaos.simulation.chain.root_vault import SimulatedRootVault
 from quorumbook.cluster.chain.vault_chain import Batch
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.settlement.state_tree import root_payload
 from quorumbook.cluster.settlement.state_tree.encoding import encode
 from quorumbook.cluster.settlement.state_tree.root_ledger import RootLedger, SealedBatch
@@ -10,7 +9,7 @@ from quorumbook.cluster.settlement.state_tree.solvency import check_solvency
 from quorumbook.cluster.settlement.state_tree.tree import rebuild
 
 
-def rebuilt_ledger(vault: SimulatedRootVault) -> Ledger:
+def rebuilt_ledger(vault: SimulatedRootVault) -> RootLedger:
     """Return the balances that owners can prove from the chain alone, with later deposits.
 
     Raises DataError if a batch's data does not give its root, and SolvencyError if a batch owes
@@ -27,7 +26,7 @@ def rebuilt_ledger(vault: SimulatedRootVault) -> Ledger:
         check_solvency(books.tree.state, books.credited, withdrawn)
     for entry in vault.entries[books.ledger.inbox_count :]:
         books.apply_entry(entry)
-    return books.ledger
+    return books
 
 
 def _with_chunks(vault: SimulatedRootVault, batch: Batch) -> SealedBatch:

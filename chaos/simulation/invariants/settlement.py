@@ -19,6 +19,7 @@ from quorumbook.cluster.settlement.reconciling import compare_venue
 from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
 from quorumbook.cluster.settlement.state_tree.difference import DataError
 from quorumbook.cluster.settlement.state_tree.solvency import SolvencyError
+from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol import messages
 
@@ -63,7 +64,9 @@ class BatchesSettle(Invariant):
         vault = settlement.chain.vault
         if isinstance(vault, SimulatedRootVault):
             try:
-                self._compare(vault, rebuilt_ledger(vault))
+                books = rebuilt_ledger(vault)
+                self._compare(vault, books.ledger)
+                self._compare_fallbacks(books.tree.state.fallbacks)
             except (DataError, RefusedError, SolvencyError) as error:
                 self.require(holds=False, what=f"owners cannot leave by the chain's data: {error}")
         else:
@@ -86,6 +89,26 @@ class BatchesSettle(Invariant):
         self.require(
             sequences == list(range(1, len(sequences) + 1)), f"the vault has batches {sequences}"
         )
+
+    def _compare_fallbacks(self, in_leaves: dict[int, int]) -> None:
+        """Check that a frozen vault would pay the fallback prices that each node computes now."""
+        for host in self.cluster.hosts.values():
+            state = host.node.machine.venue.state if host.node else None
+            if state is None or state.vault is None:
+                continue
+            computed = {}
+            for number in range(1, state.treasury.markets + 1):
+                market = state.market(number)
+                fallback = market.pooled.fallback if market and market.pooled else None
+                if market and fallback and fallback.published >= 0 and not market.is_settled:
+                    computed[number] = fallback.published
+            published = {
+                market: price for market, price in in_leaves.items() if market < FIRST_PARLAY
+            }
+            self.require(
+                computed == published,
+                f"node {host.number} has the fallback prices {computed}, and the vault {published}",
+            )
 
     def _settle_again(self, settlement: Settlement) -> None:
         """Send the last batch again: only gas may be lost."""

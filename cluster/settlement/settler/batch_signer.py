@@ -135,8 +135,8 @@ class BatchSigner:
         vault = Vault(state.chain_id, state.address)
         signature = await self._key.sign(vault, judged.header, judged.payload or batch.payload)
         assert self._terms is not None
-        sequence, version = judged.header.sequence, self._terms.version
-        await self._exchange.sign_batch(sequence, judged.digest, signature, version)
+        code = self._terms.version, self._terms.revision
+        await self._exchange.sign_batch(judged.header.sequence, judged.digest, signature, *code)
 
     async def _has_signed(self, batch: WholeBatch, judged: VerifiedBatch) -> bool:
         """Return whether a batch has this replica's signature, by the key that is in force."""

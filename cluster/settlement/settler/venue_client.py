@@ -67,7 +67,12 @@ class VenueClient(Protocol):
         """Report an inbox entry."""
 
     async def sign_batch(
-        self, sequence: int, digest: bytes, signature: bytes, vault_version: int = 1
+        self,
+        sequence: int,
+        digest: bytes,
+        signature: bytes,
+        vault_version: int = 1,
+        vault_revision: int = 0,
     ) -> None:
         """Add a signature to a batch."""
 
@@ -147,11 +152,18 @@ class SdkVenueClient:
         await _unless_late(vault.report_inbox_entry(index, kind, holder, owner, value, entry_hash))
 
     async def sign_batch(
-        self, sequence: int, digest: bytes, signature: bytes, vault_version: int = 1
+        self,
+        sequence: int,
+        digest: bytes,
+        signature: bytes,
+        vault_version: int = 1,
+        vault_revision: int = 0,
     ) -> None:
         """Add a signature to a batch."""
         vault = (await self._commands()).vault
-        await _unless_late(vault.sign_batch(sequence, digest, signature, vault_version))
+        await _unless_late(
+            vault.sign_batch(sequence, digest, signature, vault_version, vault_revision)
+        )
 
     async def report_progress(self, posted: int, safe: int, final: int) -> None:
         """Report the vault's last batch at three depths."""

@@ -164,6 +164,8 @@ def drop_records(state: State, market: Market) -> None:
     vault = state.vault
     if vault is not None and market.pooled is not None:
         vault.pool_pages.drop(market.number)
+        if market.pooled.fallback is not None:
+            vault.fallback_pages.drop(market.number)
     if market.terms is not None:
         state.life_pages.terms.drop(market.number)
     state.registers.rules_pages.drop(market.number)

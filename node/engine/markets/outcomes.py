@@ -13,6 +13,7 @@ from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.markets import trading_hours
 from quorumbook.node.engine.markets.lifecycle import check_pending, settle_now
 from quorumbook.node.engine.records.market import Event, Market
+from quorumbook.node.engine.settlement.position_changes import note_new_fallbacks
 from quorumbook.node.engine.state.state import State
 
 
@@ -33,6 +34,7 @@ def name_outcome(state: State, frame: bytes, offset: i64) -> Code:
     state.touch(market.page)
     market.name = name
     state.writer.outcome_named(market)
+    note_new_fallbacks(state, market)
     return Code.OK
 
 

@@ -10,6 +10,7 @@ from quorumbook.node.engine.markets.market_terms import challenge_seconds
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.resolution import Attestation, Resolution
 from quorumbook.node.engine.records.timer import FINALITY
+from quorumbook.node.engine.settlement.position_changes import note_new_fallbacks
 from quorumbook.node.engine.state.state import State
 
 
@@ -84,6 +85,8 @@ def overrule_rivals(state: State, winner: Market) -> None:
 def set_proposal(state: State, market: Market, price: i64, evidence: bytes) -> None:
     """Propose a price that is final when the market's window ends."""
     resolution = resolution_of(state, market)
+    if resolution.stage != terms.PROPOSED or resolution.price != price:
+        note_new_fallbacks(state, market)
     resolution.stage = terms.PROPOSED
     resolution.price = price
     resolution.evidence = evidence
@@ -114,6 +117,7 @@ def set_disputed(state: State, market: Market, key: i64, evidence: bytes) -> Non
     state.timers.set(FINALITY, market.number, 0)
     state.touch(market.page)
     state.writer.resolution_disputed(market, key, resolution.round, evidence)
+    note_new_fallbacks(state, market)
 
 
 def count_agreeing(state: State, market: Market, price: i64, evidence: bytes) -> i64:

@@ -8,6 +8,7 @@ from librt.strings import BytesWriter, write_i32_le, write_i64_le
 from mypy_extensions import i32, i64
 
 from quorumbook.node.domain import vault_records
+from quorumbook.node.engine.records.fallback import Fallback, Revision
 from quorumbook.node.engine.records.market import Market, Pooled
 from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
 from quorumbook.node.engine.records.replica_report import ReplicaReport, Settlers
@@ -29,6 +30,8 @@ class Vault(Record):
         self.address: bytes = address
         # Of the contract, once the operator or a majority of replicas has named it.
         self.version: i64 = 0
+        # Whether its revision is known to pay fallback prices; derived from the revision's record.
+        self.has_fallbacks: bool = False
         self.inbox_cursor: i64 = 0
         self.inbox_hash: bytes = b"\x00" * 32
         # The last sealed batch, and the last ones that a majority of replicas has seen posted, safe
@@ -62,12 +65,16 @@ class Vault(Record):
         self.priced: list[Market] = []
         # The first markets of pools that get a new date.
         self.postponed: list[Market] = []
+        # The first markets of pools whose fallback prices may have changed.
+        self.revalued: list[Market] = []
         # The markets whose positions change, and the first markets of their pools, by key.
         self.markets_changed: dict[object, bool] = {}
         self.pools_changed: dict[object, bool] = {}
         self.holder_pages: PageTable = PageTable(pages, vault_records.HOLDER)
         self.lane_pages: PageTable = PageTable(pages, vault_records.LANE)
         self.pool_pages: PageTable = PageTable(pages, vault_records.POOL)
+        self.fallback_pages: PageTable = PageTable(pages, vault_records.FALLBACK)
+        self.revision_pages: PageTable = PageTable(pages, vault_records.REVISION)
         self.batch_pages: PageTable = PageTable(pages, vault_records.BATCH)
         self.pieces_pages: PageTable = PageTable(pages, vault_records.PIECES)
         self.signature_pages: PageTable = PageTable(pages, vault_records.SIGNATURE)
@@ -149,6 +156,22 @@ class Vault(Record):
         pooled.page = self.pool_pages.put(market.number, pooled)
         market.pooled = pooled
         return pooled
+
+    def set_revision(self, revision: i64) -> None:
+        """Record that the contract has a revision with fallback prices."""
+        self.revision_pages.put(0, Revision(revision))
+        self.has_fallbacks = True
+
+    def fallback_of(self, market: Market) -> Fallback:
+        """Return the fallback record of a market that the vault knows; create it if needed."""
+        pooled = market.pooled
+        assert pooled is not None
+        fallback = pooled.fallback
+        if fallback is None:
+            fallback = Fallback(market.number)
+            fallback.page = self.fallback_pages.put(market.number, fallback)
+            pooled.fallback = fallback
+        return fallback
 
     def add_batch(self, batch: Batch) -> None:
         """Index a batch."""

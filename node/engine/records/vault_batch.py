@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from librt.strings import BytesWriter, read_i64_le, write_i32_le, write_i64_le
-from mypy_extensions import i32, i64
+from librt.strings import BytesWriter, read_i64_le, write_i16_le, write_i32_le, write_i64_le
+from mypy_extensions import i16, i32, i64
 
 from quorumbook.node.domain.vault_records import (
     PAYLOAD,
@@ -38,7 +38,7 @@ class PayloadPage(Page):
 
 
 class Signature(Record):
-    """A replica's signature of a batch, and the version of the vault that it is for."""
+    """A replica's signature of a batch, and the version and revision of its vault."""
 
     def __init__(
         self, sequence: i64, key: i64, place: i64, digest: bytes, signature: bytes, version: i64
@@ -50,6 +50,7 @@ class Signature(Record):
         self.digest: bytes = digest
         self.signature: bytes = signature
         self.vault_version: i64 = version
+        self.vault_revision: i64 = 0
         self.page: Page | None = None
 
     def encode(self, out: BytesWriter) -> None:
@@ -58,7 +59,8 @@ class Signature(Record):
         write_pair(out, self.key, self.place)
         out.write(self.digest)
         out.write(self.signature)
-        out.write(b"\x00" * 3)
+        out.append(0)
+        write_i16_le(out, i16(self.vault_revision))
         write_i32_le(out, i32(self.vault_version))
 
 

@@ -38,6 +38,7 @@ from quorumbook.node.engine.settlement.batch_payload import (
     pools_only,
     shorter,
     write_cash,
+    write_fallbacks,
     write_new_dates,
     write_payouts,
     write_pools,
@@ -50,6 +51,7 @@ from quorumbook.node.engine.settlement.exits import (
     withdraw_fees,
     withdraw_if_exiting,
 )
+from quorumbook.node.engine.settlement.fallback_prices import fallback_prices, open_markets
 from quorumbook.node.engine.settlement.gas_budget import (
     BYTES_OF_PAYMENT,
     CHANGES_GAS,
@@ -62,6 +64,7 @@ from quorumbook.node.engine.settlement.gas_budget import (
 )
 from quorumbook.node.engine.settlement.pieces import (
     BYTES_OF_ENTRY,
+    BYTES_OF_PRICE,
     PAYMENTS_A_BATCH,
     add_piece,
     has_pieces,
@@ -98,7 +101,7 @@ def seal_batch_on_timer(state: State) -> None:
 
 def has_changes(state: State, vault: Vault) -> bool:
     """Return whether anything waits for the next batch."""
-    changes = vault.lanes_changed + len(vault.priced) + len(vault.postponed)
+    changes = vault.lanes_changed + len(vault.priced) + len(vault.postponed) + len(vault.revalued)
     return changes + len(state.registers.withdrawals.open) > 0 or vault.sequence + 1 in vault.pieces
 
 
@@ -202,6 +205,10 @@ def build_payload(state: State, vault: Vault, *, pays: bool) -> bytes:
     out = BytesWriter()
     gas = vault.gas
     postponed = vault.postponed
+    fallbacks = collect_fallbacks(state, vault)
+    of_fallbacks: i64 = 0
+    if len(fallbacks) > 0:
+        of_fallbacks = BYTES_OF_COUNT + BYTES_OF_PRICE * len(fallbacks)
     holders = collect_cash_changes(state, vault)
     changes = by_market(holders)
     write_pools(out, vault.beginning, state)
@@ -211,7 +218,7 @@ def build_payload(state: State, vault: Vault, *, pays: bool) -> bytes:
     most_paid: i64 = 0
     has_fees = pays and state.registers.withdrawals.with_fee > 0
     if has_fees:
-        most_paid = room_with_fees(state, vault, len(out), len(holders))
+        most_paid = room_with_fees(state, vault, len(out) + of_fallbacks, len(holders))
         holders = charge_withdrawal_fees(state, vault, holders, most_paid)
     write_cash(out, holders, locked)
     for vault_account in holders:
@@ -222,14 +229,15 @@ def build_payload(state: State, vault: Vault, *, pays: bool) -> bytes:
             bring_up_to_date(state, vault, position_change)
         vault_account.changed = []
     delete_changes(state, vault)
-    size: i64 = len(out) + BYTES_OF_DATE * len(postponed) + 2 * BYTES_OF_COUNT
+    size: i64 = len(out) + BYTES_OF_DATE * len(postponed) + 2 * BYTES_OF_COUNT + of_fallbacks
     amounts: dict[int, int] = {}
     if pays:
         if not has_fees:
             most_paid = room_for_payments(state, vault, gas, size)
         amounts = pay_withdrawals(state, most_paid)
     write_withdrawals(out, amounts)
-    write_new_dates(out, postponed, state.stamp_ns)
+    write_new_dates(out, postponed, state.stamp_ns, is_last=len(fallbacks) == 0)
+    write_fallbacks(out, fallbacks)
     return out.getvalue()
 
 
@@ -245,8 +253,8 @@ def room_for_payments(state: State, vault: Vault, gas: i64, size: i64) -> i64:
 def room_with_fees(state: State, vault: Vault, written: i64, holders: i64) -> i64:
     """Return how many vault accounts a batch can pay if each payment also changes their cash.
 
-    `written` bytes come before the cash changes of `holders` accounts and of the fee account. A fee
-    needs hardly any gas, because the payment changes the same storage slot.
+    It has `written` bytes besides dates and the cash changes of `holders` accounts and of the fee
+    account. A fee needs hardly any gas, because the payment changes the same storage slot.
     """
     dates: i64 = len(vault.postponed)
     size = written + BYTES_OF_ENTRY * (holders + 1) + BYTES_OF_DATE * dates + 3 * BYTES_OF_COUNT
@@ -275,6 +283,25 @@ def charge_withdrawal_fees(
             changed[vault_account.number] = vault_account
     withdraw_fees(state, house)
     return [changed[number] for number in sorted(changed)]
+
+
+def collect_fallbacks(state: State, vault: Vault) -> dict[int, int]:
+    """Return the fallback prices that differ from the last ones in a piece, by market."""
+    changed: dict[int, int] = {}
+    for first in vault.revalued:
+        period = vault.fallback_of(first)
+        state.touch(period.page)
+        period.is_due = False
+        markets = open_markets(first)
+        prices = fallback_prices(vault, markets)
+        for place in range(len(markets)):
+            fallback = vault.fallback_of(markets[place])
+            if fallback.published != prices[place]:
+                state.touch(fallback.page)
+                fallback.published = prices[place]
+                changed[fallback.market] = prices[place]
+    vault.revalued = []
+    return changed
 
 
 def collect_cash_changes(state: State, vault: Vault) -> list[VaultAccount]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from librt.strings import read_i64_le
+from librt.strings import read_i16_le, read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
@@ -17,6 +17,7 @@ from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.vault import Vault
 from quorumbook.node.engine.records.vault_batch import Batch, Signature
 from quorumbook.node.engine.settlement.batch_builder import resume_batches
+from quorumbook.node.engine.settlement.fallback_prices import FALLBACK_REVISION
 from quorumbook.node.engine.settlement.gas_budget import fits, stays_within
 from quorumbook.node.engine.settlement.inbox import (
     consume_agreed_entries,
@@ -86,6 +87,7 @@ def bind(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code
         return Code.BATCH_TOO_LARGE
     vault = Vault(state.pages, chain_id, address)
     vault.version = version
+    note_revision(state, vault, i32_at(frame, offset + vault_commands.VAULT_BIND_REVISION))
     state.vault = vault
     expect_next_report(state)
     account = open_vault_account(state, vault, fee_owner).account
@@ -121,6 +123,9 @@ def add_signature(
             break
     number = (sequence << SLOTS_SHIFT) | place
     fresh = Signature(sequence, key.number, place, digest, signature, version)
+    if state.rules_version >= since.FALLBACK_PRICES:
+        revision = read_i16_le(frame, offset + vault_commands.BATCH_SIGN_VAULT_REVISION)
+        fresh.vault_revision = i64(revision)
     if place < len(batch.signatures):
         vault.signature_pages.drop(number)
         batch.signatures[place] = fresh
@@ -133,6 +138,8 @@ def add_signature(
             result.value += 1
     if version > vault.version:
         learn_version(state, vault, batch, version)
+    if not vault.has_fallbacks:
+        learn_revision(state, vault, batch, fresh.vault_revision)
     return Code.OK
 
 
@@ -148,6 +155,24 @@ def learn_version(state: State, vault: Vault, batch: Batch, version: i64) -> Non
         vault.version = version
         if has_pieces(state, vault):
             update_backlog(state)
+
+
+def learn_revision(state: State, vault: Vault, batch: Batch, revision: i64) -> None:
+    """Note the vault's revision, if a majority of replicas names it with a batch."""
+    count: i64 = 0
+    for signature in batch.signatures:
+        key = state.key(signature.key)
+        if signature.vault_revision == revision and key is not None and key.counts_for_quorum:
+            count += 1
+    if count >= majority(state):
+        note_revision(state, vault, revision)
+
+
+def note_revision(state: State, vault: Vault, revision: i64) -> None:
+    """Give pieces fallback prices from now on, if a vault of this revision reads them."""
+    has_rules = state.rules_version >= since.FALLBACK_PRICES
+    if has_rules and has_pieces(state, vault) and revision >= FALLBACK_REVISION:
+        vault.set_revision(revision)
 
 
 def majority(state: State) -> i64:

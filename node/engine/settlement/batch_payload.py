@@ -198,18 +198,30 @@ def write_withdrawals(out: BytesWriter, amounts: dict[int, int]) -> None:
         write_i64_be(out, amounts[number])
 
 
-def write_new_dates(out: BytesWriter, firsts: list[Market], stamp_ns: i64) -> None:
-    """Append the new dates of pools, if there are any: version 1 of the vault has no such section.
+def write_new_dates(
+    out: BytesWriter, firsts: list[Market], stamp_ns: i64, *, is_last: bool
+) -> None:
+    """Append the new dates of pools. The vault ignores those that are not later than its own.
 
-    The vault ignores dates that are not later than the ones that it has.
+    An empty section is left out if it `is_last`: version 1 of the vault has no such section.
     """
     still_open = [first for first in firsts if is_pool_open(first)]
-    if len(still_open) == 0:
+    if len(still_open) == 0 and is_last:
         return
     write_count(out, len(still_open))
     for first in sorted(still_open, key=number_of):
         write_i32_be(out, i32(first.number))
         write_date(out, first.pool(), stamp_ns)
+
+
+def write_fallbacks(out: BytesWriter, prices: dict[int, int]) -> None:
+    """Append new fallback prices by market, if there are any."""
+    if len(prices) == 0:
+        return
+    write_count(out, len(prices))
+    for number in sorted(prices):
+        write_i32_be(out, i32(number))
+        write_i16_be(out, i16(prices[number]))
 
 
 def is_pool_open(first: Market) -> bool:

@@ -28,6 +28,7 @@ from quorumbook.node.engine.records.vault_account import (
     vault_account_of,
 )
 from quorumbook.node.engine.settlement.batch_payload import BYTES_OF_DATE
+from quorumbook.node.engine.settlement.fallback_prices import count_trade, end_period
 from quorumbook.node.engine.settlement.gas_budget import (
     DATE_GAS,
     ENTRY_GAS,
@@ -75,6 +76,38 @@ def record_fill(
     else:
         record_position_change(state, maker.position, -lots, value - maker_fee)
         record_position_change(state, taker.position, lots, -value - taker_fee)
+    vault = state.vault
+    assert vault is not None
+    if vault.has_fallbacks:
+        one_owner, other_owner = owner_number(maker.position), owner_number(taker.position)
+        if one_owner != other_owner:
+            pair = (min(one_owner, other_owner) << 32) | max(one_owner, other_owner)
+            count_trade(state, vault, maker.position.market, pair, value, lots)
+            note_new_fallbacks(state, maker.position.market)
+
+
+def owner_number(position: Position) -> i64:
+    """Return the number of the vault account of a position that has just changed."""
+    position_change = position.position_change
+    assert position_change is not None
+    return position_change.vault_account.number
+
+
+def note_new_fallbacks(state: State, market: Market) -> None:
+    """Have the next piece name the fallback prices that have changed in a market's pool."""
+    vault = state.vault
+    if vault is None or not vault.has_fallbacks or market.pooled is None:
+        return
+    first = market.first_of_pool()
+    period = vault.fallback_of(first)
+    if period.is_due:
+        return
+    schedule_batch(state)
+    state.touch(vault.page)
+    state.touch(period.page)
+    period.is_due = True
+    vault.revalued.append(first)
+    add_bytes(state, vault, BYTES_OF_PRICE * len(first.pool()))
 
 
 def record_position_change(state: State, position: Position, lots: i64, value: i64) -> None:
@@ -241,6 +274,7 @@ def begin_pool(state: State, vault: Vault, market: Market) -> None:
             record_final_price(state, one)
     size = BYTES_OF_NEW_POOL + BYTES_OF_NEW_MARKET * len(markets)
     add_cost(state, vault, POOL_GAS * (len(markets) + 1), size)
+    note_new_fallbacks(state, market)
 
 
 def record_final_price(state: State, market: Market) -> None:
@@ -253,6 +287,9 @@ def record_final_price(state: State, market: Market) -> None:
         vault.priced.append(market)
         gas: i64 = FINAL_PRICE_GAS if state.rules_version >= since.FULL_GAS_ESTIMATE else PRICE_GAS
         add_cost(state, vault, gas, BYTES_OF_PRICE)
+        if vault.has_fallbacks and market.event.is_exclusive:
+            end_period(state, vault.fallback_of(market.first_of_pool()))
+            note_new_fallbacks(state, market)
 
 
 def note_new_date(state: State, market: Market) -> None:

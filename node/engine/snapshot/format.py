@@ -69,6 +69,8 @@ RECORD_SIZES: dict[int, int] = {
     vault_records.SIGHTING: vault_records.SIGHTING_SIZE,
     vault_records.PIECES: vault_records.PIECES_SIZE,
     vault_records.PIECE: vault_records.PIECE_SIZE,
+    vault_records.FALLBACK: vault_records.FALLBACK_SIZE,
+    vault_records.REVISION: vault_records.REVISION_SIZE,
 }
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from librt.strings import read_i64_le
+from librt.strings import read_i16_le, read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import identifiers, vault_records
@@ -43,6 +43,10 @@ def load_vault_record(state: State, kind: i64, value: bytes, offset: i64) -> Non
         load_position_change(state, vault, value, offset)
     elif kind == vault_records.POOL:
         load_pooled(state, vault, value, offset)
+    elif kind == vault_records.FALLBACK:
+        load_fallback(state, vault, value, offset)
+    elif kind == vault_records.REVISION:
+        vault.set_revision(read_i64_le(value, offset + vault_records.REVISION_NUMBER))
     elif kind == vault_records.BATCH:
         load_batch(vault, value, offset)
     elif kind == vault_records.SIGNATURE:
@@ -136,6 +140,24 @@ def load_pooled(state: State, vault: Vault, value: bytes, offset: i64) -> None:
         vault.priced.append(market)
 
 
+def load_fallback(state: State, vault: Vault, value: bytes, offset: i64) -> None:
+    """Load a FALLBACK record."""
+    market = state.market_or_parlay(i32_at(value, offset + vault_records.FALLBACK_MARKET))
+    if market is None or market.pooled is None:
+        raise SnapshotError("the market of a fallback price is missing, or in no pool")
+    fallback = vault.fallback_of(market)
+    fallback.start = i32_at(value, offset + vault_records.FALLBACK_START)
+    fallback.is_established = i32_at(value, offset + vault_records.FALLBACK_ESTABLISHED) != 0
+    fallback.is_due = i32_at(value, offset + vault_records.FALLBACK_DUE) != 0
+    fallback.published = read_i64_le(value, offset + vault_records.FALLBACK_PUBLISHED)
+    fallback.value = read_i64_le(value, offset + vault_records.FALLBACK_VALUE)
+    fallback.lots = read_i64_le(value, offset + vault_records.FALLBACK_LOTS)
+    fallback.ends_at = read_i64_le(value, offset + vault_records.FALLBACK_ENDS_AT)
+    fallback.pair = read_i64_le(value, offset + vault_records.FALLBACK_PAIR)
+    if fallback.is_due:
+        vault.revalued.append(market)
+
+
 def load_batch(vault: Vault, value: bytes, offset: i64) -> None:
     """Load a BATCH record; its payload and signatures follow."""
     batch = Batch(
@@ -197,6 +219,9 @@ def load_signature(vault: Vault, value: bytes, offset: i64) -> None:
         value[digest : digest + identifiers.DIGEST_SIZE],
         value[start : start + CHAIN_SIGNATURE_SIZE],
         i32_at(value, offset + vault_records.SIGNATURE_VAULT_VERSION),
+    )
+    signature.vault_revision = i64(
+        read_i16_le(value, offset + vault_records.SIGNATURE_VAULT_REVISION)
     )
     batch.signatures.append(signature)
     vault.signature_pages.put((batch.sequence << vault_records.SLOTS_SHIFT) | place, signature)

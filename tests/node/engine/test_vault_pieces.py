@@ -192,7 +192,7 @@ def test_long_queue_of_withdrawals_is_paid_every_ten_seconds() -> None:
 
 
 def test_restored_venue_continues_with_the_same_pieces() -> None:
-    venue = with_markets(3, batch_gas=80 * 160)
+    venue = with_markets(3, batch_gas=86 * 160)
     for posted in range(3):
         venue.apply_commands(fill(1) + fill(2) + fill(3))
         twin = venue.restored()

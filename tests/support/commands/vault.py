@@ -15,10 +15,12 @@ class VaultBind(Command):
     vault: bytes = b"vault".ljust(20, b".")
     fee_owner: bytes = b"house".ljust(20, b".")
     version: int = 0
+    revision: int = 0
 
     def body(self) -> bytes:
         """Return the frame's bytes after the sequence number."""
-        return struct.pack("<q20s4x20si", self.chain_id, self.vault, self.fee_owner, self.version)
+        place = (self.chain_id, self.vault)
+        return struct.pack("<q20si20si", *place, self.revision, self.fee_owner, self.version)
 
 
 @dataclass(frozen=True)
@@ -48,11 +50,12 @@ class BatchSign(Command):
     digest: bytes = b"digest".ljust(32, b".")
     signature: bytes = b"signature".ljust(65, b".")
     vault_version: int = 0
+    vault_revision: int = 0
 
     def body(self) -> bytes:
         """Return the frame's bytes after the sequence number."""
         signed = (self.sequence, self.digest, self.signature)
-        return struct.pack("<q32s65s3xi", *signed, self.vault_version)
+        return struct.pack("<q32s65sxhi", *signed, self.vault_revision, self.vault_version)
 
 
 @dataclass(frozen=True)

@@ -30,10 +30,17 @@ class BoundVenue(VenueDriver):
         self.pieces_applied = 0  # of the open batch
         super().__init__(start, window, step_ns)
 
-    def bind(self, fee_owner: bytes = VaultBind().fee_owner, version: int = DEFAULT_VERSION) -> int:
+    def bind(
+        self,
+        fee_owner: bytes = VaultBind().fee_owner,
+        version: int = DEFAULT_VERSION,
+        revision: int = 3,
+    ) -> int:
         """Bind a new vault and grant three replica keys. Return the fee owner's account."""
         named = version if version >= 3 else 0
-        account = self.execute(VaultBind(fee_owner=fee_owner, version=named)).result
+        account = self.execute(
+            VaultBind(fee_owner=fee_owner, version=named, revision=revision)
+        ).result
         self.vault = VaultModel(version=version)
         assert self.vault.open(fee_owner) == 1
         for key in REPLICAS:

@@ -183,8 +183,14 @@ class ModelExchange:
         self._answer().see_entry(self.number, index, kind, holder, owner, value, entry_hash)
 
     async def sign_batch(
-        self, sequence: int, digest: bytes, signature: bytes, vault_version: int = 1
+        self,
+        sequence: int,
+        digest: bytes,
+        signature: bytes,
+        vault_version: int = 1,
+        vault_revision: int = 0,
     ) -> None:
+        del vault_revision  # This model has no fallback prices.
         signatures = self._answer().batches[sequence].signatures
         signatures[:] = [one for one in signatures if one.key != self.number]
         signatures.append(

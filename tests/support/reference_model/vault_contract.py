@@ -72,6 +72,7 @@ class VaultModel:
     pools: dict[int, Pool] = field(default_factory=dict)
     pool_of: dict[int, int] = field(default_factory=dict)
     prices: dict[int, int] = field(default_factory=dict)
+    fallbacks: dict[int, int] = field(default_factory=dict)
     exits: list[int] = field(default_factory=list)
     queued: list[tuple[int, int]] = field(default_factory=list)
     inbox: list[Entry] = field(default_factory=list)
@@ -150,6 +151,8 @@ class VaultModel:
         self._withdraw(reader)
         if self.version > 1 and reader.offset < len(payload):
             self._postpone(reader)
+        if self.version > 2 and reader.offset < len(payload):
+            self._revalue(reader)
         if reader.offset != len(payload):
             raise RefusedError("Trailing")
 
@@ -270,6 +273,19 @@ class VaultModel:
             last = require_ascending(last, reader.take(4))
             pool = self.pools[last]
             pool.resolve_by = max(pool.resolve_by, reader.take(5))
+
+    def _revalue(self, reader: Reader) -> None:
+        last = 0
+        for _ in range(reader.take(2)):
+            last, price = require_ascending(last, reader.take(4)), reader.take(2)
+            if last in self.prices or last not in self.pool_of:
+                raise RefusedError(f"BadMarket {last}")
+            if price == 0xFFFF:
+                del self.fallbacks[last]
+            elif price > SCALE or price == self.fallbacks.get(last):
+                raise RefusedError(f"BadPrice {price}")
+            else:
+                self.fallbacks[last] = price
 
     def check_pools(self) -> None:
         """Check that every pool holds what it owes, whoever wins."""

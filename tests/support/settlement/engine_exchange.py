@@ -68,9 +68,14 @@ class EngineExchange:
         self._execute(InboxSeen(*seen))
 
     async def sign_batch(
-        self, sequence: int, digest: bytes, signature: bytes, vault_version: int = 1
+        self,
+        sequence: int,
+        digest: bytes,
+        signature: bytes,
+        vault_version: int = 1,
+        vault_revision: int = 0,
     ) -> None:
-        self._execute(BatchSign(sequence, digest, signature, vault_version))
+        self._execute(BatchSign(sequence, digest, signature, vault_version, vault_revision))
 
     async def report_progress(self, posted: int, safe: int, final: int) -> None:
         self._execute(VaultSeen(posted, safe, final))

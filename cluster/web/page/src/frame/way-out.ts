@@ -68,7 +68,7 @@ export function wayOutView(): TemplateResult | string {
   return html`<details class="way-out">
     <summary>${msg('If this exchange is ever gone')}</summary>
     <p>
-      ${msg('One page takes your money out with only your wallet. Save it now. Without results, an open bet then usually pays half of its possible payout, whatever it cost.')}
+      ${msg('One page takes your money out with only your wallet. Save it now. Without results, an open bet then pays its recent average price, or in an older vault half of its possible payout.')}
     </p>
     <p class="links">
       ${link(msg('Open the way out'))}

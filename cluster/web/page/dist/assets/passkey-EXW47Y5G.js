@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-33A246R3.js";import"./chunk-JM23DE3N.js";import"./chunk-6QI4RJLL.js";import"./chunk-WFPPBGHF.js";import"./chunk-HA3DFV7W.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h,i,j}from"./chunk-RFHNFHLQ.js";import"./chunk-WFPPBGHF.js";import"./chunk-HA3DFV7W.js";export{c as forgetNews,g as isHeld,e as isPaying,b as lastNews,j as pay,d as payments,i as readWallet,h as sendAgain,f as sentence,a as walletView};

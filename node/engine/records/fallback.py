@@ -1,0 +1,81 @@
+"""What the fallback price of an open market follows from. A frozen vault pays that price."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from librt.strings import BytesWriter, write_i64_le
+from mypy_extensions import i64
+
+from quorumbook.node.engine.records.fields import write_pair
+from quorumbook.node.engine.records.pages import Page, Record
+
+NO_FALLBACK: Final[i64] = -1
+"""In place of a fallback price. In a piece's 16 bits, it reads as 65,535."""
+SEVERAL_PAIRS: Final[i64] = -1
+MOST_LOTS: Final[i64] = 1 << 46
+"""Above it, both sums are halved, so that the value fits into 64 bits."""
+
+
+class Fallback(Record):
+    """A market's trades in the present period. A pool's first market also has the period."""
+
+    def __init__(self, market: i64) -> None:
+        """Start without trades."""
+        self.market: i64 = market
+        # The price in the last piece that has named one.
+        self.published: i64 = NO_FALLBACK
+        # The average at the start of the period, once the pool's prices are established.
+        self.start: i64 = 0
+        # The sums of the average. There are lots from the market's first trade on.
+        self.value: i64 = 0
+        self.lots: i64 = 0
+        # When the period may end; 0 before the pool's first trade.
+        self.ends_at: i64 = 0
+        # The two vault accounts that have made all trades of the period, or SEVERAL_PAIRS.
+        self.pair: i64 = 0
+        # Whether the first period is over.
+        self.is_established: bool = False
+        # Whether the next piece names the pool's prices that have changed.
+        self.is_due: bool = False
+        self.page: Page | None = None
+
+    def add_trade(self, value: i64, lots: i64) -> None:
+        """Count `lots` that were traded for `value` in YES terms; the page must be touched."""
+        if self.lots > MOST_LOTS:
+            self.value = self.average() * (self.lots >> 1)
+            self.lots >>= 1
+        self.value += value
+        self.lots += lots
+
+    def restart(self, price: i64, lots: i64) -> None:
+        """Begin a period at a price, which weighs as much as `lots`; the page must be touched."""
+        self.start = price
+        self.value = price * lots
+        self.lots = lots
+
+    def average(self) -> i64:
+        """Return the average price of a market that has traded, rounded to the nearest unit."""
+        return (self.value + (self.lots >> 1)) // self.lots
+
+    def encode(self, out: BytesWriter) -> None:
+        """Append the record's bytes."""
+        write_pair(out, self.market, self.start)
+        write_pair(out, 1 if self.is_established else 0, 1 if self.is_due else 0)
+        write_i64_le(out, self.published)
+        write_i64_le(out, self.value)
+        write_i64_le(out, self.lots)
+        write_i64_le(out, self.ends_at)
+        write_i64_le(out, self.pair)
+
+
+class Revision(Record):
+    """The revision of a vault that has fallback prices. Other vaults have no such record."""
+
+    def __init__(self, number: i64) -> None:
+        """Store the number, which never changes."""
+        self.number: i64 = number
+
+    def encode(self, out: BytesWriter) -> None:
+        """Append the record's bytes."""
+        write_i64_le(out, self.number)
