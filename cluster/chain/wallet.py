@@ -57,13 +57,16 @@ def deploy_development_vault(
     return DeployedVault(vault.address, terms.usdc, terms.fee_owner)
 
 
-def look_at_vault(url: str, vault: str) -> tuple[int, str]:
-    """Return the chain's number and the owner of the fees of a vault that is there."""
+def look_at_vault(url: str, vault: str) -> tuple[int, str, tuple[int, int]]:
+    """Return the chain's number, and the fee owner, version and revision of a vault that is there.
+
+    The last two are 0 for code that this program does not know.
+    """
     from quorumbook.contracts import deploy
 
     with deploy.connect(url) as web3:
         (owner, _) = call_vault(web3, deploy.address(vault), "accounts", 1)[0]
-        return web3.eth.chain_id, owner
+        return web3.eth.chain_id, owner, deploy.code_at(web3, vault) or (0, 0)
 
 
 def deposit(url: str, places: tuple[str, str], owners: Sequence[bytes], amount: int) -> int:

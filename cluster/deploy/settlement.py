@@ -234,6 +234,7 @@ def _await_chain(deployment: Deployment, kind: str) -> None:
 def _found(deployment: Deployment, kind: str, wish: SettlementOptions) -> BoundVault:
     """Deploy to the development chain, for replicas whose keys are created here."""
     from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
+    from quorumbook.contracts.deploy import newest_code
     from quorumbook.contracts.devchain.accounts import CHAIN_ID
 
     signers = []
@@ -252,7 +253,9 @@ def _found(deployment: Deployment, kind: str, wish: SettlementOptions) -> BoundV
     )
     for folder, gas_key in zip(folders, gas_keys, strict=True):
         replace(folder / "gas.key", gas_key.encode())
-    return BoundVault(url, CHAIN_ID, vault, fee_owner, usdc, kind, version)
+    return BoundVault(
+        url, CHAIN_ID, vault, fee_owner, usdc, kind, version, revision=newest_code(version).revision
+    )
 
 
 def _check_deployment(wish: SettlementOptions, kind: str | None) -> None:
@@ -300,7 +303,7 @@ def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
     from quorumbook.cluster.chain import wallet
 
     with chain_failures_explained():
-        chain_id, fee_owner = wallet.look_at_vault(wish.chain, wish.vault)
+        chain_id, fee_owner, (version, revision) = wallet.look_at_vault(wish.chain, wish.vault)
     if read(deployment.root, lambda client: client.vault.state(linearizable=True)) is None:
         require_development_chain(chain_id)  # A restored exchange has its vault already.
     _check_providers(wish.chain, is_new=True)
@@ -314,7 +317,13 @@ def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
             (folder / name).unlink(missing_ok=True)
             (folder / name).symlink_to(key)
     return BoundVault(
-        wish.chain, chain_id, wish.vault, fee_owner, deposits=wish.deposits or "final"
+        wish.chain,
+        chain_id,
+        wish.vault,
+        fee_owner,
+        version=version,
+        deposits=wish.deposits or "final",
+        revision=revision,
     )
 
 
@@ -379,7 +388,7 @@ async def _bind(client: Client, vault: BoundVault, keys: list[SigningKey]) -> No
     """Bind the venue to its vault and register its replicas, unless that was done."""
     if await client.vault.state(linearizable=True) is None:
         address, fee_owner = (bytes.fromhex(one[2:]) for one in (vault.vault, vault.fee_owner))
-        await client.vault.bind(vault.chain_id, address, fee_owner, vault.version)
+        await client.vault.bind(vault.chain_id, address, fee_owner, vault.version, vault.revision)
         if vault.usdc:
             await client.admin.configure(Limit.BATCH_SECONDS, BATCH_SECONDS)
     for key in keys:

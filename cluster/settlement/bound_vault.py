@@ -36,6 +36,8 @@ class BoundVault(msgspec.Struct, frozen=True):
     """Of the contract, if it is known."""
     deposits: str = "final"
     """What the settings of new settlers and web processes get."""
+    revision: int = 0
+    """Of the contract's version, if it is known."""
 
 
 def bound_vault(root: Path) -> BoundVault | None:
