@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
-from quorumbook.client.arguments import check_fields, check_kind, checked
+from quorumbook.client.arguments import check_fields, check_kind, checked, rule_of
+from quorumbook.client.errors import ArgumentError
 from quorumbook.client.market_rules import key_number
 from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.units import (
@@ -18,7 +19,7 @@ from quorumbook.client.units import (
     price_units,
 )
 from quorumbook.node.domain import commands
-from quorumbook.node.domain.event_results import winner_bits
+from quorumbook.node.domain.event_results import WINNERS_SIZE, winner_bits
 from quorumbook.node.domain.identifiers import RULES_HASH_SIZE
 from quorumbook.node.domain.terms import (
     AccountMode,
@@ -31,9 +32,13 @@ from quorumbook.node.domain.terms import (
 )
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from quorumbook.client.commands.order_entry import CommandSender
     from quorumbook.client.replies import Reply
     from quorumbook.node.domain.limits import Limit
+
+_MARKET: Final = rule_of("market", "int")
 
 
 class TradingLimits(NamedTuple):
@@ -228,7 +233,11 @@ class Administration:
         return await self._sender.execute(lambda f: f.event_close(event, last_market))
 
     async def propose_event(
-        self, event: EventId, unsettled: list[int], winners: list[int] | None, evidence: bytes
+        self,
+        event: EventId,
+        unsettled: Iterable[int],
+        winners: Iterable[int] | None,
+        evidence: bytes,
     ) -> Reply:
         """Propose YES for `winners` and NO for the other markets of an event. It needs rules 9.
 
@@ -237,10 +246,15 @@ class Administration:
         With None as `winners`, the event is void, and all outcomes are paid the same.
         """
         event = await self._sender.names.event(event)
-        markets = sorted(set(unsettled))
-        if not markets or not set(winners or ()) <= set(markets):
-            raise ValueError("`unsettled` must have at least one market, and all `winners`")
-        bits = winner_bits([markets.index(market) for market in winners or ()])
+        markets, chosen = list(unsettled), list(winners or ())
+        for market in markets:
+            _MARKET.check("one of unsettled", market)
+        markets = sorted(set(markets))
+        if not 0 < len(markets) <= 8 * WINNERS_SIZE:
+            raise ArgumentError("unsettled", markets, f"1 to {8 * WINNERS_SIZE:,} markets")
+        if any(market not in markets for market in chosen):
+            raise ArgumentError("winners", chosen, "among `unsettled`")
+        bits = winner_bits([markets.index(market) for market in chosen])
         fields = (event, markets[-1], len(markets), int(winners is None), evidence, bits)
         return await self._sender.execute(lambda f: f.event_propose(*fields))
 

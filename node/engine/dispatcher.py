@@ -159,7 +159,12 @@ class Dispatcher:
     def vote(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
         """Count an operator's vote for a command, and execute it if the quorum is complete."""
         state = self.state
-        code = protection.check_vote(state, kind, frame, offset)
+        if kind == layout.EVENT_CLOSE:
+            code = whole_event.check_close(state, frame, offset)
+        elif kind == layout.EVENT_PROPOSE:
+            code = whole_event.check_proposal(state, frame, offset)
+        else:
+            code = protection.check_vote(state, kind, frame, offset)
         if code is Code.OK:
             code = votes.cast(state, key, kind, frame, offset, self.result)
         if code is Code.OK:

@@ -71,6 +71,7 @@ def largest(command: str, name: str, annotation: str) -> object:
         "Iterable[NewOrder]": [NewOrder(market=1, intent=Intent.BUY_YES, price=1, lots=1)],
         "Iterable[ParlayLeg]": [ParlayLeg(1, is_yes=True, price=1)] * 8,
         "Iterable[int]": [1_023],
+        "Iterable[int] | None": [1_023],
         "tuple[int, ...]": (1,) * 8,
     }
     if annotation in records:

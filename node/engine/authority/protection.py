@@ -15,7 +15,6 @@ from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 from quorumbook.node.engine.accounts import keys
-from quorumbook.node.engine.markets import whole_event
 from quorumbook.node.engine.records.background_job import REVOKE_GRANTED, BackgroundJob
 from quorumbook.node.engine.records.fields import i32_at, number_in
 from quorumbook.node.engine.records.session import Key
@@ -48,10 +47,6 @@ def check_vote(state: State, kind: i64, frame: bytes, offset: i64) -> Code:
         key = state.key(i32_at(frame, offset + layout.STOP_SUBJECT))
         assert key is not None
         return Code.TOO_FEW_OPERATORS if is_needed_operator(state, key) else Code.OK
-    if kind == layout.EVENT_CLOSE:
-        return whole_event.check_close(state, frame, offset)
-    if kind == layout.EVENT_PROPOSE:
-        return whole_event.check_proposal(state, frame, offset)
     if kind == layout.STOP_LIFT:
         return check_lift(state, frame, offset)
     if kind == layout.MARKET_TERMS and i32_at(frame, offset + layout.MARKET_TERMS_QUORUM) == 1:
