@@ -8,6 +8,7 @@ from pathlib import Path
 import click
 
 from quorumbook.cluster.commands.doctor_chain import check_chain
+from quorumbook.cluster.commands.doctor_proxy import check_proxy
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.joined_server import findings_here, is_joined_server
 from quorumbook.cluster.commands.reporting.failures import failures_explained
@@ -24,7 +25,6 @@ from quorumbook.cluster.monitoring import file_checks, machine_checks
 from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.cluster.monitoring.key_placement import check_key_placement
 from quorumbook.cluster.monitoring.protection_checks import check_protection
-from quorumbook.cluster.monitoring.proxy_checks import check_proxy
 from quorumbook.cluster.monitoring.trading_checks import restrictions_of
 from quorumbook.cluster.output.console import FAILED, print_json, print_table
 from quorumbook.cluster.output.version import installed_version

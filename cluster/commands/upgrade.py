@@ -9,6 +9,7 @@ from pathlib import Path
 
 import click
 
+from quorumbook.cluster.commands.doctor_proxy import check_proxy
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.commands.reporting.failures import failures_explained
@@ -27,7 +28,6 @@ from quorumbook.cluster.local.same_state import await_same_state
 from quorumbook.cluster.local.signals import end_on_sigterm
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.markets.accepted import keep_first_copy
-from quorumbook.cluster.monitoring.proxy_checks import check_proxy
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.venue.trading_rules import outdated_rules

@@ -438,8 +438,7 @@ EnvironmentFile=/etc/quorumbook/backup.env
 # The recorder's login can read the history.
 EnvironmentFile=-/etc/quorumbook/recorder.env{_LOW_PRIORITY}
 Nice=19
-ReadWritePaths=-/var/backups/quorumbook
-InaccessiblePaths=-/var/lib/quorumbook""",
+ReadWritePaths=-/var/backups/quorumbook""",
 )
 """The trial starts it every night, so an exchange needs no further timer."""
 

@@ -10,12 +10,12 @@ from pathlib import Path
 
 import pytest
 
+from quorumbook.cluster.commands.doctor_proxy import check_proxy
 from quorumbook.cluster.machines.server_settings import (
     logs_credentials,
     proxy_settings,
     with_log_filter,
 )
-from quorumbook.cluster.monitoring.proxy_checks import check_proxy
 from quorumbook.config import Endpoint
 from tests.support.free_ports import free_ports
 from tests.support.paths import ROOT
