@@ -3,6 +3,7 @@
 from typing import Final
 
 from quorumbook.chaos.mutants.mutant import Mutant
+from quorumbook.chaos.simulation.disasters import HALTS
 
 _FIRST_VAULT: Final = ("--rules", "1")
 """Few seeds draw these rules, under which a chain has version 1 of the vault."""
@@ -146,5 +147,37 @@ SETTLEMENT: Final = (
         "ends_exit=ledger.balances.get(CASH, account) == 0",
         "ends_exit=False",
         breaks=("batches settle",),
+    ),
+    Mutant(
+        "freeze-unnoticed",
+        "a settler sees that the vault is frozen, and lets the exchange go on trading",
+        "cluster/settlement/settler/freeze_check.py",
+        "is_bound and await self._confirm()",
+        "not is_bound and await self._confirm()",
+        breaks=(HALTS,),
+    ),
+    Mutant(
+        "lost-deposit-unnoticed",
+        "a settler never finds it proven that the chain has removed a credited deposit",
+        "cluster/settlement/settler/credit_check.py",
+        "credit.is_proven and self._inbox.opinions > 1",
+        "False",
+        breaks=(HALTS,),
+    ),
+    Mutant(
+        "lag-taken-for-a-loss",
+        "a settler halts the exchange because its providers are behind",
+        "cluster/settlement/settler/credit_check.py",
+        "            any(found.hash)\n",
+        "            True\n",
+        breaks=("no settler halts without a reason",),
+    ),
+    Mutant(
+        "signed-ahead-of-backups",
+        "a settler signs a batch that a restore from the backups would not have",
+        "cluster/settlement/settler/backup_wait.py",
+        "                return False\n",
+        "                pass\n",
+        breaks=("batches wait for the backups",),
     ),
 )

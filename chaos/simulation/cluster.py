@@ -19,6 +19,7 @@ from quorumbook.chaos.simulation.settlement import Settlement
 from quorumbook.chaos.simulation.venue_setup import (
     write_accounts,
     write_markets,
+    write_stoppers,
     write_taker_delay,
     write_withdrawal_terms,
 )
@@ -117,7 +118,9 @@ class Cluster(World):
         """The chain and its settlers; other seeds with a vault have clients that play them."""
         if seed % 4 == 1 or is_protected:
             chance = Random(~seed)
-            self.settlement = Settlement(self, TRADERS, chance, loses_batches=seed % 8 == 5)
+            self.settlement = Settlement(
+                self, TRADERS, chance, loses_batches=seed % 8 == 5, is_fast=seed % 3 == 0
+            )
         self.clients: list[ClientHost] = []
         self.readers: list[ReaderHost] = []
         # Others run as they did before there were wallets.
@@ -194,6 +197,8 @@ class Cluster(World):
         def write() -> int:
             frames = operator.session.frames
             write_accounts(frames, self.random, TRADERS, vault_keys)
+            if self.settlement is not None and self.settlement.can_halt:
+                write_stoppers(frames, self.setting.numbers)
             write_markets(frames, self.random, MARKETS)
             write_withdrawal_terms(frames, self.setting.genesis.rules_version)
             write_taker_delay(frames, self.setting.genesis.rules_version)

@@ -12,6 +12,7 @@ from quorumbook.chaos.invocation import invocation
 from quorumbook.chaos.report.run_report import Moment
 from quorumbook.chaos.simulation.chain.root_vault import small_chunks
 from quorumbook.chaos.simulation.cluster import Cluster
+from quorumbook.chaos.simulation.disasters import end_in_disaster
 from quorumbook.chaos.simulation.fault_plan import PlannedFault, draw_changes, draw_lies, draw_plan
 from quorumbook.chaos.simulation.faults.injection import Injection
 from quorumbook.chaos.simulation.faults.registry import (
@@ -197,6 +198,9 @@ def run_case(
             cluster.run(case.duration)
         cluster.finish()
         if cluster.settlement is not None:
+            # A liar can keep the settlers from halting, as it can stop everything else.
+            if cluster.violation is None and not (case.has_liar or case.script):
+                end_in_disaster(cluster, cluster.settlement, Random(case.seed))
             faults |= cluster.settlement.faults
         if cluster.upgrade is not None:
             faults |= cluster.upgrade.faults

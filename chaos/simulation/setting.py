@@ -51,6 +51,12 @@ def replica_key(number: int) -> SigningKey:
     return SigningKey(f"simulated settler {number}".encode().ljust(32, b"."))
 
 
+@lru_cache(maxsize=64)
+def stopper_key(number: int) -> SigningKey:
+    """Return the key with which the settler beside the node `number` halts the exchange."""
+    return SigningKey(f"simulated stopper {number}".encode().ljust(32, b"."))
+
+
 class Versions(NamedTuple):
     """The versions that a run must have. With 0, the seed draws one."""
 

@@ -10,10 +10,12 @@ from quorumbook.chaos.simulation.chain.chain_node import ChainNodeFaults, Simula
 from quorumbook.chaos.simulation.chain.root_vault import SimulatedRootVault, new_vault
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
 from quorumbook.chaos.simulation.settler_host import SettlerHost
-from quorumbook.chaos.simulation.world import World
+from quorumbook.chaos.simulation.world import ViolationError, World
 from quorumbook.chaos.workloads.vaults import CHAIN, FEE_OWNER, VAULT, address_of
 from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, VaultSettings
 from quorumbook.cluster.chain.vault_versions import FALLBACK_REVISION
+from quorumbook.config.settler import Deposits
+from quorumbook.node.domain import since
 
 FAULTS: Final = {
     "settler-kill": "End a settler and start it again with nothing but its saved batches.",
@@ -27,6 +29,9 @@ FAULTS: Final = {
     "chain-lie": "Let it tell of deposits that are larger than they are.",
     "chain-receipt": "Let it drop a batch and say that the vault has settled it.",
     "settler-rivals": "Let several settlers send the same batch, each as if it were its turn.",
+    "backups-behind": "Let the backups of a settler's machine copy nothing for a while.",
+    "vault-frozen": "Freeze the vault at the end of a run.",
+    "deposit-lost": "Instead remove a fast deposit from the chain, after it was credited.",
 }
 """What befalls settlers and their chain in every fourth seed, beside what is planned."""
 _SAFE_S = 0.06
@@ -41,11 +46,19 @@ class Settlement:
     It has its own random generator: a run without a vault is the same as if there were none.
     """
 
-    def __init__(self, world: World, owners: int, random: Random, *, loses_batches: bool) -> None:
+    def __init__(
+        self, world: World, owners: int, random: Random, *, loses_batches: bool, is_fast: bool
+    ) -> None:
         """Deploy the vault for owners 1 to `owners`; nothing else happens before `open`.
 
         With `loses_batches`, chain nodes still lose transactions when other faults have ended.
+        With `is_fast`, deposits are credited before they are final, if settlers could halt.
         """
+        self.can_halt = world.setting.genesis.rules_version >= since.PROTECTION
+        """Whether the rules have the role of the stopper."""
+        self.deposits: Deposits = "fast" if is_fast and self.can_halt else "final"
+        self.needs_halt = False
+        """Whether the vault is frozen, or the chain has lost a credited deposit."""
         self._loses_batches = loses_batches
         self._world = world
         self._random = random
@@ -65,8 +78,10 @@ class Settlement:
             SettlerHost(
                 world,
                 number,
-                SimulatedChainNode(self.chain, Random(random.random()), self._count),
+                SimulatedChainNode(self.chain, Random(random.random()), self.count),
                 Random(random.random()),
+                self.deposits,
+                self._require_reason_to_halt,
             )
             for number in world.setting.numbers
         ]
@@ -95,7 +110,7 @@ class Settlement:
         for settler in self.settlers:
             settler.start()
         if in_order:
-            self._clear_up(dropped=0.0, stuck_s=0.0)
+            self.clear_up()
             self.chain.send(self._deposit_for_all)
             return
         for owner in self._owners:
@@ -124,7 +139,13 @@ class Settlement:
                 if self.is_open:
                     settler.start()
 
-    def _count(self, kind: str) -> None:
+    def _require_reason_to_halt(self) -> None:
+        if not self.needs_halt:
+            what = "the vault is not frozen, and the chain has every credited deposit"
+            self._world.violate(ViolationError("no settler halts without a reason", what))
+
+    def count(self, kind: str) -> None:
+        """Note that a fault has taken effect."""
         self.faults[kind] = self.faults.get(kind, 0) + 1
 
     def _deposit(self, owner: bytes, amount: int) -> None:
@@ -148,20 +169,33 @@ class Settlement:
             self._kill(random.choice(self.settlers))
         elif action < 26:
             random.choice(self.settlers).chain.weather = self._draw_faults()
+        elif action < 29:
+            self.count("backups-behind")
+            for settler in random.sample(self.settlers, random.randint(1, len(self.settlers))):
+                settler.backups.stall(random.choice((0.2, 0.6)))
+
+    def disturb_settler(self) -> None:
+        """Restart a settler, or let its chain node fail."""
+        settler = self._random.choice(self.settlers)
+        if self._random.random() < 0.4:
+            self._kill(settler)
+        else:
+            settler.chain.weather = self._draw_faults()
 
     def _kill(self, settler: SettlerHost) -> None:
         """Restart a settler. The second one loses its files: a majority has each posted batch."""
         self._world.note("chain", "kill", f"settler {settler.number} starts again")
-        self._count("settler-kill")
+        self.count("settler-kill")
         if settler in self.settlers[1:2] and settler.files.saved:
-            self._count("settler-wipe")
+            self.count("settler-wipe")
             settler.files.saved.clear()
         settler.start(hasty=self._random.random() < 0.5)
 
     def _forget(self, lost: float) -> None:
-        orphans = self.chain.reorganise(lost)
+        # Only a disaster is deep enough to remove a fast deposit.
+        orphans = self.chain.reorganise(lost, "safe" if self.deposits == "fast" else "finalized")
         if orphans:
-            self._count("chain-reorg")
+            self.count("chain-reorg")
         self._world.note("chain", "reorg", f"forgets {orphans} blocks")
 
     def _forget_batches(self) -> None:
@@ -176,9 +210,9 @@ class Settlement:
                     for settler in self.settlers:
                         self._kill(settler)
         else:
-            self._clear_up(dropped=0.0, stuck_s=0.0)
+            self.clear_up()
 
-    def _clear_up(self, dropped: float, stuck_s: float) -> None:
+    def clear_up(self, dropped: float = 0.0, stuck_s: float = 0.0) -> None:
         """Let every chain node answer correctly and at once."""
         for settler in self.settlers:
             settler.chain.weather = ChainNodeFaults(delay_s=0.002, dropped=dropped, stuck_s=stuck_s)
@@ -205,11 +239,11 @@ class Settlement:
         The chain still drops blocks for a while.
         """
         if self._loses_batches:
-            self._clear_up(dropped=0.4, stuck_s=self._random.choice((0.0, 1.0)))
+            self.clear_up(dropped=0.4, stuck_s=self._random.choice((0.0, 1.0)))
             liar = self._random.choice(self.settlers)
             liar.chain.weather.drops_and_lies = self._random.random() < 0.5
         else:
-            self._clear_up(dropped=0.0, stuck_s=0.0)
+            self.clear_up()
         self._restless_until_ns = self._world.scheduler.now_ns + round(_RESTLESS_S * 1e9)
         self._forget_batches()
 

@@ -4,52 +4,116 @@ import asyncio
 from collections.abc import Callable
 from random import Random
 
+from nacl.signing import SigningKey
+
 from quorumbook.chaos.simulation.chain.chain_node import SimulatedChainNode
 from quorumbook.chaos.simulation.chain.settler_files import SimulatedBatchFiles
-from quorumbook.chaos.simulation.setting import CLIENT_PORT, replica_key
+from quorumbook.chaos.simulation.setting import CLIENT_PORT, replica_key, stopper_key
 from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
-from quorumbook.chaos.simulation.world import World
+from quorumbook.chaos.simulation.world import ViolationError, World
 from quorumbook.client import Client
 from quorumbook.cluster.chain.vault_chain import Header
+from quorumbook.cluster.service.backup_progress import BackupProgress
+from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
-from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
+from quorumbook.cluster.settlement.settler.settler import (
+    PollIntervals,
+    Settler,
+    SettlerMachine,
+    SettlerSettings,
+)
+from quorumbook.cluster.settlement.settler.stopper import Stopper
 from quorumbook.cluster.settlement.settler.venue_client import SdkVenueClient
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner
 from quorumbook.cluster.settlement.signers.signers import Vault
+from quorumbook.config.settler import Deposits
 
-_PACE = PollIntervals(every_s=0.05, every_s_max=0.2, turn_s=0.5)
-_HASTY = PollIntervals(every_s=0.05, every_s_max=0.2, turn_s=0.001)
+_PACE = PollIntervals(every_s=0.05, every_s_max=0.2, turn_s=0.5, check_s=0.1)
+_HASTY = PollIntervals(every_s=0.05, every_s_max=0.2, turn_s=0.001, check_s=0.1)
 """The length of time slots for a settler that sends in all of them."""
+_BACKUP_WAIT_S = 3_600.0
+_ALL_ENTRIES = 1 << 62
+
+
+class SimulatedBackups:
+    """Implements `Backups`. They have every entry at once, except while they are stalled."""
+
+    def __init__(self, world: World) -> None:
+        """Begin without a fault."""
+        self._world = world
+        self._stalled_until_ns = 0
+        self._reached = BackupProgress(0, 0)
+
+    def stall(self, seconds: float) -> None:
+        """Copy nothing for a while."""
+        world = self._world
+        if self.progress().log_index == _ALL_ENTRIES:
+            self._reached = BackupProgress(world.log.last_index, world.wall_ns(), "it is stalled")
+        self._stalled_until_ns = world.scheduler.now_ns + round(seconds * 1e9)
+
+    def progress(self) -> BackupProgress:
+        """Return how far they reach."""
+        is_stalled = self._world.scheduler.now_ns < self._stalled_until_ns
+        return self._reached if is_stalled else BackupProgress(_ALL_ENTRIES, self._world.wall_ns())
+
+    def skipped_until_ns(self) -> int:
+        """Return that no operator has skipped the wait."""
+        return 0
 
 
 class WatchedSigner(KeySigner):
     """A signer that reports each batch that it signs."""
 
-    def __init__(self, key: bytes) -> None:
-        """Report to nobody yet."""
+    def __init__(self, key: bytes, watcher: Callable[[Header], None]) -> None:
+        """Report to `watcher`, and to those that are added."""
         super().__init__(key)
-        self.on_signature: Callable[[Header], None] = lambda _header: None
+        self.watchers = [watcher]
 
     async def sign(self, vault: Vault, header: Header, payload: bytes) -> bytes:
         """Return the 65 bytes of a signature."""
-        self.on_signature(header)
+        for watcher in self.watchers:
+            watcher(header)
         return await super().sign(vault, header, payload)
+
+
+class WatchedStopper(Stopper):
+    """A stopper that reports each attempt to halt the exchange."""
+
+    def __init__(self, connect: Callable[[], Client], on_halt: Callable[[], None]) -> None:
+        """Call `on_halt` before each."""
+        super().__init__(connect)
+        self._on_halt = on_halt
+
+    async def halt(self) -> None:
+        """Halt the exchange, unless it is halted."""
+        self._on_halt()
+        await super().halt()
 
 
 class SettlerHost:
     """A machine that outlives its processes, with a chain node of its own."""
 
     def __init__(
-        self, world: World, number: int, chain: SimulatedChainNode, random: Random
+        self,
+        world: World,
+        number: int,
+        chain: SimulatedChainNode,
+        random: Random,
+        deposits: Deposits,
+        on_halt: Callable[[], None],
     ) -> None:
-        """Serve node `number`; nothing runs before `start`."""
+        """Serve node `number`; nothing runs before `start`. See `WatchedStopper` for `on_halt`."""
         self.number = number
         self.address = f"10.0.2.{number}"
         self.node_address = world.setting.address(number)
         """Where its own node is; a change counts from the next start."""
         self.chain = chain
         self.key = replica_key(number)
-        self.signer = WatchedSigner(bytes([number]) * 32)
+        self.stopper_key = stopper_key(number)
+        self.signer = WatchedSigner(bytes([number]) * 32, self._require_backup)
+        self.backups = SimulatedBackups(world)
+        self._deposits: Deposits = deposits
+        self._on_halt = on_halt
         self.files = SimulatedBatchFiles()
         self.settler: Settler | None = None
         self._name = f"settler {number}"
@@ -77,21 +141,43 @@ class SettlerHost:
     def _make(self) -> None:
         setting = self._world.setting
         own = [(self.node_address, CLIENT_PORT)]
-        exchange = SdkVenueClient(lambda: self._client(setting.client_addresses), self._client(own))
-        self.settler = Settler(
-            self.chain, exchange, [self.signer], pace=self._pace, resources=Resources(self.files)
+        world = self._world
+        exchange = SdkVenueClient(
+            lambda: self._client(setting.client_addresses, self.key), self._client(own, self.key)
         )
+        machine = SettlerMachine(
+            Resources(self.files),
+            BackupWait(self.backups, _BACKUP_WAIT_S, self._seconds, world.wall_ns),
+            WatchedStopper(
+                lambda: self._client(setting.client_addresses, self.stopper_key), self._on_halt
+            ),
+            # The simulated chain's clock counts from the start of the run.
+            lambda: world.scheduler.now_ns,
+        )
+        settings = SettlerSettings(deposits=self._deposits, pace=self._pace)
+        self.chain.inbox.forget()
+        self.settler = Settler(self.chain, exchange, [self.signer], machine, settings)
         assert self._loop is not None
         self._loop.create_task(self.settler.run()).add_done_callback(self._ended)
+
+    def _seconds(self) -> float:
+        return self._world.scheduler.now_ns / 1e9
+
+    def _require_backup(self, header: Header) -> None:
+        if header.log_index > self.backups.progress().log_index:
+            what = (
+                f"settler {self.number} signs batch {header.sequence}, which a restore would lose"
+            )
+            self._world.violate(ViolationError("batches wait for the backups", what))
 
     def _ended(self, run: "asyncio.Task[None]") -> None:
         """Report a settler that has ended itself: it never should."""
         report = {"message": "it ended", "exception": run.exception()}
         self._world.uncaught(self._name, report)
 
-    def _client(self, addresses: list[tuple[str, int]]) -> Client:
+    def _client(self, addresses: list[tuple[str, int]], key: SigningKey) -> Client:
         source = Random(self._random.random())
         window = self._world.setting.window_most
         return Client(
-            addresses, self.key, window=window, timing=self._world.client_timing, random=source
+            addresses, key, window=window, timing=self._world.client_timing, random=source
         )

@@ -1,11 +1,11 @@
 """The operator's first commands: accounts, deposits, markets, and sometimes a vault."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from random import Random
 
 from nacl.signing import SigningKey
 
-from quorumbook.chaos.simulation.setting import trader_key
+from quorumbook.chaos.simulation.setting import stopper_key, trader_key
 from quorumbook.chaos.workloads.lifecycle import write_side_stage
 from quorumbook.chaos.workloads.vaults import address_of, bind_vault
 from quorumbook.node.domain import commands, terms, withdrawal_terms
@@ -40,6 +40,12 @@ def write_protection(
     bind_vault(frames, [bytes(key.verify_key) for key in replicas])
     for key in operators:
         frames.key_grant(terms.OPERATOR, 0, bytes(key.verify_key))
+
+
+def write_stoppers(frames: CommandFrames, settlers: Iterable[int]) -> None:
+    """Grant the keys with which the settlers of these numbers halt the exchange."""
+    for number in settlers:
+        frames.key_grant(terms.STOPPER, 0, bytes(stopper_key(number).verify_key))
 
 
 def write_markets(frames: CommandFrames, random: Random, markets: int) -> None:

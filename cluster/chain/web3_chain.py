@@ -123,6 +123,11 @@ class Web3Chain:
         """Return the state of each provider."""
         return self._nodes.providers.health
 
+    @property
+    def contradicted_providers(self) -> list[str]:
+        """Return the names of those whose answers the others have recently contradicted."""
+        return [provider.name for provider in self.providers if provider.differs]
+
     async def conditions(self) -> Conditions:
         """Return the sender's ETH, and whether USDC lets the vault pay."""
         sender = self._sender.address if self._sender else None

@@ -30,6 +30,7 @@ from tests.benchmarks import settled_stage as stage
 from tests.benchmarks.crowds import HOT, PING_PONG, RETAIL, Crowd
 from tests.benchmarks.settler_pace import CHAIN_GAS, FINALITY_S, RemoteNode
 from tests.support.settlement.gas_meter import Charge, GasMeter
+from tests.support.settlement.plain_settler import plain_settler
 
 _STEPS_A_SECOND: Final = 20
 _STEP_NS: Final = 10**9 // _STEPS_A_SECOND
@@ -129,7 +130,7 @@ class _Exchange:
         return self._scheduler.now_ns / 1e9
 
     def _start(self, number: int, key: KeySigner, node: RemoteNode) -> None:
-        settler = Settler(
+        settler = plain_settler(
             node,
             self.stage.replica(number),
             [key],

@@ -1,5 +1,6 @@
 """The simulated chain: transactions become blocks, which become final or are reorganised away."""
 
+import math
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from random import Random
@@ -44,6 +45,7 @@ class SimulatedChain:
     vault: SimulatedVault = field(init=False)
     senders: dict[int, object] = field(default_factory=dict)
     """The first sender of each batch."""
+    _final_until: float = math.inf
     _blocks: list[_Block] = field(default_factory=list)
     _pool: list[Transaction] = field(default_factory=list)
 
@@ -96,27 +98,36 @@ class SimulatedChain:
             inbox_cursor=ledger.inbox_cursor,
             inbox_count=ledger.inbox_count,
             last_batch=ledger.last_batch,
-            frozen=False,
+            frozen=self.vault.is_frozen,
             block=len(self._blocks) + 1,
         )
 
     def progress(self, depth: Depth, behind_s: float = 0.0) -> Progress:
         """Return the vault's progress at a depth, as a node knows it that is behind."""
         self.advance()
-        ages = {"latest": 0.0, "safe": self.safe_s, "finalized": self.final_s}
-        latest = self.now() - ages[depth] - behind_s
+        latest = self.time_of(depth, behind_s)
         for block in reversed(self._blocks):
             if block.time <= latest:
                 return block.progress
         return Progress(0, 0, 0, 0, bytes(32), frozen=False, block=0)
 
-    def reorganise(self, lost: float = 0.3) -> int:
-        """Remove all blocks that are not final, and return their number.
+    def time_of(self, depth: Depth, behind_s: float = 0.0) -> float:
+        """Return the time of the newest block of a depth, for a node that is behind."""
+        ages = {"latest": 0.0, "safe": self.safe_s, "finalized": self.final_s}
+        time = self.now() - ages[depth] - behind_s
+        return min(time, self._final_until) if depth == "finalized" else time
+
+    def stall_finality(self) -> None:
+        """Let no further block become final."""
+        self._final_until = self.time_of("finalized")
+
+    def reorganise(self, lost: float = 0.3, depth: Depth = "finalized") -> int:
+        """Remove all blocks that lack a depth, and return their number.
 
         Their transactions return in another order; each may be lost with a given probability.
         """
         self.advance()
-        final = self.now() - self.final_s
+        final = self.time_of(depth)
         kept = [block for block in self._blocks if block.time <= final]
         orphans = [block.transaction for block in self._blocks[len(kept) :]]
         if not orphans:

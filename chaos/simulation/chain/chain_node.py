@@ -7,8 +7,10 @@ from random import Random
 import msgspec
 
 from quorumbook.chaos.simulation.chain.blocks import Change, SimulatedChain, Transaction
+from quorumbook.chaos.simulation.chain.inbox import SimulatedInbox
 from quorumbook.chaos.simulation.chain.root_vault import SimulatedRootVault
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
+from quorumbook.cluster.chain.lookups.batch_transactions import BatchTransaction
 from quorumbook.cluster.chain.typed_data import entry_hash
 from quorumbook.cluster.chain.vault_chain import (
     DEPOSITED,
@@ -18,11 +20,15 @@ from quorumbook.cluster.chain.vault_chain import (
     Entry,
     Header,
     Progress,
+    RefusedError,
     SettledPart,
     VaultSettings,
 )
 from quorumbook.cluster.settlement.state_tree.merkle import root_from
 from quorumbook.node.wallet.keccak import keccak
+
+_GAS_PRICE = 10**7
+_SENDERS_WEI = 10**18
 
 
 class ChainNodeFaults(msgspec.Struct):
@@ -49,7 +55,7 @@ def _ignore_effect(_kind: str) -> None:
 
 
 class SimulatedChainNode:
-    """Implements `RootChain` for one settler."""
+    """Implements `WatchedChain` for one settler."""
 
     def __init__(
         self, chain: SimulatedChain, random: Random, count: Callable[[str], None] = _ignore_effect
@@ -59,6 +65,8 @@ class SimulatedChainNode:
         Pass each kind of fault that takes effect to `count`, once per phase.
         """
         self.weather = ChainNodeFaults()
+        self.inbox = SimulatedInbox(chain, self._lag)
+        self.gas_price = _GAS_PRICE
         self.sent = 0
         self.batches_read = 0
         self._chain = chain
@@ -80,6 +88,33 @@ class SimulatedChainNode:
             await asyncio.sleep(1.0)
             raise ChainError("the simulated chain node did not answer")
         self._chain.advance()
+
+    async def _lag(self) -> float:
+        await self._answer()
+        return self.weather.behind_s
+
+    @property
+    def contradicted_providers(self) -> list[str]:
+        """Return this provider's name while it lies."""
+        return ["the simulated provider"] if self.weather.lies else []
+
+    async def conditions(self) -> tuple[int | None, str]:
+        """Return that the sender has gas, and that USDC lets the vault pay."""
+        await self._answer()
+        return _SENDERS_WEI, ""
+
+    async def confirms_freeze(self) -> bool:
+        """Return whether the vault is frozen."""
+        return self._chain.progress("latest", await self._lag()).frozen
+
+    async def transactions(self, sequences: Sequence[int]) -> dict[int, BatchTransaction]:
+        """Return the transactions of some batches. A batch's digest stands for their hash."""
+        await self._answer()
+        return {
+            header.sequence: BatchTransaction(batch.digest.hex(), 0, header.log_index)
+            for batch in self._chain.vault.batches
+            if (header := batch.header).sequence in sequences
+        }
 
     async def terms(self) -> VaultSettings:
         """Return the vault's current signers."""
@@ -141,6 +176,8 @@ class SimulatedChainNode:
     async def settle(self, header: Header, payload: bytes, signatures: bytes) -> bytes:
         """Try a batch, then send it; one that waits is replaced."""
         await self._answer()
+        if self._chain.vault.is_frozen:
+            raise RefusedError("Frozen")
         digest = self._chain.vault.check(header, payload, signatures)
         if self._chain.senders.setdefault(header.sequence, self) is not self:
             self._note_effect("settler-rivals")

@@ -26,6 +26,7 @@ class SimulatedVault:
     def __init__(self, terms: VaultSettings) -> None:
         """Deploy."""
         self.terms = terms
+        self.is_frozen = False
         self.ledger = Ledger(terms.chain_id, terms.vault, terms.fee_owner)
         self.entries: list[Entry] = []
         self.batches: list[Batch] = []
@@ -39,6 +40,10 @@ class SimulatedVault:
         if account in self.leaving:
             raise RefusedError("IsLeaving")
         self._enter(DEPOSITED, account, owner, amount.to_bytes(32, "big"))
+
+    def freeze(self) -> None:
+        """Take no further batch."""
+        self.is_frozen = True
 
     def bind_key(self, owner: bytes, key: bytes) -> None:
         """Name the key that trades for an owner."""

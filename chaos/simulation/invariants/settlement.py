@@ -36,7 +36,7 @@ class BatchesSettle(Invariant):
     def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
         """Check that the venue has only processed final inbox entries."""
         settlement = self.cluster.settlement
-        if settlement is None or not first or host.node is None:
+        if settlement is None or settlement.needs_halt or not first or host.node is None:
             return
         vault = host.node.machine.venue.state.vault
         if vault is None or vault.inbox_cursor == 0:

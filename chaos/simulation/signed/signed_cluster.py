@@ -19,6 +19,7 @@ from quorumbook.chaos.simulation.signed.sent_commands import SentCommands
 from quorumbook.chaos.simulation.venue_setup import (
     write_markets,
     write_protection,
+    write_stoppers,
     write_taker_delay,
 )
 from quorumbook.chaos.simulation.world import ViolationError
@@ -85,9 +86,10 @@ class SignedCluster(Cluster):
         self.sent = SentCommands(self.network, self.wall_ns)
         self.histories = Histories(self, self.sent)
         for settler in self.settlement.settlers:
-            self.sent.listen_to(settler.address, bytes(settler.key.verify_key))
+            for key in (settler.key, settler.stopper_key):
+                self.sent.listen_to(settler.address, bytes(key.verify_key))
             if settler.number != self.liar_number:
-                settler.signer.on_signature = partial(self._batch_signed, settler)
+                settler.signer.watchers.append(partial(self._batch_signed, settler))
                 self.histories.watch_store(self.hosts[settler.number])
         super()._start_nodes()
 
@@ -128,6 +130,7 @@ class SignedCluster(Cluster):
         await operator.execute(lambda frames: write_taker_delay(frames, rules))
         replicas = self.settlement.keys
         await operator.execute(lambda frames: write_protection(frames, operators, replicas))
+        await operator.execute(lambda frames: write_stoppers(frames, self.setting.numbers))
         for number in VOTERS:
             self.voters.append(self._client(number, trader_key(number), ()))
             self.voters[-1].open(lambda: None)

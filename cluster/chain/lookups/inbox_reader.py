@@ -1,7 +1,7 @@
 """Reads the end of the vault's inbox, which the chain may still change."""
 
 import time
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from eth_typing import ChecksumAddress
 
@@ -10,6 +10,7 @@ from quorumbook.cluster.chain.steps import Steps
 from quorumbook.cluster.chain.vault_chain import Depth, Entry
 from quorumbook.cluster.chain.vault_history import VaultHistory
 from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.chain.watched_chain import InboxHash
 
 FAST_BLOCKS: Final = 20
 """A fast deposit is credited when so many blocks follow it: five seconds on Arbitrum."""
@@ -17,21 +18,8 @@ _SEEN_SECONDS: Final = 30.0
 """An entry that was seen longer ago may have been removed, and included again in a later block."""
 
 
-class InboxHash(NamedTuple):
-    """The hash of an entry in one block. It is all zeros if the inbox is shorter."""
-
-    hash: bytes
-    block: int
-    seconds: int
-    """The block's time."""
-
-
 class InboxReader:
-    """Every call may raise ChainError.
-
-    The methods that begin with `peek` cost one call, and may believe one provider. Their answers
-    only decide whether the others are called, which need two providers if the list compares.
-    """
+    """Implements `Inbox` with a list of providers."""
 
     def __init__(self, nodes: RpcNodes, vault: ChecksumAddress, history: VaultHistory) -> None:
         """Read the inbox of `vault`."""

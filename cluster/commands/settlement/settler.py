@@ -211,7 +211,9 @@ def resubmit(*, file: Path) -> Result:
             return 0
         judge = AnyVerifier(chain, exchange)
         await judge.follow(state)
-        sending = BatchSubmitter(chain, exchange, judge, [], turn_s=PollIntervals().turn_s)
+        sending = BatchSubmitter(
+            chain, exchange, judge, [], PollIntervals().turn_s, lambda *_: None
+        )
         ready = await sending.ready()
         if ready is None:
             return 0

@@ -6,7 +6,7 @@ The signature waits, and not the transaction, because anybody can send a signed 
 import time
 from collections.abc import Callable
 from pathlib import Path
-from typing import Final
+from typing import Final, Protocol
 
 from quorumbook.client.record_types.vault_records import BatchRecord
 from quorumbook.cluster.service.backup_progress import (
@@ -23,6 +23,33 @@ ALARM_S: Final = 300.0
 _DAY_S: Final = 86_400.0
 
 
+class Backups(Protocol):
+    """The backups of a settler's machine."""
+
+    def progress(self) -> BackupProgress | None:
+        """Return how far they reach; None if the machine makes none."""
+
+    def skipped_until_ns(self) -> int:
+        """Return until when an operator lets settlers sign without them."""
+
+
+class BackupFolders:
+    """Implements `Backups` with the files that `backup run` writes."""
+
+    def __init__(self, root: Path) -> None:
+        """Look at the backups of any node in the folder `root`."""
+        self._root: Final = root
+
+    def progress(self) -> BackupProgress | None:
+        """Return how far the best of them reach; None if there are none."""
+        found = filter(None, map(read_progress, backup_folders(self._root)))
+        return max(found, key=lambda one: (one.log_index, one.copied_ns), default=None)
+
+    def skipped_until_ns(self) -> int:
+        """Return until when an operator lets settlers sign without them."""
+        return max(map(skipped_until_ns, backup_folders(self._root)), default=0)
+
+
 class BackupWait:
     """Decides whether a batch may be signed now.
 
@@ -33,13 +60,13 @@ class BackupWait:
 
     def __init__(
         self,
-        root: Path,
+        backups: Backups,
         limit_s: float,
         clock: Callable[[], float] = time.monotonic,
         time_ns: Callable[[], int] = time.time_ns,
     ) -> None:
-        """Wait for the backups of any node in the folder `root`, if there are some."""
-        self._root: Final = root
+        """Wait for `backups` up to a limit. With 0, it neither waits nor raises alarms."""
+        self._backups: Final = backups
         self._limit_s: Final = limit_s
         self._clock: Final = clock
         self._time_ns: Final = time_ns
@@ -77,11 +104,10 @@ class BackupWait:
             raise BackupsBehindAlarm(self._waiting.sequence, reason)
 
     def _progress(self) -> BackupProgress | None:
-        found = filter(None, map(read_progress, backup_folders(self._root)))
-        return max(found, key=lambda one: (one.log_index, one.copied_ns), default=None)
+        return self._backups.progress() if self._limit_s else None
 
     def _is_skipped(self) -> bool:
-        return any(skipped_until_ns(one) > self._time_ns() for one in backup_folders(self._root))
+        return self._backups.skipped_until_ns() > self._time_ns()
 
     def _count_wait(self, batch: BatchRecord) -> None:
         now = self._clock()

@@ -33,7 +33,7 @@ class BatchSigner:
         exchange: VenueClient,
         verifier: Verifier,
         keys: Sequence[Signer],
-        backups: BackupWait | None = None,
+        backups: BackupWait,
     ) -> None:
         """Sign the batches that `verifier` has verified, once replicas and `backups` allow it.
 
@@ -72,8 +72,7 @@ class BatchSigner:
         self.unposted.update(waiting, clock(), "a majority of settlers has not seen it there")
         self.open_bytes = state.gas if contract_of(state.version).has_root else 0
         self.confirmations.pass_to(state.posted)
-        if self._backups is not None:
-            self._backups.pass_to(state.posted)
+        self._backups.pass_to(state.posted)
         await self._verifier.follow(state)
         if withheld:
             return
@@ -107,7 +106,7 @@ class BatchSigner:
             if judged is not None:
                 if not await self.confirmations.allows(state, batch, judged, last):
                     return
-                if self._backups is not None and not self._backups.allows(batch.record):
+                if not self._backups.allows(batch.record):
                     return
                 await self._sign(state, batch, judged)
             self.signed = sequence

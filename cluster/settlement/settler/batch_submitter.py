@@ -67,8 +67,12 @@ class BatchSubmitter:
         verifier: Verifier,
         addresses: Sequence[bytes],
         turn_s: float,
+        on_sent: Callable[[int, bytes], None],
     ) -> None:
-        """Use the time slots of the signer at one of `addresses`; each lasts `turn_s` seconds."""
+        """Use the time slots of the signer at one of `addresses`; each lasts `turn_s` seconds.
+
+        `on_sent` gets the number of each batch that is sent, and the hash of its transaction.
+        """
         self._turn_s: Final = turn_s
         self._chain: Final = cast("RootChain", chain)  # Only a batch with chunks needs that.
         self._exchange: Final = exchange
@@ -87,7 +91,7 @@ class BatchSubmitter:
         """Whether the last step has settled a batch, and the next one is waiting."""
         self.late: Final = Lateness()
         """How long the next batch has been signed and is not on the chain."""
-        self.on_sent: Callable[[int, bytes], None] = lambda _sequence, _transaction: None
+        self._on_sent: Final = on_sent
         self.sent = 0
         """How many batches were sent."""
         self.published_bytes = 0
@@ -246,7 +250,7 @@ class BatchSubmitter:
                 raise VaultRefusesAlarm(header.sequence, error.name) from error
             return None
         self.sent += 1
-        self.on_sent(header.sequence, transaction)
+        self._on_sent(header.sequence, transaction)
         return transaction
 
     async def _publish(self, chunks: Sequence[bytes]) -> None:

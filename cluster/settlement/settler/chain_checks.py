@@ -1,19 +1,17 @@
 """Watches what settlement needs from outside: honest providers, gas, and a token that moves."""
 
 import math
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from quorumbook.cluster.chain.gas_reserve import GasReserve
+from quorumbook.cluster.chain.watched_chain import WatchedChain
 from quorumbook.cluster.settlement.alarms import ProvidersDifferAlarm, UsdcRefusesAlarm
-
-if TYPE_CHECKING:
-    from quorumbook.cluster.chain.web3_chain import Web3Chain
 
 
 class ChainChecks:
     """Two tasks of a settler. Neither holds a batch back."""
 
-    def __init__(self, chain: "Web3Chain") -> None:
+    def __init__(self, chain: WatchedChain) -> None:
         """Check `chain` and its sender."""
         self._chain: Final = chain
         self.reserve: Final = GasReserve()
@@ -21,7 +19,7 @@ class ChainChecks:
 
     async def check_providers(self) -> None:
         """Raise ProvidersDifferAlarm if any was contradicted recently. This makes no call."""
-        if names := [one.name for one in self._chain.providers if one.differs]:
+        if names := self._chain.contradicted_providers:
             raise ProvidersDifferAlarm(names)
 
     async def check_payments(self) -> None:

@@ -1,16 +1,16 @@
 """Checks that the chain still has what the exchange has credited, until that is final."""
 
+import asyncio
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from quorumbook.cluster.chain.vault_chain import ChainError
+from quorumbook.cluster.chain.watched_chain import Inbox, InboxHash
 from quorumbook.cluster.settlement.alarms import RemovedEntryAlarm, UncheckedCreditAlarm
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-
-if TYPE_CHECKING:
-    from quorumbook.cluster.chain.lookups.inbox_reader import InboxHash, InboxReader
 
 CLOCK_MARGIN_S: Final = 10.0
 """By so much, the chain's clock may be ahead of this machine's."""
@@ -39,7 +39,7 @@ class _Credit:
     """Whether lag cannot explain the removal, even if this machine's clock is wrong."""
     is_final: bool = False
 
-    def compare(self, found: "InboxHash") -> None:
+    def compare(self, found: InboxHash) -> None:
         """Judge one block. A single lagging provider can make the agreed block an old one."""
         if found.hash == self.hash:
             self.block, self.missed_in = found.block, None
@@ -59,12 +59,18 @@ class CreditCheck:
     """A task of its own, so that no other alarm or slow request delays it."""
 
     def __init__(
-        self, inbox: "InboxReader", exchange: VenueClient, *, is_fast: bool = False
+        self,
+        inbox: Inbox,
+        exchange: VenueClient,
+        *,
+        is_fast: bool = False,
+        time_ns: Callable[[], int] = time.time_ns,
     ) -> None:
         """Compare the settler's own node with `inbox`."""
         self._inbox: Final = inbox
         self._exchange: Final = exchange
         self._is_fast: Final = is_fast
+        self._time_ns: Final = time_ns
         self._doubted_since: float | None = None
         self._credit: _Credit | None = None
 
@@ -81,7 +87,9 @@ class CreditCheck:
         credit = self._credit
         is_hidden = credit is not None and credit.is_proven and state.inbox_cursor > credit.index
         if credit is None or (credit.hash != state.inbox_hash and not is_hidden):
-            credit = self._credit = _Credit(state.inbox_cursor, state.inbox_hash, time.time())
+            credit = self._credit = _Credit(
+                state.inbox_cursor, state.inbox_hash, self._time_ns() / 1e9
+            )
         if credit.is_final:
             return
         if credit.block is None:  # The chain may have removed it before the first look.
@@ -112,7 +120,8 @@ class CreditCheck:
             self._doubt(credit)
 
     def _doubt(self, credit: _Credit) -> None:
-        self._doubted_since = self._doubted_since or time.monotonic()
-        is_long = time.monotonic() >= self._doubted_since + UNCHECKED_S_MAX
+        now = asyncio.get_running_loop().time()
+        self._doubted_since = self._doubted_since or now
+        is_long = now >= self._doubted_since + UNCHECKED_S_MAX
         if self._is_fast and is_long and not credit.is_removed:
             raise UncheckedCreditAlarm(credit.index)

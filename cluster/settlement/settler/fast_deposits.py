@@ -1,16 +1,14 @@
 """Reports inbox entries a few seconds after their block, long before it is final."""
 
 import asyncio
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 import structlog
 
+from quorumbook.cluster.chain.watched_chain import Inbox
 from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
 from quorumbook.cluster.settlement.settler.stopper import Stopper
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-
-if TYPE_CHECKING:
-    from quorumbook.cluster.chain.lookups.inbox_reader import InboxReader
 
 LOOK_S: Final = 2.0
 """Time between two requests for the length of the inbox."""
@@ -24,7 +22,7 @@ class FastDeposits:
     """While it stands still, the watcher still reports each entry once that is final."""
 
     def __init__(
-        self, inbox: "InboxReader", exchange: VenueClient, watcher: ChainWatcher, stopper: Stopper
+        self, inbox: Inbox, exchange: VenueClient, watcher: ChainWatcher, stopper: Stopper
     ) -> None:
         """Report through `watcher`, as long as `stopper` could halt the exchange."""
         self._inbox: Final = inbox

@@ -1,6 +1,6 @@
 """Finds out whether the vault is frozen, surely enough to halt the exchange."""
 
-import time
+import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from typing import Final
@@ -8,7 +8,6 @@ from typing import Final
 from quorumbook.cluster.chain.vault_chain import Chain, ChainError
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 
-LOOK_S: Final = 5.0
 AGAIN_S: Final = 60.0
 """A confirmed freeze is checked again after this time, because the chain may remove its block."""
 
@@ -43,11 +42,11 @@ class FreezeCheck:
         # A settler with the wrong vault has an alarm for that, and must not halt the exchange.
         is_bound = state is not None and (state.chain_id, state.address) == self._place
         self.is_confirmed = is_bound and await self._confirm()
-        self._confirmed_at = time.monotonic()
+        self._confirmed_at = asyncio.get_running_loop().time()
 
     async def _is_due(self) -> bool:
         if self.is_confirmed:
-            return time.monotonic() >= self._confirmed_at + AGAIN_S
+            return asyncio.get_running_loop().time() >= self._confirmed_at + AGAIN_S
         with suppress(ChainError):  # The watcher reports that.
             return (await self._chain.progress("latest")).frozen
         return False

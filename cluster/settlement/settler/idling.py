@@ -3,14 +3,12 @@
 import asyncio
 from collections.abc import Callable
 from contextlib import suppress
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from quorumbook.client.errors import ClientError
 from quorumbook.cluster.chain.vault_chain import ChainError
+from quorumbook.cluster.chain.watched_chain import Inbox
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-
-if TYPE_CHECKING:
-    from quorumbook.cluster.chain.lookups.inbox_reader import InboxReader
 
 LOOK_S: Final = 1.0
 """On a development chain, a deposit needs this long to become safe anyway."""
@@ -21,9 +19,7 @@ _SLEEP_S_MAX: Final = 10.0
 class Idling:
     """One cheap look at the node and the chain replaces the polling of all tasks."""
 
-    def __init__(
-        self, inbox: "InboxReader", exchange: VenueClient, is_done: Callable[[int], bool]
-    ) -> None:
+    def __init__(self, inbox: Inbox, exchange: VenueClient, is_done: Callable[[int], bool]) -> None:
         """`is_done` tells whether the settler has no trouble, and no work left up to a batch."""
         self._inbox: Final = inbox
         self._exchange: Final = exchange

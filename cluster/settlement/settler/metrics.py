@@ -1,6 +1,5 @@
 """What a settler tells Prometheus."""
 
-import math
 from collections.abc import Callable, Iterator
 from typing import Final, NamedTuple
 
@@ -151,11 +150,11 @@ class SettlerMetrics(Collector):
                 "The most that is offered for a unit of gas (fee_max)",
                 self._gas_price.most,
             ),
-            ("balance_eth", "ETH of the sender", checks.balance_eth if checks else math.nan),
+            ("balance_eth", "ETH of the sender", checks.balance_eth),
             (
                 "gas_days_left",
                 "Days that the ETH for gas lasts, at the spending of the last day",
-                checks.reserve.days if checks else math.nan,
+                checks.reserve.days,
             ),
             (
                 "deposit_waiting_seconds",

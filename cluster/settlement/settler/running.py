@@ -16,15 +16,18 @@ from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
 from quorumbook.cluster.service.running import until_stopped
 from quorumbook.cluster.service.traces import exporting_traces
 from quorumbook.cluster.settlement.settler import idling
-from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
+from quorumbook.cluster.settlement.settler.backup_wait import BackupFolders, BackupWait
 from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
-from quorumbook.cluster.settlement.settler.chain_checks import ChainChecks
 from quorumbook.cluster.settlement.settler.metrics import GasPrice, SettlerMetrics
 from quorumbook.cluster.settlement.settler.replica_keys_copy import keep_replica_keys
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
-from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
+from quorumbook.cluster.settlement.settler.settler import (
+    PollIntervals,
+    Settler,
+    SettlerMachine,
+    SettlerSettings,
+)
 from quorumbook.cluster.settlement.settler.stopper import Stopper
-from quorumbook.cluster.settlement.settler.transaction_log import TransactionLog
 from quorumbook.cluster.settlement.settler.venue_client import SdkVenueClient
 from quorumbook.cluster.settlement.signers.key_signers import open_signer, private_key
 from quorumbook.config import ConfigError, NodeConfig, SettlerConfig, fast_deposits, load_node
@@ -58,25 +61,16 @@ async def _run(config: SettlerConfig, node: NodeConfig, exporter: TraceExporter 
         pace = PollIntervals(every_s, idles=is_local and every_s < idling.LOOK_S)
         if config.every_ms == EVERY_MS:  # Other values keep the timing that was chosen with them.
             pace = PollIntervals(pace.every_s, quiet_looks=_QUIET_LOOKS)
-        announcements = Path(config.announcements)
-        # In a thread, so that sessions and health checks go on during a large batch.
-        resources = Resources(BatchFiles(Path(config.batches)), asyncio.to_thread)
-        wait_s = 60 * config.backup_wait_minutes
-        settler = Settler(
-            chain,
-            exchange,
-            signers,
-            config.chain.depth,
-            pace,
-            ledger,
-            announcements,
-            resources=resources,
-            backups=BackupWait(Path(node.data).parent, wait_s) if wait_s else None,
-            checks=ChainChecks(chain),
-            stopper=Stopper(partial(_stoppers_client, node, Path(config.stopper))),
-            deposits=config.chain.deposits,
-            transactions=TransactionLog(chain, exporter),
+        announcements, chosen = Path(config.announcements), config.chain
+        settings = SettlerSettings(chosen.depth, chosen.deposits, pace, ledger, announcements)
+        machine = SettlerMachine(
+            # In a thread, so that sessions and health checks go on during a large batch.
+            Resources(BatchFiles(Path(config.batches)), asyncio.to_thread),
+            BackupWait(BackupFolders(Path(node.data).parent), 60 * config.backup_wait_minutes),
+            Stopper(partial(_stoppers_client, node, Path(config.stopper))),
+            exporter=exporter,
         )
+        settler = Settler(chain, exchange, signers, machine, settings)
         price = GasPrice(lambda: chain.gas_price, config.chain.fee_max)
         metrics = SettlerMetrics(settler, _cluster_id(Path(node.data)), price)
         addresses = ["0x" + signer.address.hex() for signer in signers]

@@ -1,20 +1,20 @@
 """The settler: what one replica sees, signs and sends, over and over."""
 
 import asyncio
+import time
 from collections.abc import Awaitable, Callable, Iterator, Sequence
-from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final, NamedTuple
 
 import msgspec
 import structlog
 
 from quorumbook.client.errors import ClientError
 from quorumbook.cluster.chain.recent_chain import RecentChain
-from quorumbook.cluster.chain.vault_chain import Chain, ChainError, Depth, GasTooExpensiveError
+from quorumbook.cluster.chain.vault_chain import ChainError, Depth, GasTooExpensiveError
+from quorumbook.cluster.chain.watched_chain import WatchedChain
 from quorumbook.cluster.service.steps import CHAIN_STUCK_SECONDS, watched_step
 from quorumbook.cluster.settlement.alarms import Alarm, NoSignerAlarm, RemovedEntryAlarm
-from quorumbook.cluster.settlement.settler import freeze_check
 from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
 from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
 from quorumbook.cluster.settlement.settler.batch_signer import BatchSigner
@@ -23,19 +23,18 @@ from quorumbook.cluster.settlement.settler.chain_checks import ChainChecks
 from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
 from quorumbook.cluster.settlement.settler.credit_check import CreditCheck
 from quorumbook.cluster.settlement.settler.fast_deposits import LOOK_S, FastDeposits
+from quorumbook.cluster.settlement.settler.freeze_check import FreezeCheck
 from quorumbook.cluster.settlement.settler.idling import Idling
 from quorumbook.cluster.settlement.settler.proof_check import ProofCheck
 from quorumbook.cluster.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
 from quorumbook.cluster.settlement.settler.stopper import Stopper
+from quorumbook.cluster.settlement.settler.transaction_log import TransactionLog
 from quorumbook.cluster.settlement.settler.venue_client import VenueClient
 from quorumbook.cluster.settlement.signers.remote_signer import RemoteSigner
 from quorumbook.cluster.settlement.signers.signers import Signer, SignerError
 from quorumbook.config.settler import Deposits
-
-if TYPE_CHECKING:
-    from quorumbook.cluster.chain.lookups.inbox_reader import InboxReader
-    from quorumbook.cluster.settlement.settler.transaction_log import TransactionLog
+from quorumbook.node.telemetry.trace_exporter import TraceExporter
 
 _log = structlog.get_logger()
 
@@ -52,6 +51,8 @@ _URGENT_DUTIES: Final = frozenset({"credits", "freeze", "halt"})
 """Failures do not slow these, because all trades until a halt will be undone."""
 _PAYMENT_LOOKS: Final = 30
 """Factor by which looks at gas and USDC are rarer than those at the vault."""
+_FREEZE_CHECKS: Final = 5
+"""Factor by which checks for a freeze are rarer than those of credits."""
 
 
 class PollIntervals(msgspec.Struct, frozen=True):
@@ -65,8 +66,36 @@ class PollIntervals(msgspec.Struct, frozen=True):
     """How long a settler has for sending a batch before the next one sends it too."""
     quiet_looks: int = 3
     """Factor by which requests to the chain are rarer while no batch is waiting to be sent."""
+    check_s: float = _NODE_S
+    """The least time between two checks of credits, and between two attempts to halt."""
     idles: bool = False
     """Whether tasks sleep while all is final. It costs a call to the chain each second."""
+
+
+class SettlerSettings(msgspec.Struct, frozen=True):
+    """What differs between settlers. None of it turns a check off."""
+
+    depth: Depth = "finalized"
+    """Entries are reported once they have it."""
+    deposits: Deposits = "final"
+    pace: PollIntervals = PollIntervals()
+    ledger: Path | None = None
+    """For vaults before version 3: a file that may be lost, and makes the next start faster."""
+    announcements: Path | None = None
+    """The file with the proposals of signers that are expected."""
+
+
+class SettlerMachine(NamedTuple):
+    """What a settler uses of the machine that it runs on."""
+
+    resources: Resources
+    """For the batches of version 3 of the vault."""
+    backups: BackupWait
+    """A batch is signed once the backups have it."""
+    stopper: Stopper
+    """Halts the exchange if the vault is frozen, or the chain removes a credited deposit."""
+    time_ns: Callable[[], int] = time.time_ns
+    exporter: TraceExporter | None = None
 
 
 class Settler:
@@ -76,66 +105,44 @@ class Settler:
     missing. It saves a batch before it signs it, so it may be killed at any time.
     """
 
-    def __init__(  # noqa: PLR0913 - each optional task has an argument
+    def __init__(
         self,
-        chain: Chain,
+        watched: WatchedChain,
         exchange: VenueClient,
         keys: Sequence[Signer],
-        depth: Depth = "finalized",
-        pace: PollIntervals | None = None,
-        ledger: Path | None = None,
-        announcements: Path | None = None,
-        *,
-        resources: Resources | None = None,
-        backups: BackupWait | None = None,
-        checks: ChainChecks | None = None,
-        stopper: Stopper | None = None,
-        deposits: Deposits = "final",
-        transactions: "TransactionLog | None" = None,
+        machine: SettlerMachine,
+        settings: SettlerSettings,
     ) -> None:
-        """Sign with the one of `keys` that the vault accepts now.
-
-        Report entries once they are `depth`. `ledger` is a file that may be lost: it makes the next
-        start faster. `announcements` is the file with the proposals of signers that are expected.
-        Version 3 of the vault uses `resources` in place of `ledger`. With `backups`, a batch is
-        signed once they have it. `stopper` halts the exchange if the vault is frozen, or the chain
-        removes a credited deposit. Without it, `deposits` are never fast.
-        """
-        self._pace: Final = pace or PollIntervals()
-        inbox: InboxReader | None = getattr(chain, "inbox", None)  # Simulated chains have none.
-        confirm = getattr(chain, "confirms_freeze", None)
-        chain = self._chain = RecentChain(chain)
-        self._freeze: Final = (
-            freeze_check.FreezeCheck(chain, exchange, inbox.place, confirm)
-            if inbox and confirm and stopper
-            else None
-        )
-        self.verifier: Final = AnyVerifier(chain, exchange, ledger, resources)
-        self.signer: Final = BatchSigner(chain, exchange, self.verifier, keys, backups)
-        self._backups: Final = backups
-        self.checks: Final = checks
-        self.watcher: Final = ChainWatcher(chain, exchange, self.verifier, depth)
-        self._stopper: Final = stopper
-        self._credits: Final = (
-            CreditCheck(inbox, exchange, is_fast=deposits == "fast") if inbox else None
+        """Sign with the one of `keys` that the vault accepts now."""
+        self._pace: Final = settings.pace
+        inbox, is_fast = watched.inbox, settings.deposits == "fast"
+        chain = self._chain = RecentChain(watched)
+        self._backups: Final = machine.backups
+        self._stopper: Final = machine.stopper
+        self._freeze: Final = FreezeCheck(chain, exchange, inbox.place, watched.confirms_freeze)
+        self.verifier: Final = AnyVerifier(chain, exchange, settings.ledger, machine.resources)
+        self.signer: Final = BatchSigner(chain, exchange, self.verifier, keys, machine.backups)
+        self.checks: Final = ChainChecks(watched)
+        self.watcher: Final = ChainWatcher(chain, exchange, self.verifier, settings.depth)
+        self._credits: Final = CreditCheck(
+            inbox, exchange, is_fast=is_fast, time_ns=machine.time_ns
         )
         self.fast: Final = (
-            FastDeposits(inbox, exchange, self.watcher, stopper)
-            if inbox and stopper and deposits == "fast"
-            else None
+            FastDeposits(inbox, exchange, self.watcher, machine.stopper) if is_fast else None
         )
-        self._idling: Final = (
-            Idling(inbox, exchange, self._is_done) if inbox and self._pace.idles else None
-        )
+        self._idling: Final = Idling(inbox, exchange, self._is_done) if self._pace.idles else None
+        self._transactions: Final = TransactionLog(watched, machine.exporter)
         addresses = [key.address for key in keys]
         self.submitter: Final = BatchSubmitter(
-            chain, exchange, self.verifier, addresses, self._pace.turn_s
+            chain,
+            exchange,
+            self.verifier,
+            addresses,
+            self._pace.turn_s,
+            self._transactions.note_sent,
         )
-        self._transactions: Final = transactions
-        if transactions is not None:
-            self.submitter.on_sent = transactions.note_sent
         self.proofs: Final = ProofCheck(chain, self.verifier)
-        self._rotations: Final = RotationWatcher(chain, announcements)
+        self._rotations: Final = RotationWatcher(chain, settings.announcements)
         self._remote_signers: Final = [key for key in keys if isinstance(key, RemoteSigner)]
         self.alarms: Final[dict[str, Alarm]] = {}
         """The active alarms, by task."""
@@ -162,18 +169,16 @@ class Settler:
             group.create_task(self._repeat("keys", self._check_keys, self._pace.every_s_max))
             # These two as well: an alarm of "sign" would slow the signatures.
             group.create_task(self._repeat("confirm", self.signer.confirmations.step, _NODE_S))
-            if self._backups is not None:
-                group.create_task(self._repeat("backups", self._backups.step, node_s))
-            if self.checks is not None:
-                rarely = _PAYMENT_LOOKS * self._pace.every_s
-                group.create_task(self._repeat("providers", self.checks.check_providers, node_s))
-                group.create_task(self._repeat("payments", self.checks.check_payments, rarely))
+            group.create_task(self._repeat("backups", self._backups.step, node_s))
+            rarely = _PAYMENT_LOOKS * self._pace.every_s
+            group.create_task(self._repeat("providers", self.checks.check_providers, node_s))
+            group.create_task(self._repeat("payments", self.checks.check_payments, rarely))
             if self._remote_signers:
                 group.create_task(self._repeat("signer", self._check_signers, _SIGNER_S))
             for duty in self._deposit_duties():
                 group.create_task(self._repeat(*duty))
-            if self._freeze:
-                group.create_task(self._repeat("freeze", self._freeze.step, freeze_check.LOOK_S))
+            freeze_s = _FREEZE_CHECKS * self._pace.check_s
+            group.create_task(self._repeat("freeze", self._freeze.step, freeze_s))
             if self._idling:
                 group.create_task(self._idling.run())
 
@@ -184,20 +189,18 @@ class Settler:
     def _deposit_duties(self) -> Iterator[tuple[str, Callable[[], Awaitable[None]], float]]:
         """Yield the tasks for deposits that are not final, with their intervals."""
         look_s = min(self._pace.every_s, LOOK_S) if self.fast else self._pace.every_s
-        if self._credits:
-            yield "credits", self._credits.step, max(look_s, _NODE_S)
-        if self._stopper:
-            yield "halt", partial(self._halt, self._stopper), _NODE_S
-        if self._stopper and self.fast:
+        yield "credits", self._credits.step, max(look_s, self._pace.check_s)
+        yield "halt", self._halt, self._pace.check_s
+        if self.fast:
             yield "stopper", self._stopper.check, self._pace.every_s_max
             yield "deposits", self.fast.step, look_s
 
-    async def _halt(self, stopper: Stopper) -> None:
+    async def _halt(self) -> None:
         """Keep the exchange halted while two providers agree that no trade can settle."""
         alarm = self.alarms.get("credits")
         has_lost_deposit = isinstance(alarm, RemovedEntryAlarm) and alarm.is_confirmed
-        if has_lost_deposit or (self._freeze and self._freeze.is_confirmed):
-            await stopper.halt()
+        if has_lost_deposit or self._freeze.is_confirmed:
+            await self._stopper.halt()
 
     async def _check_signers(self) -> None:
         """Notice a failed signer before a batch needs it. It has no network, and so no port."""
@@ -214,8 +217,7 @@ class Settler:
 
     async def _prove(self) -> None:
         await self.proofs.step(self.watcher.progress[0])
-        if self._transactions is not None:
-            await self._transactions.step(self.watcher.progress[0])
+        await self._transactions.step(self.watcher.progress[0])
 
     async def _sign(self) -> None:
         others = [alarm for duty, alarm in self.alarms.items() if duty != "sign"]

@@ -2,14 +2,14 @@
 
 import secrets
 import time
+from collections.abc import Mapping
 from contextlib import suppress
 from typing import Final
 
 import structlog
 
-from quorumbook.cluster.chain.lookups.batch_transactions import BatchTransaction
 from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.web3_chain import Web3Chain
+from quorumbook.cluster.chain.watched_chain import Transaction, WatchedChain
 from quorumbook.node.telemetry.otlp import INTERNAL, SPAN_ID_SIZE, Span
 from quorumbook.node.telemetry.trace_exporter import TraceExporter
 from quorumbook.node.telemetry.traced_fills import span_of_batch
@@ -21,7 +21,7 @@ _log = structlog.get_logger()
 class TransactionLog:
     """It asks the chain, because another settler's transaction or a dearer copy may have won."""
 
-    def __init__(self, chain: Web3Chain, exporter: TraceExporter | None) -> None:
+    def __init__(self, chain: WatchedChain, exporter: TraceExporter | None) -> None:
         """Make spans only with an `exporter`."""
         self._chain: Final = chain
         self._exporter: Final = exporter
@@ -37,7 +37,7 @@ class TransactionLog:
         """Look up the batches up to `posted`. Settlement does not depend on this."""
         if not (due := [one for one in self._waiting if one <= posted]):
             return
-        found = {}
+        found: Mapping[int, Transaction] = {}
         with suppress(ChainError):
             found = await self._chain.transactions(due)
         for sequence in due:
@@ -47,7 +47,7 @@ class TransactionLog:
             elif tries < _TRIES_MAX:
                 self._waiting[sequence] = sent_ns, tries + 1
 
-    def _report(self, sequence: int, found: BatchTransaction, sent_ns: int) -> None:
+    def _report(self, sequence: int, found: Transaction, sent_ns: int) -> None:
         facts: dict[str, str | int] = {
             "batch": sequence,
             "transaction": found.hash,

@@ -7,10 +7,11 @@ import pytest
 
 from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.reconciling import reconcile_vault
-from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
+from quorumbook.cluster.settlement.settler.settler import PollIntervals
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
+from tests.support.settlement.plain_settler import plain_settler
 
 pytestmark = pytest.mark.integration
 
@@ -28,7 +29,7 @@ async def settle_backlog(development: Development) -> list[int]:
             ending.push_async_callback(chain.close)
         venue = ModelVenue(3, await chains[0].terms())
         settlers = [
-            Settler(chain, ModelExchange(venue, n), [development.signers[n]], pace=PACE)
+            plain_settler(chain, ModelExchange(venue, n), [development.signers[n]], pace=PACE)
             for n, chain in enumerate(chains, 1)
         ]
         tasks = [asyncio.create_task(settler.run()) for settler in settlers]

@@ -13,7 +13,12 @@ from quorumbook.cluster.service.backup_progress import (
     write_progress,
 )
 from quorumbook.cluster.settlement.alarms import Alarm
-from quorumbook.cluster.settlement.settler.backup_wait import ALARM_S, USUAL_S, BackupWait
+from quorumbook.cluster.settlement.settler.backup_wait import (
+    ALARM_S,
+    USUAL_S,
+    BackupFolders,
+    BackupWait,
+)
 from tests.support.backups import backup_command
 
 HOUR = 3_600
@@ -29,7 +34,9 @@ class Machine:
         self.restart()
 
     def restart(self) -> None:
-        self.wait = BackupWait(self.root, LIMIT_S, lambda: self.seconds, self.time_ns)
+        self.wait = BackupWait(
+            BackupFolders(self.root), LIMIT_S, lambda: self.seconds, self.time_ns
+        )
 
     def time_ns(self) -> int:
         return self._began_ns + int(self.seconds * 1e9)

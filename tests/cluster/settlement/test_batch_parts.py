@@ -48,6 +48,7 @@ from tests.support.engine.venue_driver import address_of
 from tests.support.example_counts import FEWER
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
+from tests.support.settlement.plain_settler import plain_settler
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.slow
@@ -166,7 +167,7 @@ async def finish(development: Development, venue: ModelVenue) -> None:
             chains.append(Web3Chain(development.settings(), development_keys()[number]))
             ending.push_async_callback(chains[-1].close)
             exchange, signer = ModelExchange(venue, number), development.signers[number]
-            settlers.append(Settler(chains[-1], exchange, [signer], pace=PACE))
+            settlers.append(plain_settler(chains[-1], exchange, [signer], pace=PACE))
             tasks.append(asyncio.create_task(settlers[-1].run()))
         await eventually(lambda: venue.settled() == (1, 1, 1), every=0.02)
         assert await reconcile_vault(chains[0]) == []
@@ -180,7 +181,7 @@ def alarm_of(development: Development, venue: ModelVenue) -> Alarm | None:
     """Return the alarm of a settler that starts now."""
 
     async def work(chain: Web3Chain) -> Alarm | None:
-        settler = Settler(chain, ModelExchange(venue, 0), development.signers[:1])
+        settler = plain_settler(chain, ModelExchange(venue, 0), development.signers[:1])
         await settler.signer.step(withheld=True)
         try:
             await settler.watcher.step()

@@ -13,13 +13,13 @@ from structlog.testing import capture_logs
 from quorumbook.client import Client, LoginRefusedError
 from quorumbook.cluster.app import app
 from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.settler.settler import Settler
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_exits import Owner
 from tests.cluster.settlement.test_settlers_on_chain import DEADLINE_S, PACE
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
+from tests.support.settlement.plain_settler import plain_settler
 from tests.support.terminal import running_cluster
 from tests.support.waiting import eventually
 
@@ -104,7 +104,7 @@ def test_batches_settle_before_during_and_after_a_key_rotation(
                 ending.push_async_callback(chains[-1].close)
             venue = ModelVenue(3, await chains[0].terms())
             settlers = [
-                Settler(
+                plain_settler(
                     chains[number],
                     ModelExchange(venue, number),
                     [development.signers[number], operators.signers[number]],

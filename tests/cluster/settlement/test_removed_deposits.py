@@ -6,7 +6,7 @@ from contextlib import closing
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
-from unittest.mock import AsyncMock
+from unittest.mock import AsyncMock, patch
 
 import pytest
 from msgspec.structs import replace
@@ -22,7 +22,6 @@ from quorumbook.cluster.settlement.settler import credit_check
 from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
 from quorumbook.cluster.settlement.settler.credit_check import CreditCheck
 from quorumbook.cluster.settlement.settler.fast_deposits import UNPOSTED_MAX_S, FastDeposits
-from quorumbook.cluster.settlement.settler.settler import Settler
 from quorumbook.cluster.settlement.signers.remote_signer import Request
 from quorumbook.cluster.settlement.signers.signed_batches import SignedBatches
 from quorumbook.cluster.settlement.signers.signers import Vault
@@ -30,6 +29,7 @@ from quorumbook.config.chain_providers import opinions
 from quorumbook.contracts.deploy import DeploymentRefusedError
 from tests.support.arbitrum.provider import DOWN, ArbitrumProvider, three_providers, urls_of
 from tests.support.settlement.development_chain import Development
+from tests.support.settlement.plain_settler import plain_settler
 from tests.support.settlement.root_settlers import FINAL_DEPTH, quiet_chain
 from tests.support.settlement.signer_process import FIRST, digest
 
@@ -177,9 +177,10 @@ def test_fast_credit_that_no_two_providers_confirm_is_an_alarm(
 
 @pytest.mark.parametrize("is_confirmed", [False, True])
 def test_only_a_confirmed_removal_halts(*, is_confirmed: bool) -> None:
-    settler, stopper = Settler(AsyncMock(), AsyncMock(), [AsyncMock()]), AsyncMock()
+    settler, stopper = plain_settler(AsyncMock(), AsyncMock(), [AsyncMock()]), AsyncMock()
     settler.alarms["credits"] = RemovedEntryAlarm(1, is_confirmed=is_confirmed)
-    asyncio.run(settler._halt(stopper))
+    with patch.object(settler, "_stopper", stopper):
+        asyncio.run(settler._halt())
     assert stopper.halt.called == is_confirmed
 
 

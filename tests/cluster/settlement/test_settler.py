@@ -311,7 +311,10 @@ def test_settler_keeps_its_ledger_while_its_rpc_node_lies() -> None:
     world.run(15)
     world.venue.seal_batch()
     world.run(15)
-    assert {alarm.name for alarm in world.settlers[0].alarms.values()} == {"other_history"}
+    assert {alarm.name for alarm in world.settlers[0].alarms.values()} == {
+        "other_history",
+        "providers_differ",
+    }
     assert world.settlers[0].verifier.verified
     world.nodes[0].weather.lies = False
     world.run(40)

@@ -10,12 +10,13 @@ from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
 from quorumbook.cluster.settlement.settler import settler as settler_module
 from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
-from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
+from quorumbook.cluster.settlement.settler.settler import PollIntervals
 from quorumbook.cluster.settlement.signers.key_signers import open_signer
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.test_rpc_nodes import FaultyNode, chain_through
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
+from tests.support.settlement.plain_settler import plain_settler
 from tests.support.settlement.signer_process import started
 from tests.support.waiting import eventually
 
@@ -35,7 +36,7 @@ async def settle(development: Development) -> None:
         venue = ModelVenue(3, await chains[0].terms())
         exchanges = [ModelExchange(venue, number) for number in range(2)]
         settlers = [
-            Settler(chain, exchange, [signer], pace=PACE)
+            plain_settler(chain, exchange, [signer], pace=PACE)
             for chain, exchange, signer in zip(
                 chains, exchanges, development.signers[:2], strict=True
             )
@@ -84,7 +85,7 @@ def test_idle_settler_is_not_ready_while_its_signer_cannot_sign(
             exchange = ModelExchange(ModelVenue(1, await chain.terms()), 0)
             with started(tmp_path):
                 signer = await open_signer(f"unix:{tmp_path / 'signer.sock'}")
-                settler = Settler(chain, exchange, [signer], pace=PACE)
+                settler = plain_settler(chain, exchange, [signer], pace=PACE)
                 ending.callback(asyncio.create_task(settler.run()).cancel)
                 trouble = SettlerMetrics(settler).trouble
 
@@ -111,7 +112,7 @@ def test_idle_settler_makes_at_most_four_rpc_calls_per_poll(chain_url: str) -> N
             asyncio.timeout(DEADLINE_S),
         ):
             venue = ModelVenue(1, await chain.terms())
-            settler = Settler(chain, ModelExchange(venue, 0), development.signers[:1])
+            settler = plain_settler(chain, ModelExchange(venue, 0), development.signers[:1])
             await settler._watch()
             await settler._sign()
             node.asked.clear()

@@ -10,13 +10,13 @@ from quorumbook.cluster.chain.web3_chain import Web3Chain
 from quorumbook.cluster.settlement.alarms import UnannouncedKeysAlarm
 from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
 from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
-from quorumbook.cluster.settlement.settler.settler import Settler
 from quorumbook.config import load_settler
 from tests.cluster.settlement.test_exits import Owner, settle
 from tests.cluster.settlement.test_key_rotation import GUARDIAN, Operators
 from tests.cluster.settlement.test_settlers_on_chain import DEADLINE_S, PACE
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
+from tests.support.settlement.plain_settler import plain_settler
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.integration
@@ -43,7 +43,7 @@ def test_unannounced_signer_key_proposal_raises_an_alarm_until_it_is_vetoed(
 
     async def watch(chain: Web3Chain) -> None:
         exchange = ModelExchange(ModelVenue(3, await chain.terms()), 0)
-        settler = Settler(chain, exchange, development.signers[:1], pace=PACE)
+        settler = plain_settler(chain, exchange, development.signers[:1], pace=PACE)
 
         def alarms() -> set[str]:
             samples = next(SettlerMetrics(settler).collect()).samples

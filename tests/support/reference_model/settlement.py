@@ -33,6 +33,7 @@ from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
 from quorumbook.cluster.settlement.signers.key_signers import KeySigner
 from quorumbook.node.protocol.messages import CONFIRMATION_SIZE
+from tests.support.settlement.plain_settler import plain_settler
 
 CHAIN_ID: Final = 31337
 VAULT: Final = b"v" * 20
@@ -226,7 +227,7 @@ class SettlementWorld:
     def start(self, number: int) -> None:
         """Start a settler without state, killing the one that runs under this number."""
         pair = self.nodes[number], self.exchanges[number]
-        settler = Settler(*pair, [self.signers[number]], pace=self.pace)
+        settler = plain_settler(*pair, [self.signers[number]], pace=self.pace)
         network = Network(self.scheduler, self.random, lambda *_: None)
         loop = new_loop(self.scheduler, network, f"10.0.0.{number}", int, self.errors.append)
         loop.call_soon(lambda: loop.create_task(settler.run()))

@@ -24,6 +24,7 @@ from tests.support.commands.vault import VaultBind
 from tests.support.engine.venue_driver import SECOND_NS, VenueDriver, genesis
 from tests.support.settlement.development_chain import DEVCHAIN, Development, running
 from tests.support.settlement.engine_exchange import EngineExchange
+from tests.support.settlement.plain_settler import plain_settler
 from tests.support.waiting import eventually
 
 FINAL_DEPTH: Final = 12
@@ -88,7 +89,7 @@ class RootSettlers:
             keys = [self.chain.signers[number], *next_keys[number : number + 1]]
             resources = Resources(BatchFiles(self.files(number)))
             exchange: Any = self.exchanges[number]
-            settler = Settler(chain, exchange, keys, "latest", _PACE, resources=resources)
+            settler = plain_settler(chain, exchange, keys, resources, depth="latest", pace=_PACE)
             self.settlers[number] = settler
             self._running[number] = asyncio.create_task(settler.run()), chain
 
