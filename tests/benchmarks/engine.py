@@ -22,6 +22,7 @@ from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.engine.settlement.fallback_prices import FALLBACK_REVISION
 from quorumbook.node.engine.settlement.pieces import ROOT_VERSION
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -150,7 +151,7 @@ def _setup(flow: Flow, out: CommandFrames, *, bound: bool) -> list[bytes]:
 def _fund_by_vault(venue: Venue, out: CommandFrames) -> None:
     """Bind a vault whose account numbers are the venue's, with one replica that sees deposits."""
     first = (1).to_bytes(20, "big")
-    out.vault_bind(1, b"vault".ljust(20, b"."), first, ROOT_VERSION)
+    out.vault_bind(1, b"vault".ljust(20, b"."), first, ROOT_VERSION, FALLBACK_REVISION)
     out.key_grant(terms.REPLICA, 0, REPLICA_KEY)
     venue.apply(4, _group_of(out))
     opening = encode_session_open(REPLICA_KEY, 8_192, bytes(32), bytes(64))

@@ -14,6 +14,7 @@ from quorumbook.client import Client
 from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
 from quorumbook.cluster.app import app
 from quorumbook.cluster.chain.wallet import pass_time
+from quorumbook.cluster.local.deployment import read_key
 from quorumbook.cluster.settlement.bound_vault import await_settled
 from tests.cluster.launch.test_frozen_parlays import USDC, offline
 from tests.support.reference.bettors import broker_of
@@ -28,6 +29,17 @@ from tests.support.web.way_out import Phone, hosted, in_thread
 DAY = 86_400
 KINDS: tuple[Kind, ...] = ("key", "contract")
 LEGS = [ParlayLeg(one, is_yes=True, price=5_000) for one in (1, 2)]
+TRADES = (
+    (1, ("yes", "0.3"), ("no", "0.7")),
+    (3, ("yes", "0.7"), ("no", "0.3")),
+    (4, ("no", "0.5"), ("yes", "0.5")),
+)
+"""A market, and what each of the two users buys ten shares of."""
+GAIN = 332_000
+"""Markets 3 and 4 are in an event with one winner, so 0.7 and 0.5 are scaled to 0.5834 and 0.4166.
+
+Its third outcome never trades, and gets nothing. All other positions are worth what they cost.
+"""
 
 
 def log_in(url: str, wallet: ChainWallet) -> tuple[Browser, int]:
@@ -57,7 +69,7 @@ async def bet(exchange: ReferenceExchange, house: int, accounts: list[int]) -> N
 
 
 def trade_and_die(exchange: ReferenceExchange, wallets: list[ChainWallet]) -> bytes:
-    """Give each wallet cash, a position and a parlay. Return the page as a user would save it."""
+    """Give each wallet cash, positions and a parlay. Return the page as a user would save it."""
     qb = exchange.command
     exchange.chain.deposit(
         exchange.vault, [bytes.fromhex(one.address[2:]) for one in wallets], 10**8
@@ -67,14 +79,22 @@ def trade_and_die(exchange: ReferenceExchange, wallets: list[ChainWallet]) -> by
     for name in ("Rain", "Wind"):
         words = ["market", "create", str(event), name, "--open", "--data", str(exchange.data)]
         assert "locked for 395 days" in CliRunner().invoke(app, words).stderr
+    race = qb("event", "create", "Race")["event"]
+    for name in ("Hare", "Fox", "Snail"):
+        qb("market", "create", race, name)
+    for market in (3, 4):
+        qb("market", "open", market)
     owner = qb("risk", "limits", "account", "bookmaker")["subject"]
     house = qb("risk", "house", owner, "--most-open", 10)["house"]["account"]
     users = [log_in(exchange.url, one) for one in wallets]
-    for (user, _), outcome, price in zip(users, ("yes", "no"), ("0.3", "0.7"), strict=True):
-        order = {"market": 1, "side": "buy", "outcome": outcome, "price": price, "shares": "10"}
-        assert user("POST", "/v1/orders", order).json["status"] == "accepted"
+    for market, *buys in TRADES:
+        for (user, _), (outcome, price) in zip(users, buys, strict=True):
+            order = {"market": market, "side": "buy", "outcome": outcome, "price": price}
+            assert user("POST", "/v1/orders", order | {"shares": "10"}).json["status"] == "accepted"
     asyncio.run(bet(exchange, house, [account for _, account in users]))
     await_settled(exchange.data)
+    place = ("--vault", exchange.vault, "--rpc", exchange.chain_url)
+    assert qb("settlement", "audit", *place)["findings"] == []
     saved = users[0][0]("GET", "/way-out.html").content
     for machine in exchange.machines.values():
         machine.lose_power()
@@ -99,9 +119,28 @@ def freeze(phone: Phone, wallet: ChainWallet, file: Path) -> None:
     phone.sees("Get the proof of your balance", "settlement rescue", picture="proofs")
 
 
+def redeem_all(on_disk: Phone, on_host: Phone, of_house: Phone, url: str) -> None:
+    """Let both users take the fallback prices, and then the house."""
+    on_disk.tap("Check again")
+    on_disk.sees("Redeem open positions for 24.668", "fallback price", picture="split")
+    on_disk.tap("Redeem at these prices")
+    on_disk.tap("Take it out")
+    on_host.tap("Check again")
+    on_host.sees("Redeem positions for 15.332")  # The first owner has settled the markets.
+    for button in ("Redeem", "Take it out", "Redeem at these prices", "Take it out"):
+        on_host.tap(button)
+    of_house.connect(url)
+    for button in ("Take it out", "Redeem", "Take it out"):
+        of_house.tap(button)
+    for phone in (on_disk, on_host, of_house):
+        phone.sees("Nothing is left in the vault", picture="done")
+
+
 @pytest.mark.slow
 @pytest.mark.timeout(900)
-def test_both_kinds_of_wallet_get_what_the_command_line_pays(tmp_path: Path) -> None:
+def test_all_owners_get_what_their_positions_were_worth_by_page_and_by_command(
+    tmp_path: Path,
+) -> None:
     if (program := shutil.which("chromium")) is None:
         pytest.skip("needs Debian's package chromium")
     with reference_exchange(tmp_path, Differences(waits={"batch_seconds": 1})) as exchange:
@@ -109,6 +148,10 @@ def test_both_kinds_of_wallet_get_what_the_command_line_pays(tmp_path: Path) -> 
         plain, contract = wallets = [ChainWallet(exchange.chain_url, one) for one in KINDS]
         saved = tmp_path / f"way-out-{exchange.chain_id}-{exchange.vault}.html"
         saved.write_bytes(trade_and_die(exchange, wallets))
+        house = ChainWallet(
+            exchange.chain_url, secret=bytes(read_key(tmp_path / "bookmaker.wallet"))
+        )
+        wallets.append(house)
         forms = json.loads((exchange.data / "explorer/contracts.json").read_text())
         assert (len(forms), forms[0]["address"]) == (2, exchange.vault)
         place = ("--vault", exchange.vault, "--rpc", exchange.chain_url, "--data", tmp_path / "no")
@@ -135,22 +178,15 @@ def test_both_kinds_of_wallet_get_what_the_command_line_pays(tmp_path: Path) -> 
                 phone.tap("Take it out")
                 phone.sees("has paid your wallet", "You can do this from", picture="split-later")
             pass_time(chain.web3, 400 * DAY)
-            for phone in (on_disk, on_host):
-                phone.tap("Check again")
-                phone.sees("25.00" if phone is on_disk else "5.00", picture="split")
-                if phone is on_host:  # The other owner's split has given market 1 a price.
-                    phone.tap("Redeem")
-                    phone.tap("Take it out")
-                phone.tap("Split evenly and redeem")
-                phone.tap("Take it out")
-                phone.sees("Nothing is left in the vault", picture="done")
+            redeem_all(on_disk, on_host, Phone(chromium, house), url)
             assert all(one.startswith(url) for one in on_host.requests)
             assert set(on_disk.requests) == {saved.as_uri()}
 
         assert {one["to"] for one in plain.sent + contract.sent} == {exchange.vault}
         by_page = [chain.usdc_of(one.address) for one in wallets]
+        assert chain.usdc_of(exchange.vault) == 0
         assert ask("evm_revert", frozen)
-        assert [chain.usdc_of(one.address) for one in wallets] == [0, 0]
+        assert [chain.usdc_of(one.address) for one in wallets] == [0, 0, 0]
         pass_time(chain.web3, 400 * DAY)
         by_commands = []
         for one in wallets:
@@ -158,7 +194,7 @@ def test_both_kinds_of_wallet_get_what_the_command_line_pays(tmp_path: Path) -> 
             by_commands.append(
                 offline("settlement", "escape", "--owner", one.address, *place)["paid"]
             )
-        assert by_page == by_commands == [112 * USDC, 108 * USDC]
+        assert by_page == by_commands == [100 * USDC - GAIN, 100 * USDC + GAIN, 100 * USDC]
 
 
 def with_more_cash(file: Path, forged: Path) -> Path:

@@ -165,6 +165,21 @@ def test_settlement_prices_proposed_in_a_frozen_vault_are_final_after_three_days
     assert first("escape") == {"paid": 105 * USDC}
 
 
+def test_redeem_makes_a_signed_result_final(development: Development, tmp_path: Path) -> None:
+    trade(development)
+    first, file = Owner(development, ALICE, tmp_path), str(tmp_path / "prices.json")
+    first("exit")
+    wallet.pass_time(development.web3, 3 * DAY)
+    first("freeze")
+    first.look("prices prepare", file, "--price", str(MARKET), "1")
+    ready_at = first("prices settle", file, *signed(file, "prices", tmp_path))["ready_at"]
+    assert [position["price_at"] for position in first("redeem", str(MARKET))] == [ready_at]
+
+    wallet.pass_time(development.web3, 3 * DAY)
+
+    assert [position["paid"] for position in first("redeem", str(MARKET))] == [10 * USDC]
+
+
 def test_guardian_vetoes_proposed_prices_and_operators_propose_again(
     development: Development, tmp_path: Path
 ) -> None:

@@ -10,10 +10,14 @@ from typing import Any
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
+from web3 import HTTPProvider, Web3
+from web3.types import RPCEndpoint
 
 from quorumbook.cluster.chain.deployment import deploy_vault
 from quorumbook.cluster.chain.payload import Payload
+from quorumbook.cluster.chain.vault_reader import open_vault
 from quorumbook.cluster.chain.wallet import pass_time
+from quorumbook.cluster.chain.withdrawal_queue import queued
 from quorumbook.cluster.web.server import PAGES
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.settlement.published.test_signed_results import WON, with_signed_results
@@ -109,6 +113,33 @@ def test_withdrawals_are_found_without_events_and_the_daily_limit_is_explained(
         phone.tap("Take it out")
         phone.sees("Nothing is left in the vault")
     assert balance(vault, ALICE) == 100_600_000
+
+
+@pytest.mark.slow
+def test_withdrawal_on_arbitrum_is_not_payable_before_its_block(
+    chromium: Chromium, tmp_path: Path
+) -> None:
+    def prepare(url: str) -> Exchange:
+        # In place of ArbSys, this code answers every call with the block's number.
+        code = (f"0x{100:040x}", "0x435f5260205ff3")
+        Web3(HTTPProvider(url)).provider.make_request(RPCEndpoint("anvil_setCode"), code)
+        vault = Exchange(url, tmp_path)
+        vault.settle(Payload(withdrawals=((A, USDC),)))
+        pass_time(vault.web3, 601)
+        return vault
+
+    with running("anvil", "--prune-history", "2000") as url:
+        vault = in_thread(prepare, url)
+        with open_vault(url, vault.deployed.address) as reader:
+            (waiting,) = queued(reader)
+        overdue = waiting._replace(payable_at=0)
+        assert not overdue.is_payable(vault.web3.eth.block_number)
+        assert overdue.is_payable(vault.web3.eth.block_number + 2_400)
+        phone, wallet = visit(chromium, vault, ALICE)
+        phone.connect(link(vault.deployed.address))
+        phone.sees("Claim 1.00", "too few blocks")
+        assert phone.page.get_by_role("button", name="Claim", exact=True).is_disabled()
+        assert wallet.sent == []
 
 
 @pytest.mark.slow

@@ -146,7 +146,8 @@ async function readPrice(
 
 /** Gives open positions the results that the signers have proposed for them. */
 async function addSignedResults(vault: Vault, held: Holdings): Promise<void> {
-  const proposals = await findProposals(vault, held.now);
+  const open = held.positions.filter(({ splitAt }) => splitAt).map(({ market }) => market);
+  const proposals = await findProposals(vault, open, held.now);
   held.mayLackResults = !proposals;
   const isReady = ({ readyAt }: Proposal): boolean => readyAt <= held.now;
   for (const proposal of [

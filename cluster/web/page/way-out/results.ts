@@ -16,19 +16,21 @@ export interface Proposal {
   prices: Map<bigint, bigint>;
 }
 
-/** Returns the valid proposals, the newest first, or undefined if the wallet's node does not show them. */
-export async function findProposals(vault: Vault, now: bigint): Promise<Proposal[] | undefined> {
+/** Returns the valid proposals for some markets, the newest first, or undefined if the wallet's node does not show them. */
+export async function findProposals(vault: Vault, markets: bigint[], now: bigint): Promise<Proposal[] | undefined> {
   const signed = await (vault.hasFallbackPrices ? stored(vault) : inEvents(vault));
   if (!signed?.length) return signed && [];
   const [delay, vetoedAt] = [await vault.read('PRICES_DELAY'), await vault.read('pricesVetoedAt')];
   const keysInForce = await vault.read('keySet');
   const check = async (values: Signed): Promise<Proposal | undefined> => {
+    const prices = pricesIn(values[0]);
+    if (!markets.some((market) => prices.has(market))) return undefined;
     const digest = await vault.read<Uint8Array>('pricesDigest', ...values);
     const [proposedAt, keySet] = await vault.read<[bigint, bigint]>('pricesProposed', digest);
-    const [[list, deadline], readyAt] = [values, proposedAt + delay];
+    const [[, deadline], readyAt] = [values, proposedAt + delay];
     const hasExpired = deadline < readyAt || (deadline < now && !vault.hasFallbackPrices);
     if (hasExpired || proposedAt <= vetoedAt || keySet !== keysInForce) return undefined;
-    return { values, readyAt, prices: pricesIn(list) };
+    return { values, readyAt, prices };
   };
   return (await mapSome(signed.reverse(), check)).filter((proposal) => proposal !== undefined);
 }
