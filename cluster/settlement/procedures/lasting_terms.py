@@ -68,8 +68,8 @@ def version_doubts(web3: Web3, version: int) -> Iterator[str]:
 
 def check_binding(
     urls: str, chain_id: int, vault: str, fee_owner: str, *, agree: bool = False
-) -> None:
-    """Raise DeploymentRefusedError unless a new exchange can settle with this vault."""
+) -> deploy.Code | None:
+    """Return the vault's code. Raises DeploymentRefusedError unless a new exchange can use it."""
     with open_vault(urls, vault, needs_two=True, agree=agree) as found:
         owner = deploy.address(found.call("accounts", 1)[0])
         if found.chain_id != chain_id:
@@ -81,5 +81,5 @@ def check_binding(
         elif found.call("progress")[0]:
             reason = "the vault has settled batches of another exchange"
         else:
-            return
+            return found.code
     raise DeploymentRefusedError(f"nothing is bound: {reason}")
