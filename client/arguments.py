@@ -98,6 +98,8 @@ _WIDE = frozenset(
     }
 )
 """Numbers of 64 bits, as times are; the others have 32."""
+_NARROW = {"slot": MAX_SLOT, "vault_revision": (1 << 15) - 1}
+"""The largest values of numbers that have less room."""
 _SIGNED = frozenset({"begins_at_ns"})
 _NO_TIME = frozenset({"NaTType", "NoneType"})
 """What a table has for an order that does not expire."""
@@ -286,7 +288,7 @@ def _rule(name: str, kind: str, *, is_wide: bool) -> Rule:
         )
     if kind == "int":
         most = (1 << (63 if is_wide or name.endswith("_ns") else 31)) - 1
-        most = MAX_SLOT if name == "slot" else most
+        most = _NARROW.get(name, most)
         most -= name == "after"  # What follows has a number, too.
         least = -1 - most if name in _SIGNED else 0
         unit = f" ({_UNITS[name]})" if name in _UNITS else ""

@@ -63,6 +63,10 @@ def run(*, file: Path, as_json: bool) -> None:
         asyncio.run(running.run(load_settler(file)))
 
 
+_UNKNOWN_CODE = (0, 0)
+"""In place of a vault's version and revision. The venue then learns them from its settlers."""
+
+
 @click.command("bind", short_help="bind the venue to a vault")
 @click.option(
     "--chain-id",
@@ -92,10 +96,11 @@ def bind(
 
     async def work(client: Client) -> int:
         await require_no_play_money(client)
+        code = _UNKNOWN_CODE
         if await client.vault.state(linearizable=True) is None:
-            await asyncio.to_thread(_check_binding, data, rpc, chain_id, vault, fee_owner)
+            code = await asyncio.to_thread(_check_binding, data, rpc, chain_id, vault, fee_owner)
             require_development_chain(chain_id)
-        return (await client.vault.bind(chain_id, *addresses)).result
+        return (await client.vault.bind(chain_id, *addresses, *code)).result
 
     account = trade(data, work)
     return Result(
@@ -104,17 +109,20 @@ def bind(
     )
 
 
-def _check_binding(data: Path, rpc: str | None, chain_id: int, vault: str, fee_owner: str) -> None:
+def _check_binding(
+    data: Path, rpc: str | None, chain_id: int, vault: str, fee_owner: str
+) -> tuple[int, int]:
+    """Return the vault's version and revision."""
     own, agree = settlers_providers(data)
     if not (urls := rpc or own):
         print_lines("warning: without --rpc or QUORUMBOOK_RPC, the vault is not checked", err=True)
         if sys.stdin.isatty():
             require_yes("A binding is permanent. Bind it unchecked?")
-        return
+        return _UNKNOWN_CODE
     from quorumbook.cluster.settlement.procedures.lasting_terms import check_binding
 
     with chain_failures_explained():
-        check_binding(urls, chain_id, vault, fee_owner, agree=agree)
+        return check_binding(urls, chain_id, vault, fee_owner, agree=agree) or _UNKNOWN_CODE
 
 
 @click.command("status", short_help="show the vault's state and progress")
