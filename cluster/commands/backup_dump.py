@@ -41,6 +41,8 @@ def command(store: str, *, data: Path) -> Result:
     with backup_failures_explained():
         address = database_address(data, None)
         if "://" not in address:
+            if not Path(address).exists():
+                raise DeploymentError(f"{data} has no history: name it with QUORUMBOOK_HISTORY")
             return Result({"dump": None}, "a history in a file is part of every backup")
         written = dump_if_due(store, KeyChoice(None, unverified=False, data=data).key(), address)
     return Result({"dump": written or None}, written or "the last dump is less than a week old")

@@ -117,6 +117,7 @@ def dump_of(address: str) -> Generator[bytes, None, None]:
     yield from programs.output(
         *("pg_dump", "--format=custom", *programs.login),
         "--compress=1",  # The fastest. PostgreSQL keeps every replaced row until the dump ends.
+        "--enable-row-security",  # The recorder's role reads schema_versions through a policy.
         "--exclude-table-data=web_key_uses",  # An outdated time could end a key with open orders.
         *(f"--exclude-table={name}" for name, _ in unreadable),  # Such as a provider's own.
     )

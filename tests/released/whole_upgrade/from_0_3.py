@@ -96,7 +96,6 @@ class _Exchange:
             "all restarts, with settlers that wait for the backups",
             lambda: steps.move(cluster, _PROCESSES | {"backup"}, "restart"),
         )
-        check("`doctor` finds no error", lambda: steps.errors(steps.doctor(cluster)))
 
     def switch_rules(self) -> None:
         """Switch to the newest rules, and use everything."""
@@ -105,6 +104,7 @@ class _Exchange:
             "two operators switch to the newest rules",
             lambda: steps.switch_rules(cluster, partial(steps.vote, cluster)),
         )
+        check("`doctor` finds no error", lambda: steps.errors(steps.doctor(cluster)))
         self._check_all("under the newest rules")
         check("money enters and leaves the old vault", lambda: steps.money_moves(cluster))
         check("signed backups go on, and pass a trial", self._signed_backups)
