@@ -16,6 +16,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, NEWEST_RULES, RULES_VERSION
+from quorumbook.node.engine.markets.outages import LONGEST_GAP_NS, LONGEST_RECOVERY_NS
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.gateway import Gateway
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
@@ -155,9 +156,22 @@ class SingleNode:
 
     def commit(self, records: list[bytes], count: int) -> None:
         """Apply one log entry here and on the peers, and publish its replies and events."""
-        body = b"".join(records)
+        # A test that moves the clock means no outage, so the entries of an idle leader come first.
+        while self.venue.stamp_ns + LONGEST_GAP_NS < self.begins_ns and self._has_recent_window():
+            self._commit_at(self.venue.stamp_ns + LONGEST_GAP_NS, b"", 0)
+        self._commit_at(max(self.venue.stamp_ns + 1_000, self.begins_ns), b"".join(records), count)
+
+    def _has_recent_window(self) -> bool:
+        """Return whether a gap in the log would change when a result can be final."""
+        state = self.venue.state
+        return state.has_windows_to_guard() and any(
+            state.window_end_ns(market.resolution) + LONGEST_RECOVERY_NS > state.stamp_ns
+            for market in state.markets
+            if market is not None and market.resolution is not None
+        )
+
+    def _commit_at(self, stamp: int, body: bytes, count: int) -> None:
         index = self.venue.log_index + 1
-        stamp = max(self.venue.stamp_ns + 1_000, self.begins_ns)
         length = GROUP_HEADER_SIZE + len(body)
         header = struct.pack("<ihhqii", length, RULES_VERSION, 0, stamp, count, 0)
         for node in (self, *self.peers):
