@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import json
 import os
-import tomllib
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
 from quorumbook.client.errors import NotConnectedError
-from quorumbook.config.text_files import read_text
+from quorumbook.config.text_files import parse_toml, read_text
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 
 
@@ -62,7 +61,7 @@ def find_cluster(root: Path) -> LocalCluster:
 
 def _cluster_by(root: Path, file: Path) -> LocalCluster:
     """Return the cluster as the settings of one node describe it; other settings are ignored."""
-    settings = tomllib.loads(read_text(file))
+    settings = parse_toml(read_text(file))
     addresses = [(member["host"], member["client_port"]) for member in settings["members"]]
     if not addresses:
         raise KeyError("members")
@@ -78,7 +77,7 @@ def _newest_voters(root: Path) -> list[tuple[str, int]]:
     lists: list[tuple[int, list[tuple[str, int]]]] = [(0, [])]
     for file in (root / "members.toml", *root.glob("node-*/members.toml")):
         with suppress(KeyError, TypeError, OSError, ValueError):
-            listed = tomllib.loads(read_text(file))
+            listed = parse_toml(read_text(file))
             voters = [
                 (one["host"], one["client_port"]) for one in listed["members"] if one["votes"]
             ]

@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 import msgspec
 
 from quorumbook.config.schema import NodeConfig, Profile
-from quorumbook.config.text_files import TextFileError, printable, read_text, toml_fault
+from quorumbook.config.text_files import TextFileError, parse_toml, printable, read_text, toml_fault
 
 _T = TypeVar("_T")
 _DEFAULT = "default"
@@ -71,10 +71,10 @@ def _profile_tree(name: str) -> dict[str, Any]:
     if name not in known:
         raise ConfigError(f"profile {name}", f"is not one of {', '.join(known)}")
     folder = files("quorumbook.config") / "profiles"
-    tree = tomllib.loads((folder / f"{_DEFAULT}.toml").read_text(encoding="utf-8"))
+    tree = parse_toml((folder / f"{_DEFAULT}.toml").read_text(encoding="utf-8"))
     if name != _DEFAULT:
         own = (folder / f"{name}.toml").read_text(encoding="utf-8")
-        tree = _merged(tree, tomllib.loads(own))
+        tree = _merged(tree, parse_toml(own))
     return tree
 
 
@@ -87,7 +87,7 @@ def read(file: Path) -> dict[str, Any]:
     except TextFileError as error:
         raise ConfigError(str(file), error.reason) from error
     try:
-        return tomllib.loads(text)
+        return parse_toml(text)
     except tomllib.TOMLDecodeError as error:
         raise ConfigError(str(file), f"is not TOML: {toml_fault(text, error)}") from error
 

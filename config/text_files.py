@@ -7,8 +7,11 @@ import codecs
 import re
 import tomllib
 import unicodedata
+from collections.abc import Callable
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
+
+TOML_DEPTH_MAX: Final = 32
 
 _MARKS: Final = (
     # UTF-32 first: its little-endian mark begins with that of UTF-16.
@@ -37,6 +40,31 @@ def printable(text: str) -> str:
         one if one.isprintable() or one == "\n" else one.encode("unicode_escape").decode()
         for one in text
     )
+
+
+class TooDeepError(tomllib.TOMLDecodeError):
+    """A TOML document is nested more deeply than any real one."""
+
+    def __init__(self) -> None:
+        """Name the limit. The arguments of the base class differ between versions of Python."""
+        ValueError.__init__(
+            self, f"its lists and tables are nested more than {TOML_DEPTH_MAX} deep"
+        )
+
+
+def parse_toml(text: str, parse_float: Callable[[str], object] = float) -> dict[str, Any]:
+    """Return a document that recursive code can walk. Raises TOMLDecodeError."""
+    try:
+        document = tomllib.loads(text, parse_float=parse_float)
+    except RecursionError:
+        raise TooDeepError from None
+    level: list[Any] = [document]
+    for _ in range(TOML_DEPTH_MAX + 1):
+        values = (outer.values() if isinstance(outer, dict) else outer for outer in level)
+        level = [inner for some in values for inner in some if isinstance(inner, dict | list)]
+    if level:
+        raise TooDeepError
+    return document
 
 
 def toml_fault(text: str, error: tomllib.TOMLDecodeError) -> str:

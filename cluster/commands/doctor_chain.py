@@ -2,7 +2,6 @@
 
 import os
 import re
-import tomllib
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
@@ -16,6 +15,7 @@ from quorumbook.cluster.settlement.bound_vault import bound_vault
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import ConfigError, load_settler
 from quorumbook.config.chain_providers import AGREE_VARIABLE, provider_urls
+from quorumbook.config.text_files import parse_toml, read_text
 
 
 class _User(NamedTuple):
@@ -69,7 +69,7 @@ def _feed_providers(root: Path) -> list[str]:
     if not any(found):
         with suppress(OSError, ValueError, DeploymentError):
             file = remembered_file(root) or root / "markets" / "markets.toml"
-            table = tomllib.loads(file.read_text("utf-8-sig")).get("resolvers")
+            table = parse_toml(read_text(file)).get("resolvers")
             found.append(" ".join(chain_urls(table)) if isinstance(table, dict) else "")
     return found
 

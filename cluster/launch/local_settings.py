@@ -4,7 +4,6 @@ A new machine does not get them. So its safe has a copy of each such file, and `
 """
 
 import re
-import tomllib
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
@@ -22,7 +21,7 @@ from quorumbook.cluster.launch.upkeep.configuring import (
 )
 from quorumbook.cluster.launch.upkeep.isolation import DROP_IN
 from quorumbook.cluster.public_file.exchange_file import read_exchange
-from quorumbook.config.text_files import TextFileError, printable, read_text
+from quorumbook.config.text_files import TextFileError, parse_toml, printable, read_text
 
 _LIST: Final = "local-settings.txt"
 CERTIFICATE: Final = "local/etc/caddy/certificate.pem"
@@ -70,9 +69,9 @@ def _in_programs(machine: Machine, usual: Path) -> _Found:
     web = dotted(web_settings_of(machine, read_exchange(machine.settings / PUBLIC_FILE)))
     for written in sorted(usual.glob("data/*/*.toml")):
         file = machine.data / written.relative_to(usual / "data")
-        wanted = dotted(tomllib.loads(written.read_text())) | (web if file.stem == "web" else {})
+        wanted = dotted(parse_toml(written.read_text())) | (web if file.stem == "web" else {})
         try:
-            own = dotted(tomllib.loads(read_text(file)))
+            own = dotted(parse_toml(read_text(file)))
         except FileNotFoundError:
             continue
         except (ValueError, TextFileError):

@@ -1,7 +1,6 @@
 """The columns of rows and series, which mean the same in CSV and TOML."""
 
 import re
-import tomllib
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta, tzinfo
@@ -26,6 +25,7 @@ from quorumbook.cluster.parsing.written_times import (
     written_time,
     written_zone,
 )
+from quorumbook.config.text_files import parse_toml
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 _T = TypeVar("_T")
@@ -258,7 +258,7 @@ def _inline_table(text: str) -> Mapping[str, object] | None:
     """Return the table in a cell such as `{ chainlink = "0x..." }`; None for other text."""
     if not text.startswith("{"):
         return None
-    table: Mapping[str, object] = tomllib.loads(f"source = {text}", parse_float=Decimal)["source"]
+    table: Mapping[str, object] = parse_toml(f"source = {text}", parse_float=Decimal)["source"]
     return table
 
 

@@ -1,8 +1,10 @@
 """Notices titles that were corrected in a file, which identifies a market by its first title."""
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
+from itertools import combinations
 from typing import Final
 
 from quorumbook.cluster.markets.listing import Listing
@@ -11,23 +13,59 @@ from quorumbook.cluster.parsing.titles import name_key
 
 _WORD: Final = re.compile(r"\w+")
 _LETTERS_MIN: Final = 3
+_LETTERS_MAX: Final = 40
 _SIMILARITY_MIN: Final = 0.8
 
 
-def refuse_typo(place: Place, column: str, title: str, left: Mapping[int, str]) -> None:
-    """Raise MarketsFileError if a new title corrects one of `left`, which the file lacks."""
-    for number, first in left.items():
-        if is_respelled(first, title):
-            raise place.error(
-                column,
-                f'it looks like a corrected title of {column} {number}, "{first}". If it is, write '
-                f"that title in a column {column}_was; if both shall exist, give each a row",
-            )
+class LeftTitles:
+    """The titles of events or markets that a file lacks. A new title may correct one of them."""
+
+    def __init__(self, titles: Mapping[int, str]) -> None:
+        """Take them by their numbers."""
+        self._titles = titles
+        self._by_words: defaultdict[tuple[str, ...], list[int]] = defaultdict(list)
+        for number, title in titles.items():
+            self._by_words[_words(title)].append(number)
+        self._by_remnant: defaultdict[str, set[str]] = defaultdict(set)
+        for word in {word for words in self._by_words for word in words}:
+            for remnant in _remnants(word):
+                self._by_remnant[remnant].add(word)
+
+    def refuse_typo(self, place: Place, column: str, title: str) -> None:
+        """Raise MarketsFileError if a new title corrects one of them."""
+        if not self._titles:
+            return
+        words = _words(title)
+        alike = set(self._by_words.get(words, ()))
+        for at, word in enumerate(words):
+            for other in set().union(*(self._by_remnant.get(one, ()) for one in _remnants(word))):
+                alike.update(self._by_words.get((*words[:at], other, *words[at + 1 :]), ()))
+        for number in sorted(alike):
+            if is_respelled(first := self._titles[number], title):
+                raise place.error(
+                    column,
+                    f'it looks like a corrected title of {column} {number}, "{first}". If it is, '
+                    f"write that title in a column {column}_was; if both shall exist, give each a "
+                    "row",
+                )
+
+
+def _words(title: str) -> tuple[str, ...]:
+    return tuple(_WORD.findall(name_key(title)))
+
+
+def _remnants(word: str) -> set[str]:
+    """Return a word's sorted letters, less up to two. A misspelling shares one of these."""
+    if not (word.isalpha() and _LETTERS_MIN <= len(word) <= _LETTERS_MAX):
+        return set()
+    letters = sorted(word)
+    sizes = range(len(word) - 2, len(word) + 1)
+    return {"".join(some) for size in sizes for some in combinations(letters, size)}
 
 
 def is_respelled(first: str, second: str) -> bool:
     """Return whether two titles differ only in punctuation, or in the spelling of one word."""
-    old, new = (_WORD.findall(name_key(one)) for one in (first, second))
+    old, new = _words(first), _words(second)
     if len(old) != len(new) or not old:
         return False
     changed = [pair for pair in zip(old, new, strict=True) if pair[0] != pair[1]]

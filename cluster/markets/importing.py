@@ -10,7 +10,7 @@ from quorumbook.client.record_types.records import EventRecord, StatusRecord
 from quorumbook.cluster.catalogue.questions import is_question
 from quorumbook.cluster.catalogue.tables import Entry, Key, Kind, Subjects
 from quorumbook.cluster.markets import listing as steps
-from quorumbook.cluster.markets.corrected_titles import refuse_typo, unserved_rows
+from quorumbook.cluster.markets.corrected_titles import LeftTitles, unserved_rows
 from quorumbook.cluster.markets.edited_rows import ignored_edits, refuse_edited_curves
 from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.markets.file import MarketsFile
@@ -163,9 +163,10 @@ async def _find_by_title(client: Client, planned: Import, catalogue: CatalogueAc
         for number, event in events.items()
         if number not in taken and event.settled < event.markets
     }
+    titles = LeftTitles(left)
     for one in planned.listings:
         if one.event is None:
-            refuse_typo(one.plan.markets[0].place, "event", one.plan.title, left)
+            titles.refuse_typo(one.plan.markets[0].place, "event", one.plan.title)
 
 
 async def _match_titles(
@@ -183,26 +184,29 @@ async def _match_titles(
     subjects = Subjects(planned.cluster_id, events, markets)
     entries = await asyncio.to_thread(catalogue.entries, subjects)
     for one in planned.listings:
+        taken = {found.number for found in one.markets.values()}
         titled = {
             name_key(entries.get((Kind.MARKET.value, found.number), {}).get("title", "")): found
             for found in others.get(one.event.number if one.event else 0, ())
-            if found not in one.markets.values()
+            if found.number not in taken
         }
         for market in one.missing:
             if found := titled.get(name_key(market.title)):
                 one.markets[market.name] = found
+                taken.add(found.number)
         left = {
             found.number: entries.get((Kind.MARKET.value, found.number), {}).get("title")
             or found.name
             for found in others.get(one.event.number if one.event else 0, ())
-            if found not in one.markets.values() and found.state not in RESOLVED
+            if found.number not in taken and found.state not in RESOLVED
         }
-        for market in one.missing:
-            refuse_typo(market.place, "market", market.title, left)
+        titles, missing = LeftTitles(left), one.missing
+        for market in missing:
+            titles.refuse_typo(market.place, "market", market.title)
         planned.notes += [
             f'market {number}, "{title}", is not in the file; `market_was` marks a corrected title'
             for number, title in left.items()
-            if one.missing
+            if missing
         ]
     return entries
 

@@ -16,7 +16,7 @@ from quorumbook.cluster.markets.model import MarketsFileError, Place
 from quorumbook.cluster.parsing.delimited_text import DelimitedText, DelimitedTextError
 from quorumbook.cluster.parsing.written_numbers import is_decimal_mark
 from quorumbook.cluster.parsing.written_times import day_comes_first
-from quorumbook.config.text_files import TextFileError, decode, toml_fault
+from quorumbook.config.text_files import TextFileError, decode, parse_toml, toml_fault
 
 _WORKBOOKS: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 _NOT_WESTERN: Final = re.compile(
@@ -122,7 +122,7 @@ def _csv_rows(text: str, file: str, customs: Customs) -> list[Row]:
 
 def _toml_tables(text: str, file: str, customs: Customs) -> Tables:
     try:
-        document = tomllib.loads(text, parse_float=Decimal)
+        document = parse_toml(text, parse_float=Decimal)
     except tomllib.TOMLDecodeError as error:
         raise MarketsFileError(f"{file} is not valid TOML: {toml_fault(text, error)}") from error
     places = _places(text, file)

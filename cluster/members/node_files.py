@@ -21,7 +21,7 @@ from quorumbook.cluster.local.secret_files import create, make_folder, replace, 
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config import ConfigError, Member, load_node
 from quorumbook.config.sealed_files import read_unsealed
-from quorumbook.config.text_files import read_text
+from quorumbook.config.text_files import parse_toml, read_text
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.confirmation.restores import read_restore
 from quorumbook.node.membership.member_list import Membership
@@ -173,7 +173,7 @@ def _settings(file: Path, members: Iterable[Member], head: str = "") -> bytes:
             kept.append(line)
     text = head + "\n".join([*"\n".join(kept).rstrip().splitlines(), *members_toml(members)]) + "\n"
     try:
-        tomllib.loads(text)
+        parse_toml(text)
     except tomllib.TOMLDecodeError as error:
         raise DeploymentError(f"write the members in {file} as [[members]] tables") from error
     return text.encode()

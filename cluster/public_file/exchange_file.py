@@ -25,7 +25,7 @@ from quorumbook.cluster.parsing.toml_lines import key_lines
 from quorumbook.cluster.public_file import alert_settings, database_field, web_tables
 from quorumbook.cluster.public_file import exchange_fields as fields
 from quorumbook.config import fast_deposits, profile_names
-from quorumbook.config.text_files import TextFileError, printable, read_text, toml_fault
+from quorumbook.config.text_files import TextFileError, parse_toml, printable, read_text, toml_fault
 from quorumbook.node.domain.limits import LIMIT_RANGES, Limit
 
 FILE: Final = "exchange.toml"
@@ -246,7 +246,7 @@ def parse_exchange(text: str, origin: str) -> ExchangeFile:
     """Return the exchange in a text. Raises DeploymentError, with each mistake and its line."""
     text = text.removeprefix("\ufeff").replace("\r\n", "\n")
     try:
-        document = tomllib.loads(text)
+        document = parse_toml(text)
     except tomllib.TOMLDecodeError as error:
         raise DeploymentError(f"{origin} is not valid TOML: {toml_fault(text, error)}") from None
     mistakes: list[Mistake] = []

@@ -3,6 +3,8 @@
 import logging
 import os
 import sys
+import threading
+from typing import Final
 
 import structlog
 from structlog.stdlib import ProcessorFormatter
@@ -17,11 +19,35 @@ def _for_people() -> structlog.dev.ConsoleRenderer:
     )
 
 
-class _Printer(logging.Handler):
-    """Writes to whatever the standard output is at that moment, as structlog does."""
+class _Output:
+    """The standard output as it is at each moment. A log that fails must not end the program."""
 
+    def __init__(self) -> None:
+        self.dropped = 0
+        self._writing = threading.RLock()
+
+    def msg(self, line: str) -> None:
+        """Write a line, or count it as lost."""
+        with self._writing:
+            try:
+                sys.stdout.write(f"{line}\n")
+                sys.stdout.flush()
+            except OSError:
+                self.dropped += 1
+                return
+            dropped, self.dropped = self.dropped, 0
+        if dropped:
+            structlog.get_logger().warning("log_lines_dropped", lines=dropped)
+
+    debug = info = warning = error = critical = msg
+
+
+_OUTPUT: Final = _Output()
+
+
+class _Printer(logging.Handler):
     def emit(self, record: logging.LogRecord) -> None:
-        structlog.PrintLogger(sys.stdout).msg(self.format(record))
+        _OUTPUT.msg(self.format(record))
 
 
 def log_to_output(*, as_json: bool, takes_root: bool = False) -> None:
@@ -36,7 +62,7 @@ def log_to_output(*, as_json: bool, takes_root: bool = False) -> None:
     as_text: list[Processor] = [_for_people()]
     if as_json:
         as_text = [structlog.processors.format_exc_info, structlog.processors.JSONRenderer()]
-    structlog.configure(processors=[*stamps, *as_text])
+    structlog.configure(processors=[*stamps, *as_text], logger_factory=lambda *_: _OUTPUT)
     # Libraries such as asyncio and uvicorn use Python's own logging, which writes plain text.
     handler = _Printer()
     handler.setLevel(logging.WARNING)

@@ -4,12 +4,13 @@ import codecs
 import os
 import subprocess
 import sys
+import tomllib
 from pathlib import Path
 
 import pytest
 
 from quorumbook.config import ConfigError, load_node, loading
-from quorumbook.config.text_files import TextFileError, decode, read_text
+from quorumbook.config.text_files import TextFileError, decode, parse_toml, read_text, toml_fault
 from tests.support.paths import ROOT
 
 TEXT = "name = 'Zürich'\nnumber = 1\n"
@@ -136,3 +137,16 @@ def test_pasted_character_that_breaks_toml_is_named(tmp_path: Path, line: str, n
     file.write_text(f"number = 1\r\n{line}\r\n", "utf-8")
     with pytest.raises(loading.ConfigError, match=f"line 2.*{name}"):
         loading.read(file)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [f"a = {'[' * 2_000}{']' * 2_000}", f"[{'a.' * 2_000}a]", f"a = {'[' * 33}{']' * 33}"],
+    ids=["lists", "tables", "just too deep"],
+)
+def test_deeply_nested_toml_is_refused_as_any_other_wrong_file(text: str) -> None:
+    with pytest.raises(tomllib.TOMLDecodeError) as raised:
+        parse_toml(text)
+
+    assert toml_fault(text, raised.value) == "its lists and tables are nested more than 32 deep"
+    assert parse_toml(f"a = {'[' * 32}{']' * 32}")

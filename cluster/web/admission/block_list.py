@@ -15,6 +15,9 @@ from quorumbook.config.text_files import TextFileError, printable, read_text
 CHECK_SECONDS: Final = 1.0
 _PROBLEMS_SHOWN: Final = 5
 _SEPARATORS: Final = re.compile(r"""[\s,;|"'“”‘’()\[\]<>\u200b\ufeff]+""")  # noqa: RUF001 - typographic quotes
+_CELL_SEPARATORS: Final = re.compile(r"[,;|\t]")
+_COMMENT: Final = re.compile(r'((?:"[^"]*"|[^#])*+)#(.*)')
+"""What stands before the first `#` outside quotes, and after it."""
 _WALLET: Final = re.compile(r"(?:0x)?([0-9a-f]{40})")
 _TRANSACTION: Final = re.compile(r"0x[0-9a-f]{64}")
 _LIKE_ADDRESS: Final = re.compile(
@@ -55,13 +58,15 @@ def parse_entries(text: str) -> Entries:
     """Return the entries of a plain list or a table. Other words in their lines are notes."""
     found = Entries()
     for number, line in enumerate(text.split("\n"), 1):
-        content = line.partition("#")[0].lower()
+        content, comment = _split_comment(line.lower())
         words = [one for one in _SEPARATORS.split(content) if one]
         others = [one for one in words if not _add(found, one.rstrip("."))]
         wrong = [
             one for one in others if _LIKE_ADDRESS.search(one) and not _TRANSACTION.fullmatch(one)
         ]
-        is_heading = not (found.wallets or found.networks) and _HEADING.search(content)
+        has_hidden_entry = any(map(_is_entry, _SEPARATORS.split(comment)))
+        is_first = not (found.wallets or found.networks or has_hidden_entry)
+        is_heading = is_first and _HEADING.search(content)
         if _RANGE.search(content):
             found.problems.append(f"line {number}: write a range as a network, as in 192.0.2.0/24")
         elif wrong or (words and others == words and not is_heading):
@@ -71,6 +76,27 @@ def parse_entries(text: str) -> Entries:
                 "or network; begin a comment with #"
             )
     return found
+
+
+def _split_comment(line: str) -> tuple[str, str]:
+    """Return a line without its comment, and that comment.
+
+    Spreadsheets write `#` into cells too, as in "#N/A". A list that drops such a row blocks nobody,
+    so a later cell with only an entry shows that the sign has begun no comment.
+    """
+    found = _COMMENT.fullmatch(line)
+    if found is None:
+        return line, ""
+    before, comment = found.groups()
+    first_word = _SEPARATORS.split(comment.lstrip("#"))[0]
+    is_commented_out = not before.strip() and (comment[:1].isspace() or _is_entry(first_word))
+    cells = (cell.strip().strip("\"'") for cell in _CELL_SEPARATORS.split(comment)[1:])
+    entries = [] if is_commented_out else [cell for cell in cells if _is_entry(cell)]
+    return " ".join([before, *entries]), comment
+
+
+def _is_entry(word: str) -> bool:
+    return not word.isdigit() and _add(Entries(), word)
 
 
 def _add(entries: Entries, word: str) -> bool:

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.web.admission.block_list import BlockList, read_entries
+from quorumbook.cluster.web.admission.block_list import BlockList, parse_entries, read_entries
 from quorumbook.cluster.web.settings import load_settings
 from quorumbook.config import ConfigError
 
@@ -85,3 +85,22 @@ def test_setting_that_would_have_no_effect_is_refused(
     (tmp_path / "web.toml").write_text(f"{common}[access]\n{access}\n")
     with pytest.raises(ConfigError, match=message):
         load_settings(tmp_path / "web.toml")
+
+
+@pytest.mark.parametrize(
+    "row",
+    [
+        *(f"#1,0x{ONE}", f"#N/A;0x{ONE}", f"Wallet #1,0x{ONE}", f"case # 7\t0x{ONE}\tfraud"),
+        *(f'"case #7" 0x{ONE}', f'#REF!,"0x{ONE}"', f"0x{ONE} # instead of 0x{OTHER}"),
+    ],
+)
+def test_number_sign_in_a_cell_drops_no_wallet(row: str) -> None:
+    off = f"# 0x{OTHER}\n#0x{OTHER},fraud\n# lifted,0x{OTHER}\n"
+
+    found = parse_entries(f"#,address\n{row}\n{off}")
+
+    assert (found.wallets, found.problems) == ({bytes.fromhex(ONE)}, [])
+
+
+def test_line_whose_comment_hides_its_only_entry_is_no_heading() -> None:
+    assert parse_entries(f"Wallet #1 0x{ONE}").failure.startswith("line 1: 'Wallet #1 0x")
