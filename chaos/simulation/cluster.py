@@ -196,7 +196,7 @@ class Cluster(World):
 
         def write() -> int:
             frames = operator.session.frames
-            write_accounts(frames, self.random, TRADERS, vault_keys)
+            write_accounts(frames, self.random, TRADERS, vault_keys, self.setting.named_code)
             if self.settlement is not None and self.settlement.can_halt:
                 write_stoppers(frames, self.setting.numbers)
             write_markets(frames, self.random, MARKETS)

@@ -10,9 +10,11 @@ from msgspec.structs import replace
 from nacl.signing import SigningKey
 
 from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
+from quorumbook.cluster.chain.vault_versions import FALLBACK_REVISION
 from quorumbook.config import Member, NodeConfig, load_profile
 from quorumbook.config.schema import Profile, Storage
 from quorumbook.node.consensus.raft.timing import Timing
+from quorumbook.node.domain import since
 from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.limits import Limit
@@ -104,6 +106,17 @@ class Setting:
             return 1 if self.genesis.cluster_id[7] % 4 == 0 else ROOT_VERSION
         is_old = self.genesis.rules_version == RULES_VERSION and not self.is_upgraded
         return 1 if is_old else ROOT_VERSION
+
+    @property
+    def named_code(self) -> tuple[int, int]:
+        """The vault's version and revision in its binding. With zeros, the settlers report them.
+
+        A run is short, so most of its trades get fallback prices only if the binding names both.
+        """
+        has_fallbacks = self.genesis.rules_version >= since.FALLBACK_PRICES
+        if has_fallbacks and self.vault_version == ROOT_VERSION and self.genesis.cluster_id[10] % 4:
+            return ROOT_VERSION, FALLBACK_REVISION
+        return 0, 0
 
     def allow_protection(self) -> None:
         """Choose the newest rules, and a quorum of resolvers that protection accepts."""

@@ -17,27 +17,34 @@ CALLED = 0.3
 
 
 def write_accounts(
-    frames: CommandFrames, random: Random, traders: int, replicas: Sequence[SigningKey]
+    frames: CommandFrames,
+    random: Random,
+    traders: int,
+    replicas: Sequence[SigningKey],
+    code: tuple[int, int],
 ) -> None:
     """Open the traders' accounts with some money.
 
-    With keys of `replicas`, a vault is bound: then deposits only come through it, and those of the
-    operator are rejected.
+    With keys of `replicas`, a vault is bound, whose version and revision are `code`. Deposits then
+    come only through it, and those of the operator are rejected.
     """
     for number in range(1, traders + 1):
         mode = random.choice((terms.NET, terms.NET, terms.HOLD))
         frames.account_open(mode, address_of(number), bytes(trader_key(number).verify_key))
         if number == 1 and replicas:
-            bind_vault(frames, [bytes(key.verify_key) for key in replicas])
+            bind_vault(frames, [bytes(key.verify_key) for key in replicas], code)
         frames.deposit(number, random.choice((2_000_000, 60_000_000, 60_000_000)), number)
         frames.order_group_set(number, 1, 6)
 
 
 def write_protection(
-    frames: CommandFrames, operators: Sequence[SigningKey], replicas: Sequence[SigningKey]
+    frames: CommandFrames,
+    operators: Sequence[SigningKey],
+    replicas: Sequence[SigningKey],
+    code: tuple[int, int],
 ) -> None:
     """Bind a vault and grant the keys that protection needs. Accounts come with deposits."""
-    bind_vault(frames, [bytes(key.verify_key) for key in replicas])
+    bind_vault(frames, [bytes(key.verify_key) for key in replicas], code)
     for key in operators:
         frames.key_grant(terms.OPERATOR, 0, bytes(key.verify_key))
 

@@ -66,9 +66,9 @@ def bind(frames: CommandFrames, random: Random, known: Knowledge) -> None:
     bind_vault(frames, [])
 
 
-def bind_vault(frames: CommandFrames, keys: list[bytes]) -> None:
-    """Bind a vault: the operator's deposits are rejected from now on."""
-    frames.vault_bind(CHAIN, VAULT, FEE_OWNER)
+def bind_vault(frames: CommandFrames, keys: list[bytes], code: tuple[int, int] = (0, 0)) -> None:
+    """Bind a vault of a version and revision: the operator's deposits are rejected from now on."""
+    frames.vault_bind(CHAIN, VAULT, FEE_OWNER, *code)
     for key in keys:
         frames.key_grant(terms.REPLICA, 0, key)
 

@@ -128,8 +128,8 @@ class SignedCluster(Cluster):
         await operator.execute(lambda frames: write_markets(frames, self.random, MARKETS))
         rules = self.setting.genesis.rules_version
         await operator.execute(lambda frames: write_taker_delay(frames, rules))
-        replicas = self.settlement.keys
-        await operator.execute(lambda frames: write_protection(frames, operators, replicas))
+        replicas, code = self.settlement.keys, self.setting.named_code
+        await operator.execute(lambda frames: write_protection(frames, operators, replicas, code))
         await operator.execute(lambda frames: write_stoppers(frames, self.setting.numbers))
         for number in VOTERS:
             self.voters.append(self._client(number, trader_key(number), ()))

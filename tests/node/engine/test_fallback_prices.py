@@ -123,7 +123,7 @@ def test_tiny_trades_and_those_of_one_owner_move_nothing() -> None:
 def test_two_wallets_move_a_price_by_one_step_however_long_they_trade() -> None:
     exchange = established(9_800)
     for turn in range(48):
-        exchange.trade(WASHERS[:: 1 if turn % 2 else -1], 100, 10**6)
+        exchange.trade(WASHERS if turn % 2 else (WASHERS[1], WASHERS[0]), 100, 10**6)
         exchange.published()
         exchange.wait()
 
