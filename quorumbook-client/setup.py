@@ -15,7 +15,8 @@ from sources import SOURCES, copy_sources, file_of
 NEEDED = {"blake3", "msgspec", "mypy_extensions", "pynacl"}
 WALLET = {"btclib-secp256k1"}
 KECCAK = "pycryptodome>=3.20"  # Unlike the nodes' safe-pysha3, it has wheels for Windows and macOS.
-WEB = ["httpx2>=2.18", "websockets>=15"]  # The whole project has them through its extras.
+WEB = ["certifi", "httpx2>=2.18", "websockets>=15"]
+"""The whole project has them through its extras. Python on macOS has no authorities of its own."""
 
 
 class BuildClient(build_py):

@@ -12,7 +12,7 @@ from quorumbook.client.search_words import fold
 from quorumbook.client.web import answers
 from quorumbook.client.web.addresses import origin_of
 from quorumbook.client.web.requests import ApiKey, Json, WebApi, connect
-from quorumbook.client.web.streams import Channel, whole_books
+from quorumbook.client.web.streams import Channel, WatchedBook, whole_books
 from quorumbook.client.web.values import (
     Listing,
     Moment,
@@ -182,15 +182,18 @@ class MarketData:
         """Return the same with the limits of one parlay."""
         return read(await self._api.get("/v1/parlay-legs"), answers.LegsOnOffer)
 
-    async def watch_book(self, market: MarketName) -> AsyncGenerator[answers.Book]:
-        """Yield the whole book now and after each change, also across lost connections."""
+    async def watch_book(self, market: MarketName) -> AsyncGenerator[WatchedBook]:
+        """Yield the newest book now and whenever it has changed, also across lost connections."""
         topic = {"channel": "book", "market": await self._number(market)}
         async with aclosing(whole_books(self._channel(topic))) as books:
             async for one in books:
                 yield one
 
     async def watch(self, channel: str, market: MarketName | None = None) -> AsyncGenerator[Json]:
-        """Yield the messages of any channel as JSON, such as `trades`, `tickers` or `scores`."""
+        """Yield the messages of any channel as JSON, such as `trades`, `tickers` or `scores`.
+
+        A slow program gets every trade, and one message for all changes of a state.
+        """
         topic = given({"channel": channel, "market": await self._optional_number(market)})
         async with aclosing(self._channel(topic).messages()) as messages:
             async for one in messages:
@@ -226,7 +229,7 @@ class MarketData:
         most = None if limit is None else whole("limit", limit)
         found, next_cursor = await self._api.items(path, query, most, cursor)
         items = Listing(read(one, form) for one in found)
-        items.next_cursor = next_cursor
+        items.next_cursor, items.form = next_cursor, form
         return items
 
 

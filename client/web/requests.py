@@ -5,6 +5,7 @@ import hmac
 import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from ssl import SSLCertVerificationError
 from typing import Any, Final, Self
 from urllib.parse import urlencode
 
@@ -72,6 +73,19 @@ def signed_headers(
     first_line = f"{idempotency_key}\n" if idempotency_key else ""
     signature = key.sign(f"{first_line}{stamp}{method}{target}".encode() + body)
     return {"X-API-Key": key.id, "X-Timestamp": stamp, "X-Signature": signature}
+
+
+def certificate_error(error: BaseException | None, url: str) -> ApiError | None:
+    """Return the error for a site whose certificate is not trusted, if that is the cause."""
+    while error is not None and not isinstance(error, SSLCertVerificationError):
+        error = error.__cause__ or error.__context__
+    if error is None:
+        return None
+    message = (
+        f"the certificate of {shown(url)} is not trusted ({error.verify_message}). For a private "
+        "authority, name its file in SSL_CERT_FILE"
+    )
+    return ApiError("rejected", "certificate_invalid", message)
 
 
 def connect(url: str) -> httpx2.AsyncClient:
@@ -188,6 +202,8 @@ class WebApi:
             async with asyncio.timeout(REQUEST_SECONDS):
                 response = await self.http.request(method, target, content=body, headers=headers)
         except (httpx2.HTTPError, TimeoutError) as error:
+            if distrust := certificate_error(error, str(self.http.base_url)):
+                raise distrust from None
             may_have_run = is_write and not isinstance(error, _NOT_SENT)
             raise self._no_answer(type(error).__name__, may_have_run=may_have_run) from None
         answer = _decode(response.content)
@@ -197,7 +213,7 @@ class WebApi:
             where = f"{answer['field']}: " if answer.get("field") else ""
             raise ApiError(answer["status"], answer["code"], where + answer["message"], answer)
         cause = f"HTTP {response.status_code}"
-        if response.is_server_error or response.status_code in PASSING_STATUSES:  # From a proxy.
+        if response.status_code in PASSING_STATUSES:  # From a proxy.
             failure = self._no_answer(cause, may_have_run=is_write)
             failure.wait_seconds = retry_after_s(response.headers) or 0
             raise failure

@@ -4,8 +4,7 @@ import asyncio
 import random
 from collections.abc import AsyncGenerator
 from contextlib import aclosing
-from dataclasses import replace
-from decimal import Decimal
+from dataclasses import dataclass, replace
 from typing import Final
 from uuid import uuid4
 
@@ -14,8 +13,16 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, InvalidStatus, WebSocketException
 
 from quorumbook.client.web import answers
-from quorumbook.client.web.requests import REQUEST_SECONDS, ApiError, ApiKey, Json, signed_headers
-from quorumbook.client.web.values import Level, read
+from quorumbook.client.web.backlog import changed_book, read_ahead
+from quorumbook.client.web.requests import (
+    REQUEST_SECONDS,
+    ApiError,
+    ApiKey,
+    Json,
+    certificate_error,
+    signed_headers,
+)
+from quorumbook.client.web.values import Time, read
 from quorumbook.config.outgoing.certificates import tls_context
 from quorumbook.config.outgoing.proxies import usable_proxy_of
 from quorumbook.config.outgoing.retries import PASSING_STATUSES
@@ -39,8 +46,11 @@ class Channel:
         self._sequence: int | None = None
         self._has_worked = False
 
-    async def messages(self) -> AsyncGenerator[Json]:
-        """Yield a snapshot, and then each update or a newer snapshot. Raises ApiError."""
+    def messages(self) -> AsyncGenerator[Json]:
+        """Yield a snapshot, and then updates or a newer snapshot. Raises ApiError."""
+        return read_ahead(self._received(), self._topic["channel"])
+
+    async def _received(self) -> AsyncGenerator[Json]:
         clock, (pause, longest) = asyncio.get_running_loop().time, _PAUSES_SECONDS
         give_up_at = clock() + self._patience_seconds
         while True:
@@ -51,7 +61,7 @@ class Channel:
                         pause, self._has_worked = _PAUSES_SECONDS[0], True
                         yield message
             except (ApiError, OSError, WebSocketException) as cause:
-                error = _as_api_error(cause)
+                error = certificate_error(cause, self._url) or _as_api_error(cause)
                 if error.status == "rejected" or (not self._has_worked and clock() > give_up_at):
                     raise error from None
                 pause = max(pause, error.wait_seconds)
@@ -87,7 +97,6 @@ class Channel:
                 status = "refused" if is_passing else "rejected"
                 raise ApiError(status, message["code"], message["message"], message)
             if message["type"] == "update" and message["previous"] != self._sequence:
-                self._sequence = None
                 return None
             if message["type"] in {"snapshot", "update"}:
                 self._sequence = message["sequence"]
@@ -102,24 +111,50 @@ def _as_api_error(cause: Exception) -> ApiError:
     if isinstance(cause, InvalidStatus) and cause.response.status_code not in PASSING_STATUSES:
         text = f"the stream answers HTTP {cause.response.status_code}: check address, key and clock"
         return ApiError("rejected", "stream_refused", text)
-    return ApiError("refused", "exchange_unreachable", f"the stream fails ({type(cause).__name__})")
+    reason = type(cause).__name__
+    if isinstance(cause, InvalidStatus):
+        reason = f"HTTP {cause.response.status_code}"
+    return ApiError("refused", "exchange_unreachable", f"the stream fails ({reason})")
 
 
-async def whole_books(channel: Channel) -> AsyncGenerator[answers.Book]:
-    """Yield the whole book after each message of its channel. Raises ApiError."""
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WatchedBook(answers.Book):
+    """An order book from a stream."""
+
+    time: Time
+    """When the server sent this state."""
+
+
+async def whole_books(channel: Channel) -> AsyncGenerator[WatchedBook]:
+    """Yield the newest book whenever it has changed. Raises ApiError."""
     async with aclosing(channel.messages()) as messages:
-        book = answers.Book(market=0, sequence=0, bids=[], asks=[])
+        book: Json = {}
+        async for message in messages:
+            book = message if message["type"] == "snapshot" else changed_book(book, message)
+            yield read(book, WatchedBook)
+
+
+async def whole_accounts(
+    channel: Channel,
+) -> AsyncGenerator[answers.AccountSnapshot | answers.AccountUpdate]:
+    """Yield each message with all positions, although only changes are sent. Raises ApiError."""
+    async with aclosing(channel.messages()) as messages:
+        held: dict[int, answers.Position] = {}
         async for message in messages:
             if message["type"] == "snapshot":
-                book = read(message, answers.Book)
+                snapshot = read(message, answers.AccountSnapshot)
+                held = {position.market: position for position in snapshot.positions}
+                yield snapshot
+                continue
+            update = read(message, answers.AccountUpdate)
+            changed = {position.market: position for position in update.positions}
+            if update.changes_only:
+                held |= changed
+                for market in (
+                    market for market, now in changed.items() if not (now.yes or now.no)
+                ):
+                    del held[market]
             else:
-                book = _changed(book, read(message, answers.BookUpdate))
-            yield book
-
-
-def _changed(book: answers.Book, update: answers.BookUpdate) -> answers.Book:
-    sides: dict[str, dict[Decimal, Decimal]] = {"bid": dict(book.bids), "ask": dict(book.asks)}
-    for side, price, shares in update.changes:
-        sides[side][price] = shares
-    bids, asks = (sorted(Level(*one) for one in side.items() if one[1]) for side in sides.values())
-    return replace(book, sequence=update.sequence, bids=bids[::-1], asks=asks)
+                held = changed
+            if update.events:  # Another one only delivers an average price.
+                yield replace(update, positions=[*held.values()], changes_only=None)

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import fields
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal, InvalidOperation
 from typing import Any, Final, NamedTuple, SupportsIndex, TypeVar
@@ -58,6 +59,12 @@ class Listing(list[_Form]):
     """The items of a list. If there are more, `next_cursor` is the `cursor` for them."""
 
     next_cursor: str | None = None
+    form: type[Any]
+
+    def columns(self) -> dict[str, list[Any]]:
+        """Return the items by field, for `pandas.DataFrame`. An empty list keeps its columns."""
+        names = (field.name for field in fields(self.form))
+        return {name: [getattr(item, name) for item in self] for name in names}
 
 
 def read(answer: object, form: type[_Form]) -> _Form:

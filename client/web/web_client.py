@@ -12,6 +12,7 @@ from quorumbook.client.search_words import fold
 from quorumbook.client.web import answers
 from quorumbook.client.web.market_data import MarketData, MarketName
 from quorumbook.client.web.requests import ApiError, Json, WebApi
+from quorumbook.client.web.streams import whole_accounts
 from quorumbook.client.web.values import (
     Amount,
     Listing,
@@ -280,16 +281,15 @@ class WebClient(MarketData):
     ) -> AsyncGenerator[answers.AccountSnapshot | answers.AccountUpdate]:
         """Yield a snapshot, and then the account's events once each, also across lost connections.
 
-        Another snapshot means that events were skipped: read `fills` for them.
+        They wait for a slow program. Another snapshot comes only after an outage in which the
+        exchange has lost some, or over 10,000 were missed: read `fills` for them.
         """
         if self._api.key is None:
             raise ArgumentError("key", None, "an API key, for the account's stream")
-        async with aclosing(self.watch("account")) as messages:
-            async for one in messages:
-                if one["type"] == "snapshot":
-                    yield read(one, answers.AccountSnapshot)
-                else:
-                    yield read(one, answers.AccountUpdate)
+        channel = self._channel({"channel": "account", "changes_only": True})
+        async with aclosing(whole_accounts(channel)) as messages:
+            async for message in messages:
+                yield message
 
     async def _write(
         self, method: str, path: str, body: Json, form: type[_Form], key: str, *, part: str = ""

@@ -17,7 +17,8 @@ from quorumbook.config.outgoing.proxies import usable_proxy_of
 TRIES: Final = 3
 FIRST_PAUSE_SECONDS: Final = 0.25
 """It doubles with each try, unless the server names a longer one."""
-PASSING_STATUSES: Final = frozenset({408, 429, 500, 502, 503, 504})
+PASSING_STATUSES: Final = frozenset({408, 429, *range(500, 600)})
+"""A CDN has its own statuses for an origin that is down, such as Cloudflare's 520 to 530."""
 _PASSING_FAILURES: Final = frozenset(
     {Failure.UNREACHABLE, Failure.PROXY_SILENT, Failure.DROPPED, Failure.CUT_SHORT}
 )

@@ -26,6 +26,7 @@ class BookUpdate:
     sequence: int
     previous: int
     changes: list[LevelChange]
+    time: Time | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

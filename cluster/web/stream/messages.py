@@ -6,6 +6,7 @@ from typing import Annotated, Any, Final, Literal
 import msgspec
 from msgspec import Meta
 
+from quorumbook.cluster.catalogue.store import now_ms
 from quorumbook.cluster.web.routes.account import Balances, Position
 from quorumbook.cluster.web.routes.scores import Score
 from quorumbook.cluster.web.views.choices import row_of
@@ -76,13 +77,14 @@ class ScoresMessage(msgspec.Struct, frozen=True):
 
 
 class BookSnapshot(msgspec.Struct, frozen=True):
-    """A whole order book, the best prices first."""
+    """A whole order book, the best prices first, as it was at `time`."""
 
     market: int
     sequence: int
     previous: int
     bids: list[Level]
     asks: list[Level]
+    time: int = msgspec.field(default_factory=now_ms)
     type: Literal["snapshot"] = "snapshot"
     channel: Literal["book"] = "book"
 
@@ -94,6 +96,7 @@ class BookUpdate(msgspec.Struct, frozen=True):
     sequence: int
     previous: int
     changes: Sequence[_Change]
+    time: int = msgspec.field(default_factory=now_ms)
     type: Literal["update"] = "update"
     channel: Literal["book"] = "book"
 

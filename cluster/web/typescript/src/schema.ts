@@ -4788,7 +4788,7 @@ export interface components {
     };
     /**
      * BookSnapshot
-     * @description A whole order book, the best prices first.
+     * @description A whole order book, the best prices first, as it was at `time`.
      */
     BookSnapshot: {
       market: number;
@@ -4796,6 +4796,7 @@ export interface components {
       previous: number;
       bids: [string, string][];
       asks: [string, string][];
+      time?: number;
       /**
        * @default snapshot
        * @enum {unknown}
@@ -4816,6 +4817,7 @@ export interface components {
       sequence: number;
       previous: number;
       changes: ['bid' | 'ask', string, string][];
+      time?: number;
       /**
        * @default update
        * @enum {unknown}
