@@ -18,16 +18,17 @@ _VERSION: Final = "slither-analyzer==0.11.6"
 _FINDINGS: Final = FOLDER / "out" / "slither.json"
 ANSWERED: Final = {
     "assembly": 17,
-    "constable-states": 21,
+    "constable-states": 23,
     "cyclomatic-complexity": 1,
     "divide-before-multiply": 2,
+    "immutable-states": 1,
     "missing-zero-check": 1,
     "naming-convention": 1,
     "reentrancy-benign": 4,
     "reentrancy-no-eth": 4,
-    "timestamp": 35,
+    "timestamp": 36,
     "uninitialized-local": 1,
-    "uninitialized-state": 16,
+    "uninitialized-state": 17,
     "unused-return": 5,
     "unused-state": 7,
 }

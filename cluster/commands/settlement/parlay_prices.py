@@ -43,7 +43,13 @@ class ParlayPrices:
         if others := sorted(wanted - legs.keys()):
             legs.update(_legs_in_history(self._data, others))
         markets = sorted({leg.market for one in legs.values() for leg in one})
-        known = {**self._known, **_winners_in(vault, markets)}
+        in_vault = _winners_in(vault, markets)
+        known = {**in_vault, **self._known}  # The vault's may be the fallback of a wrong proposal.
+        if differing := [market for market, price in in_vault.items() if known[market] != price]:
+            _warn(
+                "the vault has settled these legs at other prices than those that count for "
+                f"their parlays here: {', '.join(map(str, differing))}"
+            )
         prices = {number: final_price(one, known) for number, one in legs.items()}
         if undecided := sorted(number for number, price in prices.items() if price is None):
             self.left["undecided_parlays"] = undecided

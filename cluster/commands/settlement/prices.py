@@ -141,7 +141,9 @@ def settle(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result
         when = chain_time(ready_at)
         record = {"settled": [], "ready_at": ready_at}
         return Result(
-            record, f"proposed; run this command again from {when} on, to make them final"
+            record,
+            f"proposed; run this command again from {when} on, to make them final",
+            "do not leave that to owners: after their deadline, a loser may overrule them",
         )
     settled = [market for market, _ in found.prices if market not in kept]
     return Result(

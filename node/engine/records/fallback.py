@@ -27,7 +27,7 @@ class Fallback(Record):
         self.published: i64 = NO_FALLBACK
         # The average at the start of the period, once the pool's prices are established.
         self.start: i64 = 0
-        # The sums of the average. There are lots from the market's first trade on.
+        # The sums of the period's trades.
         self.value: i64 = 0
         self.lots: i64 = 0
         # When the period may end; 0 before the pool's first trade.
@@ -48,15 +48,20 @@ class Fallback(Record):
         self.value += value
         self.lots += lots
 
-    def restart(self, price: i64, lots: i64) -> None:
-        """Begin a period at a price, which weighs as much as `lots`; the page must be touched."""
+    def restart(self, price: i64) -> None:
+        """Begin a period at a price; the page must be touched."""
         self.start = price
-        self.value = price * lots
-        self.lots = lots
+        self.value = 0
+        self.lots = 0
 
     def average(self) -> i64:
-        """Return the average price of a market that has traded, rounded to the nearest unit."""
-        return (self.value + (self.lots >> 1)) // self.lots
+        """Return the average price of the period's trades, of which there must be some."""
+        return self.average_with(0, 0)
+
+    def average_with(self, price: i64, lots: i64) -> i64:
+        """Return that average with so many more lots at a price, rounded to the nearest unit."""
+        weight = self.lots + lots
+        return (self.value + price * lots + (weight >> 1)) // weight
 
     def encode(self, out: BytesWriter) -> None:
         """Append the record's bytes."""

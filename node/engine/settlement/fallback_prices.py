@@ -17,7 +17,7 @@ from mypy_extensions import i64
 
 from quorumbook.node.domain.terms import PROPOSED
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
-from quorumbook.node.engine.records.fallback import NO_FALLBACK, SEVERAL_PAIRS, Fallback
+from quorumbook.node.engine.records.fallback import NO_FALLBACK, SEVERAL_PAIRS
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.price_window import distance
 from quorumbook.node.engine.records.vault import Vault
@@ -49,54 +49,26 @@ def count_trade(
         period.pair = SEVERAL_PAIRS
     own = vault.fallback_of(market)
     state.touch(own.page)
-    if own.lots == 0 and period.is_established:
-        own.restart(first_price(vault, market, value // lots), inertia(market))
     own.add_trade(value, lots)
 
 
-def end_period(state: State, period: Fallback) -> None:
-    """Let the next trade begin a period, because an outcome is settled and the others are scaled.
-
-    Otherwise a step would be scaled too: it could double the price of what was a long shot.
-    """
-    if period.ends_at != 0:
-        state.touch(period.page)
-        period.ends_at = state.stamp_ns
-        period.pair = SEVERAL_PAIRS
-
-
 def restart_averages(state: State, vault: Vault, market: Market) -> None:
-    """Start the averages of a market's pool again, at what a frozen vault would pay for them."""
+    """Start the averages of a market's pool again, at what they have come to.
+
+    An outcome with a proposal keeps its start, because a dispute would bring that back.
+    """
     markets = open_markets(market)
-    prices = averages(vault, markets)
+    starts = base_prices(vault, markets)
+    trading = without_proposal(markets)
+    prices = averages(vault, markets, starts)
     if market.event.is_exclusive:
-        prices = divide(PRICE_SCALE - market.event.price_sum, prices)
+        prices = divide(sum(starts[place] for place in trading), prices)
+    for index in range(len(trading)):
+        starts[trading[index]] = prices[index]
     for place in range(len(markets)):
         own = vault.fallback_of(markets[place])
-        if own.lots != 0:
-            state.touch(own.page)
-            own.restart(prices[place], inertia(markets[place]))
-
-
-def inertia(market: Market) -> i64:
-    """Return the lots that a period's first price counts for, so that tiny trades move nothing."""
-    return market.open_interest // INERTIA_DIVISOR + 1  # Rounds down.
-
-
-def first_price(vault: Vault, market: Market, traded_at: i64) -> i64:
-    """Return where an outcome starts that first trades after its event's prices are established.
-
-    It gets only what the other outcomes leave, so it takes nothing from them. The last one gets
-    all of that: otherwise the vault would scale the others up.
-    """
-    left = PRICE_SCALE - market.event.price_sum
-    is_last = True
-    for other in open_markets(market):
-        own = vault.fallback_of(other)
-        left -= own.start
-        if own.lots == 0 and other.is_named and other is not market:
-            is_last = False
-    return max(0, left if is_last else min(left, traded_at))
+        state.touch(own.page)
+        own.restart(starts[place])
 
 
 def open_markets(market: Market) -> list[Market]:
@@ -104,48 +76,89 @@ def open_markets(market: Market) -> list[Market]:
     return [other for other in market.pool() if not other.is_settled]
 
 
+def proposed_price(market: Market) -> i64:
+    """Return the price of a market's undisputed proposal, or NO_FALLBACK."""
+    resolution = market.resolution
+    return NO_FALLBACK if resolution is None or resolution.stage != PROPOSED else resolution.price
+
+
+def without_proposal(markets: list[Market]) -> list[int]:
+    """Return the places of the markets that have no undisputed proposal."""
+    return [place for place in range(len(markets)) if proposed_price(markets[place]) == NO_FALLBACK]
+
+
+def left_by_results(markets: list[Market]) -> i64:
+    """Return what final and proposed prices leave for the other open outcomes of an event."""
+    left = PRICE_SCALE - markets[0].event.price_sum
+    for market in markets:
+        left -= max(0, proposed_price(market))
+    return max(0, left)
+
+
 def fallback_prices(vault: Vault, markets: list[Market]) -> list[int]:
     """Return a price or NO_FALLBACK for each of the open `markets` of one pool."""
-    prices = averages(vault, markets)
-    others: list[int] = []
-    proposed: i64 = 0
-    for place in range(len(markets)):
-        resolution = markets[place].resolution
-        if resolution is not None and resolution.stage == PROPOSED:
-            prices[place] = resolution.price
-            proposed += resolution.price
-        else:
-            others.append(place)
-    if 0 < len(others) < len(markets):
+    if len(markets) == 0:
+        return []
+    prices: list[int] = [proposed_price(market) for market in markets]
+    trading = without_proposal(markets)
+    others = averages(vault, markets, base_prices(vault, markets))
+    if len(trading) < len(markets):
         # The vault scales all prices of an event alike, so the others must make room here.
-        left = max(0, PRICE_SCALE - markets[0].event.price_sum - proposed)
-        divided = divide(left, [prices[place] for place in others])
-        for index in range(len(others)):
-            prices[others[index]] = divided[index]
+        others = divide(left_by_results(markets), others)
+    for index in range(len(trading)):
+        prices[trading[index]] = others[index]
     return prices
 
 
-def averages(vault: Vault, markets: list[Market]) -> list[int]:
-    """Return the slow average of each of the open `markets` of one pool.
+def base_prices(vault: Vault, markets: list[Market]) -> list[int]:
+    """Return the period's starting price of each open market, or in the first period its average.
 
-    A market that has never traded has NO_FALLBACK, and an outcome without a name has 0.
+    Named outcomes that have not traded share what the others left before any was settled. So they
+    do not inherit the price of a favourite that has lost.
     """
+    first = markets[0].first_of_pool()
+    is_exclusive = first.event.is_exclusive
+    prices: list[int] = []
+    if vault.fallback_of(first).is_established:
+        prices = [vault.fallback_of(market).start for market in markets]
+    else:
+        pool = first.pool()
+        for market in pool:
+            own = vault.fallback_of(market)
+            if own.lots != 0:
+                prices.append(own.average())
+            else:
+                prices.append(0 if is_exclusive and not market.is_named else NO_FALLBACK)
+        if is_exclusive:
+            shares = divide(PRICE_SCALE, prices)
+            prices = [shares[place] for place in range(len(pool)) if not pool[place].is_settled]
+    return divide(PRICE_SCALE - first.event.price_sum, prices) if is_exclusive else prices
+
+
+def averages(vault: Vault, markets: list[Market], base: list[int]) -> list[int]:
+    """Return the slow average of each of the open `markets` that has no proposal.
+
+    The starts are scaled before the step is limited. Otherwise a long shot's step would be
+    multiplied when the favourite loses.
+    """
+    trading = without_proposal(markets)
+    starts = [base[place] for place in trading]
+    if markets[0].event.is_exclusive:
+        starts = divide(left_by_results(markets), starts)
+    if not vault.fallback_of(markets[0].first_of_pool()).is_established:
+        return starts
     prices: list[int] = []
     moved: i64 = 0
-    for market in markets:
-        own = vault.fallback_of(market)
-        if own.lots == 0:
-            prices.append(0 if market.event.is_exclusive and not market.is_named else NO_FALLBACK)
-        else:
-            prices.append(own.average())
-            moved += distance(own.average(), own.start)
-    if moved <= STEP or not vault.fallback_of(markets[0].first_of_pool()).is_established:
-        return prices
-    for place in range(len(markets)):
-        own = vault.fallback_of(markets[place])
-        if own.lots != 0:
-            step = distance(own.average(), own.start) * STEP // moved  # Rounds down.
-            prices[place] = own.start + step if own.average() > own.start else own.start - step
+    for index in range(len(trading)):
+        market = markets[trading[index]]
+        inertia = market.open_interest // INERTIA_DIVISOR + 1  # Rounds down.
+        prices.append(vault.fallback_of(market).average_with(starts[index], inertia))
+        moved += distance(prices[index], starts[index])
+    if moved > STEP:
+        for index in range(len(trading)):
+            start: i64 = starts[index]
+            step = distance(prices[index], start) * STEP // moved  # Rounds down.
+            prices[index] = start + step if prices[index] > start else start - step
     return prices
 
 

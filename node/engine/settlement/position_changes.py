@@ -28,7 +28,7 @@ from quorumbook.node.engine.records.vault_account import (
     vault_account_of,
 )
 from quorumbook.node.engine.settlement.batch_payload import BYTES_OF_DATE
-from quorumbook.node.engine.settlement.fallback_prices import count_trade, end_period
+from quorumbook.node.engine.settlement.fallback_prices import count_trade
 from quorumbook.node.engine.settlement.gas_budget import (
     DATE_GAS,
     ENTRY_GAS,
@@ -287,8 +287,7 @@ def record_final_price(state: State, market: Market) -> None:
         vault.priced.append(market)
         gas: i64 = FINAL_PRICE_GAS if state.rules_version >= since.FULL_GAS_ESTIMATE else PRICE_GAS
         add_cost(state, vault, gas, BYTES_OF_PRICE)
-        if vault.has_fallbacks and market.event.is_exclusive:
-            end_period(state, vault.fallback_of(market.first_of_pool()))
+        if market.event.is_exclusive:
             note_new_fallbacks(state, market)
 
 

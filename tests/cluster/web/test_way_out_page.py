@@ -9,12 +9,13 @@ from typing import Any
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
+from msgspec.structs import replace
 from playwright.sync_api import Browser as Chromium
 from web3 import HTTPProvider, Web3
 from web3.types import RPCEndpoint
 
 from quorumbook.cluster.chain.deployment import deploy_vault
-from quorumbook.cluster.chain.payload import Payload
+from quorumbook.cluster.chain.payload import Payload, PoolBegun
 from quorumbook.cluster.chain.vault_reader import open_vault
 from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.chain.withdrawal_queue import queued
@@ -161,10 +162,34 @@ def test_page_makes_a_signed_result_final(
         phone.sees("Redeem positions for 1.00", "signers have proposed", picture="signed-later")
         pass_time(vault.web3, 3 * DAY)
         phone.tap("Check again")
+        phone.tap("Make them final")
         phone.tap("Redeem")
         phone.tap("Take it out")
         phone.sees("Nothing is left in the vault")
     assert balance(vault, ALICE) == WON
+
+
+@pytest.mark.slow
+def test_result_of_another_outcome_comes_before_the_fallback_price(
+    chromium: Chromium, anvil_url: str, tmp_path: Path
+) -> None:
+    def prepare() -> Exchange:
+        vault, prices = Exchange(anvil_url, tmp_path), ((1, 2_000), (2, 6_000), (3, 2_000))
+        vault.settle(replace(trade(1), begun=(PoolBegun(0, (1, 2, 3)),), fallbacks=prices))
+        vault.freeze()
+        vault.propose({2: "0"})
+        vault.owner(BOB)("rescue", str(tmp_path / "out"))
+        pass_time(vault.web3, 31 * DAY)
+        return vault
+
+    vault = in_thread(prepare)
+    phone, _ = visit(chromium, vault, ALICE)
+    with hosted(tmp_path / "out") as url:
+        phone.connect(url)
+        for button in ("Take it out", "Make them final", "Redeem at these prices", "Take it out"):
+            phone.tap(button)
+        phone.sees("Nothing is left in the vault")
+    assert balance(vault, ALICE) == 100 * USDC - 400_000 + 500_000
 
 
 @pytest.mark.slow

@@ -150,21 +150,29 @@ TRADES = st.lists(
 )
 
 
-@given(before=TRADES, attack=TRADES, is_burst=st.booleans(), untraded=st.integers(0, 2))
+@given(
+    before=TRADES,
+    attack=TRADES,
+    is_burst=st.booleans(),
+    untraded=st.integers(0, 2),
+    is_proposed=st.booleans(),
+)
 def test_neither_a_burst_nor_two_wallets_move_an_established_outcome_beyond_the_bound(
-    *, before: list[Any], attack: list[Any], is_burst: bool, untraded: int
+    *, before: list[Any], attack: list[Any], is_burst: bool, untraded: int, is_proposed: bool
 ) -> None:
     exchange, markets = established(7_000, 2_000, 500, untraded=untraded), 3 + untraded
     for market, price, lots in before:
         exchange.trade(OTHERS, price, lots, 1 + market % 3)
-    start = exchange.paid()[:3]
+    if is_proposed:  # The favourite has lost. Each long wait is an outage, so that never is final.
+        exchange.apply_commands([c.MarketClose(1), life.Propose(1, 0)])
+    start = exchange.paid()
     exchange.wait(PERIOD_NS - 300 * SECOND_NS)
     for turn, (market, price, lots) in enumerate(attack):
         pair = (3, 4 + turn % 2) if is_burst else WASHERS
-        exchange.trade(pair, price, lots, 1 + market % markets)
+        exchange.trade(pair, price, lots, max(1 + is_proposed, 1 + market % markets))
         exchange.wait(100 * SECOND_NS if is_burst else PERIOD_NS)
         assert all(
-            abs(now - then) <= BOUND for now, then in zip(exchange.paid(), start, strict=False)
+            abs(now - then) <= BOUND for now, then in zip(exchange.paid(), start, strict=True)
         )
 
 
@@ -183,10 +191,10 @@ def test_other_outcomes_make_room_for_a_proposal_until_it_is_disputed() -> None:
     assert exchange.paid() == [0, 10_000, 0]
 
     exchange.execute(life.Propose(2, 7_000))
-    assert exchange.paid() == [3_000, 7_000, 0]
+    assert exchange.paid() == [2_572, 7_000, 428]
 
     exchange.execute(life.Dispute(2))
-    assert exchange.published() == {1: 6_000, 2: 3_000}
+    assert exchange.published() == {1: 6_000, 2: 3_000, 3: 1_000}
 
 
 def test_unnamed_and_untraded_outcomes_take_nothing_from_the_others() -> None:
@@ -196,24 +204,48 @@ def test_unnamed_and_untraded_outcomes_take_nothing_from_the_others() -> None:
 
     exchange.trade(HONEST, 9_000, market=2)
     exchange.execute(life.OutcomeName(4, b"a latecomer"))
-    assert exchange.published() == {1: 1_000, 2: 9_000, 5: 0}
+    assert exchange.published() == {1: 1_000, 2: 9_000, 3: 0, 4: 0, 5: 0}
     assert exchange.paid() == [1_000, 9_000, 0, 0, 0]
 
 
-def test_outcome_that_first_trades_later_starts_at_what_the_others_leave() -> None:
-    exchange = established(3_000, untraded=2)
-    exchange.trade(OTHERS, 6_000, market=2)
-    assert exchange.paid() == [3_000, 6_000, 1_000]
+def eliminate(exchange: Exchange, market: int) -> None:
+    exchange.apply_commands([c.MarketClose(market), life.Propose(market, 0)])
+    exchange.run_until(exchange.venue.stamp_ns + (CHALLENGE_SECONDS + 1) * SECOND_NS)
 
-    exchange.trade(WASHERS, 9_900, market=3)
-    assert exchange.published() == {1: 3_000, 2: 6_000, 3: 1_000 + STEP}
+
+def test_untraded_outcome_inherits_nothing_from_a_favourite_that_has_lost() -> None:
+    exchange = established(9_000, 500, 500, untraded=1)
+    eliminate(exchange, 1)
+    assert exchange.paid() == [5_000, 5_000, 0]
+
+    exchange.trade(WASHERS, 10, market=4)
+    assert exchange.paid()[2] <= 10
+
+
+def test_dispute_brings_back_the_favourite_after_later_periods() -> None:
+    exchange = established(9_600, 200, 200)
+    exchange.apply_commands([c.MarketClose(1), life.Propose(1, 0)])
+    for pair in (OTHERS, WASHERS):
+        exchange.trade(pair, 5_000, 10**6, market=2)
+        assert exchange.paid() == [0, 5_000, 5_000]
+        exchange.wait()
+
+    exchange.execute(life.Dispute(1))
+    assert exchange.published() == {1: 9_600, 2: 200 + STEP, 3: 200}
+
+
+def test_eliminations_give_two_wallets_no_further_steps() -> None:
+    exchange = established(6_000, 4_000, untraded=4)
+    for market in (3, 4, 5, 6):
+        exchange.trade(WASHERS, 1, 10**6)
+        eliminate(exchange, market)
+
+    assert 0 < 6_000 - exchange.paid()[0] <= STEP
 
 
 def test_steps_are_not_scaled_up_when_the_favourite_has_lost() -> None:
     exchange = established(9_000, 500, 500)
-    exchange.trade(OTHERS, 500, market=2)
-    exchange.apply_commands([c.MarketClose(1), life.Propose(1, 0)])
-    exchange.run_until(exchange.venue.stamp_ns + (CHALLENGE_SECONDS + 1) * SECOND_NS)
+    eliminate(exchange, 1)
     assert exchange.paid() == [5_000, 5_000]
 
     exchange.trade(OTHERS, 1, 10**6, market=2)
@@ -236,7 +268,7 @@ def test_engine_divides_as_the_contract_does(left: int, prices: list[int], paid:
 
 def test_sums_stay_within_64_bits_however_much_is_traded() -> None:
     fallback = Fallback(1)
-    fallback.restart(9_999, MOST_LOTS)
+    fallback.add_trade(9_999 * MOST_LOTS, MOST_LOTS)
     for _ in range(20_000):
         fallback.add_trade(9_999 * 10**10, 10**10)
 

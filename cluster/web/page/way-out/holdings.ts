@@ -52,6 +52,8 @@ export interface Holdings {
   /** The leaf with the cash, unless the vault has it. */
   cashLeaf?: Leaf;
   positions: Position[];
+  /** Proposals that anybody can make final now, the newest first, each with an open market of the owner's pools. */
+  results: { proposal: Proposal; market: bigint }[];
   lacksProofs: boolean;
   /** A file could leave out some of the leaves of a large account. */
   mayLackLeaves: boolean;
@@ -89,6 +91,7 @@ export async function readHoldings(
     hasLeft: (await vault.read<[string, bigint]>('accounts', account))[1] === LEFT,
     withdrawals: await search.unpaid(proofs?.withdrawals),
     positions: [],
+    results: [],
     lacksProofs: false,
     mayLackResults: false,
     mayLackLeaves: Boolean(proofs && proofs.leaves[0]!.amounts.size >= PAIRS_A_LEAF),
@@ -144,28 +147,36 @@ async function readPrice(
   return { isPoolLoaded, price: fallbackPrices(numbers, vault.hasFallbackPrices)[place]!, isFinal: false };
 }
 
-/** Gives open positions the results that the signers have proposed for them. */
+/** Finds the signed results for the pools of open positions. One for another outcome changes what these pay, too. */
 async function addSignedResults(vault: Vault, held: Holdings): Promise<void> {
-  const open = held.positions.filter(({ splitAt }) => splitAt).map(({ market }) => market);
-  const proposals = await findProposals(vault, open, held.now);
+  const open = held.positions.filter(({ splitAt }) => splitAt);
+  const markets = [
+    ...new Set(open.flatMap(({ pool }) => pool.markets.filter((_, at) => pool.prices[at]! > PRICE_SCALE))),
+  ];
+  const proposals = await findProposals(vault, markets, held.now);
   held.mayLackResults = !proposals;
   const isReady = ({ readyAt }: Proposal): boolean => readyAt <= held.now;
+  const isOpen = async (market: bigint): Promise<boolean> => !(await vault.read<unknown[]>('markets', market))[3];
   for (const proposal of [
     ...(proposals ?? []).filter(isReady),
     ...(proposals ?? []).filter((other) => !isReady(other)),
   ]) {
-    const named = held.positions.filter(({ market, splitAt }) => splitAt && proposal.prices.has(market));
-    if (!named.length) continue;
+    const named = markets.filter((market) => proposal.prices.has(market));
+    const market = named[(await mapSome(named, isOpen)).indexOf(true)];
+    if (market === undefined) continue;
+    const affected = open.filter(({ pool }) => pool.markets.some((member) => proposal.prices.has(member)));
     // Only a trial shows whether a list fits its pools, so these must be loaded first.
-    if (isReady(proposal) && named.every(({ isPoolLoaded }) => isPoolLoaded)) {
+    if (isReady(proposal) && affected.every(({ isPoolLoaded }) => isPoolLoaded)) {
       const refusal = await vault.refusal('settlePrices', ...proposal.values);
       // An older vault needs the pools of the whole list, and an owner's file has only the owner's.
       held.mayLackResults ||= refusal === 'BadMarket' && !vault.hasFallbackPrices;
       if (refusal && refusal !== 'KeysChanging') continue;
     }
-    for (const position of named) {
-      const payout = payoutOf(position.lots, proposal.prices.get(position.market)!);
-      Object.assign(position, { payout, splitAt: undefined, signed: proposal });
+    if (isReady(proposal)) held.results.push({ proposal, market });
+    for (const position of affected) {
+      const price = proposal.prices.get(position.market);
+      if (price !== undefined && !position.signed)
+        Object.assign(position, { payout: payoutOf(position.lots, price), splitAt: undefined, signed: proposal });
     }
   }
 }

@@ -21,7 +21,7 @@ export interface Transaction {
 }
 
 export interface Step {
-  kind: 'exit' | 'claim' | 'return' | 'freeze' | 'proofs' | 'escape' | 'redeem' | 'split' | 'done';
+  kind: 'exit' | 'claim' | 'return' | 'freeze' | 'proofs' | 'escape' | 'redeem' | 'final' | 'split' | 'done';
   title: string;
   lines: string[];
   /** Without them, there is nothing to send now. */
@@ -50,7 +50,15 @@ const ofWithdrawal = (name: string, { number }: Withdrawal): Transaction =>
 /** A step that is possible comes before one that must wait. */
 export function nextStep(held: Holdings, revision: number): Step {
   const candidates = held.frozenAt
-    ? [claim(held), giveBack(held), escape(held), redeem(held), awaitResult(held), split(held, revision)]
+    ? [
+        claim(held),
+        giveBack(held),
+        escape(held),
+        redeem(held),
+        makeFinal(held),
+        awaitResult(held),
+        split(held, revision),
+      ]
     : held.freezableAt
       ? [claim(held), freeze(held)]
       : [claim(held), exit(held)];
@@ -186,25 +194,37 @@ function escape(held: Holdings): Step | undefined {
 function redeeming({ account }: Holdings, positions: Position[]): Transaction[] {
   const seen = new Set<object>();
   const isFirst = (one: object): boolean => !seen.has(one) && Boolean(seen.add(one));
-  const loading = ({ market, pool, isPoolLoaded }: Position): Transaction[] =>
-    !isPoolLoaded && isFirst(pool) ? [transaction('loadPool', pool.values, 'markets', market)] : [];
-  // A list of signed prices settles only the markets whose pools are loaded by then.
-  const signedPools = positions.filter(({ signed }) => signed).flatMap(loading);
-  const others = positions.flatMap((position) => {
-    const { market, pool, leaf, splitAt, signed } = position;
-    const transactions = [...(leaf && isFirst(leaf) ? [loadLeaf(leaf)] : []), ...loading(position)];
-    if (signed && isFirst(signed)) transactions.push(transaction('settlePrices', signed.values, 'markets', market));
-    if (splitAt && isFirst(pool.markets))
-      transactions.push(transaction('settleEvenly', [pool.markets[0], pool.markets], 'markets', market));
+  return positions.flatMap(({ market, pool, isPoolLoaded, leaf, splitAt }) => {
+    const transactions = leaf && isFirst(leaf) ? [loadLeaf(leaf)] : [];
+    if (isFirst(pool)) {
+      if (!isPoolLoaded) transactions.push(transaction('loadPool', pool.values, 'markets', market));
+      if (splitAt) transactions.push(transaction('settleEvenly', [pool.markets[0], pool.markets], 'markets', market));
+    }
     return [...transactions, transaction('redeem', [account, market], 'positionOf', account, market)];
   });
-  return [...signedPools, ...others];
+}
+
+/** It comes before any fallback price. A list settles only the markets whose pools are loaded by then. */
+function makeFinal({ results, positions }: Holdings): Step | undefined {
+  if (!results.length) return undefined;
+  const isNamed = (market: bigint): boolean => results.some(({ proposal }) => proposal.prices.has(market));
+  const pools = new Set(
+    positions.filter(({ isPoolLoaded, pool }) => !isPoolLoaded && pool.markets.some(isNamed)).map(({ pool }) => pool),
+  );
+  return {
+    kind: 'final',
+    title: msg('Make signed results final'),
+    lines: [msg('The vault’s signers have given results for your markets. They count once somebody makes them final.')],
+    transactions: [
+      ...[...pools].map((pool) => transaction('loadPool', pool.values, 'markets', pool.markets[0])),
+      ...results.map(({ proposal, market }) => transaction('settlePrices', proposal.values, 'markets', market)),
+    ],
+    button: msg('Make them final'),
+  };
 }
 
 function redeem(held: Holdings): Step | undefined {
-  const settled = held.positions.filter(
-    ({ splitAt, signed, payout }) => !splitAt && payout && (!signed || signed.readyAt <= held.now),
-  );
+  const settled = held.positions.filter(({ splitAt, signed, payout }) => !splitAt && !signed && payout);
   if (!settled.length) return undefined;
   return {
     kind: 'redeem',
