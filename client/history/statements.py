@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from typing import Final
@@ -44,6 +45,10 @@ def read_disposals(
     on_page: Callable[[int], object] | None = None,
 ) -> list[Disposal]:
     """Return the answer of `History.disposals`."""
+    removed = transaction.row("SELECT before_ns FROM history_removed")
+    if removed is not None and max(since_ns, opened_ns(transaction, account)) < removed[0]:
+        day = time.strftime("%Y-%m-%d", time.gmtime(removed[0] // 10**9))
+        raise DatabaseError(f"the disposals before {day} were removed: begin on that day or later")
     entries = _entries(transaction, account, until_ns, on_page)
     every = disposals_of(entries, _carried(transaction, account))
     disposals = [disposal for disposal in every if disposal.disposed_ns >= since_ns]

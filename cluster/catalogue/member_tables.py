@@ -64,6 +64,12 @@ def set_state(transaction: Transaction, address: bytes, state: MemberState) -> N
     transaction.upsert("web_member_states", columns, [row], key=("address",))
 
 
+def all_inactive_members(transaction: Transaction) -> set[bytes]:
+    """Return all who are banned or forgotten. Only a moderator's action adds a row."""
+    rows = transaction.rows("SELECT address FROM web_member_states WHERE state <> 'active'")
+    return {bytes(address) for (address,) in rows}
+
+
 def inactive_members(transaction: Transaction, addresses: Sequence[bytes]) -> set[bytes]:
     """Return those of some members who are banned or forgotten."""
     query = "SELECT address FROM web_member_states WHERE state <> 'active' AND address IN"

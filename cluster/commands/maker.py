@@ -68,8 +68,8 @@ def command() -> None:
 @click.option(
     "--ledger",
     type=_FILE,
-    help="Where it keeps its profit and loss, for `follow`, `daily_loss` and outside odds. By "
-    "default beside the wallet.",
+    help="Where it keeps its profit and loss. It also writes the terms of its markets into that "
+    "folder. By default beside the wallet.",
 )
 @node_options
 @metrics_option

@@ -56,6 +56,7 @@ _PERIODS_BACK: Final = 1_000
 _LOOKUPS_AT_ONCE: Final = 50
 _PERIODS_LATE_MAX: Final = 100
 """So many missed periods still get their markets. More would only delay the running period."""
+_NOT_IN_FILE: Final = "it is not in the file; `quorumbook market times` gives it an opening again"
 _log = structlog.get_logger()
 
 
@@ -157,7 +158,7 @@ class Scheduler(Collector):
                     await require_rules(client, "a series")
                     await refuse_edited_rules(client, self._file, catalogue)
                     for number in await shut_unserved(client, self._file):
-                        _log.warning("market_stays_shut", market=number, reason="not in the file")
+                        _log.warning("market_stays_shut", market=number, reason=_NOT_IN_FILE)
                     rules = (await client.queries.status()).rules_version
                 for note in subsidy_warnings(self._file, (), rules):
                     _log.warning("markets_file_note", note=note)

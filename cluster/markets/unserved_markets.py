@@ -23,8 +23,12 @@ async def shut_unserved(
     markets = await queries.markets(archived=False)
     events = await queries.events(archived=False)
     await served.refresh(queries)  # Later than the lists, so that it lacks none of their markets.
-    planned = {event.number for event in events if is_period(event.name) or is_match(event.name)}
-    unserved = {market.number for market in markets if market.event in planned}
+    names = {event.number: event.name for event in events}
+    unserved = {
+        market.number
+        for market in markets
+        if is_period(name := names.get(market.event, "")) or is_match(name, market.name)
+    }
     if before is not None:
         earlier = Directory(before)
         await earlier.refresh(queries)

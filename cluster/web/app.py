@@ -24,7 +24,6 @@ from quorumbook.cluster.web.http.callers import Caller
 from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer
 from quorumbook.cluster.web.http.shared_answers import Content
-from quorumbook.cluster.web.members.privacy import is_member, members_only
 from quorumbook.cluster.web.moderation import members, public_record, questions, requests, webhook
 from quorumbook.cluster.web.openapi import make_document, with_play_money
 from quorumbook.cluster.web.pages import Pages, file_response
@@ -171,8 +170,8 @@ def _pictures(services: Services) -> Callable[[Request], Awaitable[Response]]:
     async def answer(request: Request) -> Response:
         try:
             is_closed = await services.privacy.is_closed()
-            if is_closed and not is_member(await _caller_of(request, services)):
-                raise HTTPException(HTTPStatus.FORBIDDEN, members_only().message)
+            if is_closed and not services.privacy.is_member(await _caller_of(request, services)):
+                raise services.privacy.refusal()
             found = await services.catalogue.picture(request.path_params["name"])
         except Problem as problem:
             raise HTTPException(problem.http_status, problem.message) from problem

@@ -11,7 +11,6 @@ from quorumbook.client.history.database import (
 )
 from quorumbook.client.history.moments import (
     FOREVER_NS,
-    check_kept,
     read_moment,
 )
 from quorumbook.client.history.moved_months import (
@@ -82,7 +81,6 @@ class AccountQueries(Reader):
         pages, and calls `on_page` with the time that each has reached.
         """
         with self._reading() as transaction:
-            check_kept(transaction, 0, since_ns)
             return read_disposals(transaction, account, since_ns, until_ns, on_page)
 
     def leaders(self, *, by: str = "profit", market: int = 0, limit: int = 100) -> list[Standing]:

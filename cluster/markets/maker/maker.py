@@ -221,7 +221,7 @@ class Maker:
                 )
                 if is_start and (listed := self._known.get(event.market)):
                     # An operator may have set the start since the maker's last look at the market.
-                    self._memory.note_start(listed.record)
+                    self._memory.note_start(listed.record, event.header.stamp_ns)
                 if entry := self._entries.get(event.market):
                     self._schedule(entry, 0)
             elif isinstance(event, Deposited):

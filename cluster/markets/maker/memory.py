@@ -30,8 +30,8 @@ class _Market(msgspec.Struct):
     """After a restore, a number may belong to another market."""
     basis: Basis | None = None
     """Of the curve that the maker has quoted."""
-    has_start: bool = False
-    """Whether it is about a game. The log forgets the start when the game begins."""
+    starts_ns: int = 0
+    """Of its game. The log forgets the start when the game begins."""
 
 
 class _Content(msgspec.Struct):
@@ -70,13 +70,19 @@ class Memory:
         """Note that the maker follows a price or outside odds in a market."""
         self._of(market).basis = FAIR_VALUE
 
-    def note_start(self, market: MarketRecord) -> None:
-        """Note that a market is about a game."""
-        self._of(market).has_start = True
+    def note_start(self, market: MarketRecord, starts_ns: int) -> None:
+        """Note when a market's game starts."""
+        self._of(market).starts_ns = starts_ns
 
-    def has_start(self, market: MarketRecord) -> bool:
-        """Return whether a market is known to be about a game."""
-        return self._of(market).has_start
+    def has_started(self, market: MarketRecord, now_ns: int) -> bool:
+        """Return whether the game of a market without a start in the log has begun.
+
+        A start that has left the log before its time was a mistake, and is forgotten.
+        """
+        known = self._of(market)
+        if known.starts_ns > now_ns:
+            known.starts_ns = 0
+        return bool(known.starts_ns)
 
     def forget(self, numbers: Iterable[int]) -> None:
         """Drop markets that will never trade again."""
@@ -104,7 +110,8 @@ class Memory:
                 await asyncio.to_thread(replace, self._file, content)
             except OSError as error:
                 raise DeploymentError(
-                    f"the maker's file {self._file} cannot be written: {error.strerror}"
+                    f"the maker's file {self._file} cannot be written: {error.strerror}. "
+                    "`--ledger` chooses another folder"
                 ) from error
             self._saved = content
 

@@ -41,6 +41,7 @@ from quorumbook.node.domain.units import LOTS_PER_SHARE, PRICE_SCALE
 
 _SETTLED: Final = (MarketState.RESOLVED, MarketState.VOIDED)
 _OVER: Final = (MarketState.CLOSED, *_SETTLED)
+_NEVER_NS: Final = (1 << 63) - 1
 _NO_POSITION: Final = PositionRecord(*[0] * len(PositionRecord._fields))
 
 
@@ -248,7 +249,7 @@ class Quoter:
             # The engine's start is 0 once it has passed, and while a match is postponed.
             starts_ns = (times and times.starts_at_ns) or 1
             expiry_ns = min(expiry_ns, starts_ns, await self._matches.start_of(listed)) or 1
-        elif starts_ns := self._start(listed, times):
+        elif starts_ns := await self._start(listed, times):
             expiry_ns = min(expiry_ns or starts_ns, starts_ns)
         rules = None
         if market.state == MarketState.OPEN and not 0 < expiry_ns <= now_ns:
@@ -265,16 +266,19 @@ class Quoter:
         # Each ladder of a large event is deep enough to lock the liquidity of all of them.
         return wanted._replace(cash=plan.terms.liquidity) if listed.event.exclusive else wanted
 
-    def _start(self, listed: Listed, times: TimesRecord | None) -> int:
+    async def _start(self, listed: Listed, times: TimesRecord | None) -> int:
         """Return when the game of a market starts: 0 if it has none, 1 if it has started."""
         plan = listed.plan
         if plan.rule is not None and plan.rule.above is None:
             return 0  # Here, `starts` is the first of two times whose values are compared.
         if times is not None and times.starts_at_ns:
-            self._memory.note_start(listed.record)
+            self._memory.note_start(listed.record, times.starts_at_ns)
             return times.starts_at_ns
         if times is None or plan.starts_ns in {0, plan.closes_ns}:
-            return 1 if self._memory.has_start(listed.record) else plan.starts_ns
+            # Later than `times`, so that a start which has just passed is not in the future.
+            is_game = self._memory.has_started(listed.record, _NEVER_NS)
+            now_ns = (await self._queries.status(linearizable=True)).stamp_ns if is_game else 0
+            return 1 if self._memory.has_started(listed.record, now_ns) else plan.starts_ns
         return 1
 
     async def _cancel(self, order_ids: list[int], outcome: Outcome) -> None:

@@ -47,9 +47,9 @@ LISTINGS_MAX: Final = 9
 _PERCENT: Final = 100
 
 
-def is_match(name: str) -> bool:
-    """Return whether the name of an event is one that a table of matches gives."""
-    return _EVENT_NAME.fullmatch(name) is not None
+def is_match(event: str, market: str) -> bool:
+    """Return whether these names in the log are those that a table of matches gives."""
+    return bool(_EVENT_NAME.fullmatch(event) and MATCH_MARKET.fullmatch(market))
 
 
 @dataclass(frozen=True, slots=True)

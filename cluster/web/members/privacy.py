@@ -7,9 +7,10 @@ from typing import Final
 
 from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.cluster.catalogue import play_tables
+from quorumbook.cluster.catalogue.member_tables import all_inactive_members
 from quorumbook.cluster.catalogue.store import Store
 from quorumbook.cluster.web.http.callers import Access, Caller
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.web.http.problems import Problem, refused
 from quorumbook.cluster.web.venue.owners import Owners
 
 FOR_STRANGERS: Final = frozenset(
@@ -25,17 +26,6 @@ _PATIENCE_SECONDS: Final = 0.25
 """After this, a request goes on with the setting that was read before."""
 
 
-def is_member(caller: Caller) -> bool:
-    """Return whether somebody may read a closed exchange. Anybody can log in with a new wallet."""
-    return bool(caller.account) or caller.access is Access.OPERATOR
-
-
-def members_only() -> Problem:
-    """Return the answer to a stranger."""
-    message = "only members can read this exchange: log in, or sign with a member's API key"
-    return Problem(403, "members_only", message)
-
-
 class Privacy:
     """Knows whether the exchange is closed to strangers."""
 
@@ -47,6 +37,7 @@ class Privacy:
         self._is_closed = True
         """A process that has never read the setting shows nothing."""
         self._is_known = False
+        self._banned: set[bytes] = set()
         self._asked_at = float("-inf")
         self._reading: asyncio.Task[None] | None = None
 
@@ -54,6 +45,24 @@ class Privacy:
     def may_be_closed(self) -> bool:
         """False for an exchange with real money, whose requests then need no wait."""
         return bool(self._owners.play_currency or not self._owners.cluster)
+
+    def is_member(self, caller: Caller) -> bool:
+        """Return whether somebody may read a closed exchange. Logging in is not enough."""
+        if caller.access is Access.OPERATOR:
+            return True
+        owner = self._owners.last_address_of(caller.account)
+        return bool(caller.account) and owner not in self._banned
+
+    def refusal(self) -> Problem:
+        """Return the answer to somebody who is no member."""
+        if not self._is_known:
+            return refused("database_unavailable", "it is not known yet who may read this exchange")
+        message = "only members can read this exchange: log in, or sign with a member's API key"
+        return Problem(403, "members_only", message)
+
+    async def is_known_to_be_closed(self) -> bool:
+        """Return the same as `is_closed`, but False while the database has never answered."""
+        return await self.is_closed() and self._is_known
 
     async def is_closed(self) -> bool:
         """Return whether only members may read. Raises ClientError."""
@@ -73,11 +82,13 @@ class Privacy:
 
     async def _read(self) -> None:
         with suppress(DatabaseError):
-            self._is_closed = await self._store.read(_needs_invitation)
+            self._is_closed, self._banned = await self._store.read(_closed_and_banned)
             self._is_known = True
 
 
-def _needs_invitation(transaction: Transaction) -> bool:
+def _closed_and_banned(transaction: Transaction) -> tuple[bool, set[bytes]]:
     # It makes no tables, because a dump that is being restored would fail on them.
     has_settings = transaction.has_table("web_play_settings")
-    return not has_settings or play_tables.read_settings(transaction).invitation_only
+    is_closed = not has_settings or play_tables.read_settings(transaction).invitation_only
+    has_bans = is_closed and transaction.has_table("web_member_states")
+    return is_closed, all_inactive_members(transaction) if has_bans else set()

@@ -116,4 +116,7 @@ def _claim(names: list[str], transaction: Transaction) -> bool:
     mark = secrets.token_hex(8)
     _write([(name, mark, int(time.time() + WINDOW_SECONDS)) for name in names], transaction)
     query = "SELECT content FROM web_requests WHERE name = ?"
-    return all(transaction.row(query, (name,)) == (mark,) for name in names)
+    own = [(name,) for name in names if transaction.row(query, (name,)) == (mark,)]
+    if len(own) < len(names):  # Nothing is sent, so a retry with a new signature must still work.
+        transaction.execute_many("DELETE FROM web_requests WHERE name = ?", own)
+    return len(own) == len(names)

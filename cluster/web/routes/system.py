@@ -152,7 +152,9 @@ async def get_status(call: Call) -> Status:
         test_wallet=bool(chain and chain.settings.is_development),
         vault=view,
         passkeys=settings.passkeys is not False if currency else settings.offers_passkeys,
-        play=PlayMoney(currency, await services.privacy.is_closed()) if currency else None,
+        play=PlayMoney(currency, await services.privacy.is_known_to_be_closed())
+        if currency
+        else None,
         parlays=await services.house.is_active(),
         history_loading=services.past.is_loading,
         pause=pause,

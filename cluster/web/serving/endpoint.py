@@ -25,7 +25,7 @@ from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, invalid, problem_of, refused
 from quorumbook.cluster.web.http.shared_answers import Content
 from quorumbook.cluster.web.login.logins import cookie_of
-from quorumbook.cluster.web.members.privacy import FOR_STRANGERS, is_member, members_only
+from quorumbook.cluster.web.members.privacy import FOR_STRANGERS
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Caller, Operation, Weight
 from quorumbook.cluster.web.serving.request_input import RequestInput, read_body
@@ -140,7 +140,8 @@ class Endpoint:
                 with WaitingFor(Stage.OWN_SHARE):
                     await meter.turn((self, caller.key or caller.session))
             self.admit(caller, headers, meter.share)
-            if services.privacy.may_be_closed and not is_member(caller):
+            # A banned member still reads what belongs to their own account.
+            if services.privacy.may_be_closed and not (self._needs_login and caller.account):
                 await self.check_member(headers, target, body, peer)
             if queues:
                 await services.overload.read_turn(meter.share.name, is_private=bool(caller.access))
@@ -199,10 +200,11 @@ class Endpoint:
         self, headers: Mapping[bytes, bytes], target: bytes, body: bytes, peer: str
     ) -> bool:
         """Return whether only members get this answer. Raises Problem for others, ClientError."""
-        if not (self._is_for_members and await self.services.privacy.is_closed()):
+        privacy = self.services.privacy
+        if not (self._is_for_members and await privacy.is_closed()):
             return False
-        if not is_member(await self.identify(headers, target, body, peer)):
-            raise members_only()
+        if not privacy.is_member(await self.identify(headers, target, body, peer)):
+            raise privacy.refusal()
         return True
 
     def write_problem(self, problem: Problem) -> tuple[int, bytes]:

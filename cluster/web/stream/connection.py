@@ -21,7 +21,6 @@ from quorumbook.cluster.web.fairness.shares import Quota
 from quorumbook.cluster.web.http.fragments import Fragments, FrameError, text_frame
 from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.problems import Problem, problem_of
-from quorumbook.cluster.web.members.privacy import is_member, members_only
 from quorumbook.cluster.web.serving.operations import Access, Caller
 from quorumbook.cluster.web.stream.account_channel import AccountChannel
 from quorumbook.cluster.web.stream.batches import Names
@@ -138,11 +137,11 @@ class StreamConnection(WSListener):
         self.close(WSCloseCode.SERVICE_RESTART)
 
     def end_unless_member(self) -> None:
-        """End what a stranger has subscribed to before the exchange was closed to strangers."""
-        caller = self._caller
+        """End what somebody has subscribed to before a ban, or before the exchange was closed."""
+        caller, privacy = self._caller, self._hub.services.privacy
         is_known = caller.done() and not caller.cancelled() and caller.exception() is None
-        if self._has_public_news and not (is_known and is_member(caller.result())):
-            self._end(members_only())
+        if self._has_public_news and not (is_known and privacy.is_member(caller.result())):
+            self._end(privacy.refusal())
 
     def close(self, code: WSCloseCode, reason: str = "") -> None:
         """Send a close frame and nothing after it. `reason` has up to 123 bytes."""
@@ -363,9 +362,9 @@ class StreamConnection(WSListener):
 
     async def _check_member(self) -> None:
         """Raise Problem or ClientError unless this client may read what is otherwise public."""
-        is_closed = await self._hub.services.privacy.is_closed()
-        if is_closed and not is_member(await asyncio.shield(self._caller)):
-            raise members_only()
+        privacy = self._hub.services.privacy
+        if await privacy.is_closed() and not privacy.is_member(await asyncio.shield(self._caller)):
+            raise privacy.refusal()
         self._has_public_news = True
 
     def _check_channel_count(self, channel: Channel, market: int) -> None:

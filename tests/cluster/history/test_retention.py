@@ -110,7 +110,7 @@ def test_retention_keeps_later_query_results_and_refuses_earlier_queries(
     exchange.trade(Intent.SELL_YES, 50, 0.60)
     exchange.history(address).close()
     assert [one.profit for one in history.positions(ME)] == [profit[0] + 50 * 200_000]
-    assert sum(one.lots for one in history.disposals(ME)) >= 5_000
+    assert sum(one.lots for one in history.disposals(ME, since_ns=FEBRUARY_NS)) >= 5_000
     history.close()
     database.close()
 
@@ -225,13 +225,15 @@ def test_tax_report_knows_the_purchases_of_removed_months(address: str, tmp_path
 
             remove_before(database, month_ns)
 
-            assert history.disposals(ME) == before
+            assert history.disposals(ME, since_ns=month_ns) == before
+            with pytest.raises(DatabaseError, match="were removed: begin on that day"):
+                history.disposals(ME)
             assert [disposal.gain for disposal in before] == [gain * USDC]
 
         with database.transaction() as transaction:  # As after a removal by release 0.8.
             transaction.execute(f"DROP TABLE {CARRIED_PURCHASES}")
         with pytest.raises(DatabaseError, match="an earlier release has removed"):
-            history.disposals(ME)
+            history.disposals(ME, since_ns=month_ns)
 
 
 def test_removal_waits_for_the_payer_of_rewards(address: str, tmp_path: Path) -> None:

@@ -159,3 +159,13 @@ async def test_periods_of_a_removed_series_stay_shut(
     ]
     assert opens == [0, 0] + [start * SECOND_NS, start * SECOND_NS + HOUR_NS] * has_other_series
     assert await shut_unserved(client, file) == []
+
+
+@with_exchange
+async def test_row_whose_title_looks_like_a_match_still_opens(exchange: Exchange) -> None:
+    client = exchange.operator
+    event = (await client.admin.create_event("Debate #2", exclusive=False)).result
+    market = (await client.admin.create_market(event, "Will it happen?")).result
+    await client.admin.set_market_times(market, opens_at_ns=time.time_ns() + HOUR_NS)
+
+    assert await shut_unserved(client, hourly(int(time.time()))) == []

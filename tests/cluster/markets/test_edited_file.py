@@ -116,7 +116,7 @@ def test_new_liquidity_of_a_traded_market_is_refused(exchange: Running) -> None:
     bid = ("--market", "1", "--buy", "yes", "--price", "0.6", "--shares", "5")
     exchange.terminal("order", "place", "holder", *bid)
 
-    said = exchange.up(GOOD.replace("30d,,50", "30d,,5"))
+    output = exchange.up(GOOD.replace("30d,,50", "30d,,5"))
 
-    assert "line 2, column liquidity: the market maker has traded with other terms" in said
+    assert "line 2, column liquidity: the market maker has traded with other terms" in output
     assert "has no `liquidity` any more" in exchange.up(GOOD.replace("30d,,50", "30d,,0"))

@@ -113,3 +113,16 @@ def test_first_invitation_ends_the_streams_of_strangers(shared: PlayExchange) ->
         shared.terminal("play", "invite")
         with pytest.raises(ConnectionClosed, match="members_only"):
             list(stream)
+
+
+def test_banned_member_reads_only_their_own_account(shared: PlayExchange, member: Browser) -> None:
+    account = str(member("GET", "/v1/session").json["account"])
+    with stream_of(member) as stream:
+        assert answer_to(stream, op="subscribe", channel="book", market=1)["type"] == "snapshot"
+
+        shared.terminal("play", "ban", account)
+
+        with pytest.raises(ConnectionClosed, match="members_only"):
+            list(stream)
+    assert member("GET", "/v1/events").json["code"] == "members_only"
+    assert member("GET", "/v1/balances").status == 200

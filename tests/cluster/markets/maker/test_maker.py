@@ -339,3 +339,19 @@ async def test_damaged_memory_is_named(exchange: Exchange, tmp_path: Path) -> No
 
     with pytest.raises(DeploymentError, match=r"ledger\.memory\.json cannot be read"):
         await exchange.until(lambda: False)
+
+
+@with_exchange
+async def test_start_that_is_cleared_before_its_time_is_forgotten(
+    exchange: Exchange, tmp_path: Path
+) -> None:
+    file, admin = await funded(exchange, row()), exchange.operator.admin
+    await admin.set_market_times(1, starts_at_ns=time.time_ns() + 3_600 * SECOND_NS)
+    _, process = start(exchange, file, tmp_path)
+    await until_best(exchange, 4_900, 5_100)
+    await exchange.stop(process)
+
+    await admin.set_market_times(1)
+    start(exchange, file, tmp_path)
+
+    await until_best(exchange, 4_900, 5_100)

@@ -24,7 +24,7 @@ export const visitorButtons = (): TemplateResult =>
 
 /** Whether an invitation-only exchange shows this visitor nothing. A link to log in still works. */
 export const isStranger = (page: string): boolean =>
-  Boolean(exchange.status?.play?.members_only) && mayJoin() && page !== 'login';
+  Boolean(exchange.status?.play?.members_only) && mayJoin() && !['login', 'operator'].includes(page);
 
 /** In place of every page, for a stranger. */
 export const membersOnlyView = (): TemplateResult =>

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-NNDDIPYJ.js";import"./chunk-WPVMEBOX.js";import"./chunk-6QI4RJLL.js";import"./chunk-RETY2GSR.js";import"./chunk-7TXQGNMD.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
