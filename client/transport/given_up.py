@@ -29,7 +29,7 @@ _DROPPED: Final = frozenset(
         *(commands.TRANSFER, commands.WITHDRAW_REQUEST, commands.STOP_LIFT),
         *(commands.MARKET_OPEN, commands.MARKET_RESOLVE, commands.MARKET_VOID),
         *(commands.EVENT_RESOLVE, commands.PROPOSE, commands.DECIDE, commands.AUCTION_CALL),
-        *(commands.APPROVAL_SET, commands.AGENT_SET, commands.KEY_GRANT),
+        *(commands.APPROVAL_SET, commands.AGENT_SET, commands.KEY_GRANT, commands.EVENT_PROPOSE),
     }
 )
 

@@ -6,6 +6,7 @@ A market's name in the log ends with a digest of both names, and perhaps with st
 import hashlib
 import re
 from base64 import urlsafe_b64encode
+from collections.abc import Mapping
 from typing import Final
 
 from quorumbook.node.domain.identifiers import MOVABLE_PREFIX
@@ -25,6 +26,15 @@ def names_digest(home: str, away: str) -> str:
     """Return what stands in the log for the names of two teams, in this order."""
     digest = hashlib.pbkdf2_hmac("sha256", f"{home}\n{away}".encode(), b"teams", _ROUNDS, 6)
     return urlsafe_b64encode(digest).decode()
+
+
+def confirmed_teams(name: str, rule: Mapping[str, object]) -> tuple[str, str] | None:
+    """Return the home and away team in a catalogue's rule, if the market's name confirms them."""
+    found, given = MATCH_MARKET.fullmatch(name), rule.get("teams")
+    if found is None or not isinstance(given, list) or len(given) != 2:
+        return None
+    home, away = map(str, given)
+    return (home, away) if names_digest(home, away) == found["names"] else None
 
 
 def match_titles(home: str, away: str) -> dict[str, str]:

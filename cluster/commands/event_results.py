@@ -243,12 +243,18 @@ async def _send(client: Client, decision: Decision, evidence: bytes) -> None:
 async def _dispute_replaced(client: Client, decision: Decision, evidence: bytes) -> None:
     """Keep wrong results from being paid while their correction waits. One key may do that."""
     wrong = [market for market, old in decision.before.items() if old != decision.prices[market]]
+    failures = []
     for market in wrong:
         try:
             await client.resolving.dispute(market, evidence)
-        except RejectedError as error:
+        except RejectedError as error:  # The other markets must be stopped all the same.
             if error.code is not Code.RESOLUTION_DISPUTED:
-                raise
+                failures.append(f"market {market} ({error.explanation})")
+    if failures:
+        raise DeploymentError(
+            f"no vote was cast, because the dispute of {', '.join(failures)} has failed. All other "
+            "replaced results are disputed: repeat the command with the results that are final"
+        )
     if wrong:
         print_lines("the replaced result is disputed, and waits for this correction", err=True)
 
@@ -273,7 +279,8 @@ async def _decision(
     proposed = {one: proposed_price(await client.queries.resolution(one)) for one in prices}
     before = {number: price for number, price in proposed.items() if price is not None}
     has_one_winner = bool(stake.event.exclusive) and winners is not None
-    steps = await steps_for(client, prices, exclusive=has_one_winner)
+    is_protected = bool((await protection_of(client)).operators)
+    steps = await steps_for(client, prices, exclusive=has_one_winner, waits_for_votes=is_protected)
     return Decision(stake, prices, before, steps, voids=winners is None)
 
 

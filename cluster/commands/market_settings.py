@@ -6,7 +6,6 @@ keep those that you leave out.
 
 import re
 from decimal import Decimal
-from functools import partial
 from math import ceil
 from pathlib import Path
 from typing import Final
@@ -20,7 +19,7 @@ from quorumbook.cluster.commands.options.changed_options import named_of
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.market_names import MARKET
 from quorumbook.cluster.commands.options.timestamps import TIME_OR_NEVER, WINDOW
-from quorumbook.cluster.commands.options.titles import first_texts, keep_texts
+from quorumbook.cluster.commands.options.titles import first_texts, keep_rules
 from quorumbook.cluster.commands.options.values import PRICE, SECONDS, SHARES, USDC
 from quorumbook.cluster.commands.reporting.currency import currency
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
@@ -45,7 +44,6 @@ from quorumbook.cluster.venue.roles import require_rules
 from quorumbook.cluster.venue.votes import with_texts
 from quorumbook.node.domain.commands import TAKER_DELAY_SET
 from quorumbook.node.domain.records import MOST_ATTESTATIONS
-from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import MAX_TAKER_DELAY_NS, NANOSECONDS_PER_SECOND
 
 
@@ -252,13 +250,14 @@ def set_terms(
 
     async def work(client: Client) -> tuple[int, TermsRecord]:
         await require_rules(client, "`market terms`")
-        new_texts = {"rules": rules} if texts and rules else {}
-        found = await client.queries.market(market)
-        if found is None or found.state != MarketState.CREATED:
-            new_texts = {}  # The engine rejects it only at the last vote, and the texts must stay.
+
+        async def keep_text() -> None:
+            if texts and rules:
+                await keep_rules(data, client, market, rules)
+
         reply = await with_texts(
             change_terms(client, market, challenge_seconds=challenge, quorum=quorum, rules=rules),
-            partial(keep_texts, data, client, new_texts, market=market),
+            keep_text,
         )
         terms = await client.queries.market_terms(market)
         assert terms is not None

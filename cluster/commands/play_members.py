@@ -28,12 +28,14 @@ from quorumbook.cluster.commands.options.web_settings import web_settings_option
 from quorumbook.cluster.commands.reporting.currency import money
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.commands.venue_access import read
 from quorumbook.cluster.deploy.play import currency_of
 from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.web.http.problems import Problem
 from quorumbook.cluster.web.installation import find_installation, find_settings
 from quorumbook.cluster.web.members import changes, links, listing
+from quorumbook.cluster.web.members.dismissal import unsettled_in
 from quorumbook.cluster.web.members.partners import find_partners
 from quorumbook.cluster.web.settings import origin_of
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
@@ -280,7 +282,10 @@ def _target(data: Path, member: str) -> changes.Target:
 
 def _change(data: Path, member: str, change: changes.Change, done: str, amount: int = 0) -> Result:
     target = _target(data, member)
+    unsettled = unsettled_in(read(data, lambda client: client.queries.markets(archived=False)))
     with play_transaction(data) as (_, transaction):
-        request = changes.change_member(transaction, FOUNDER, change, target, amount=amount)
+        request = changes.change_member(
+            transaction, FOUNDER, change, target, unsettled, amount=amount
+        )
     state, text = await_granter(data, request, f"account {target.account} {done}")
     return Result({"account": target.account, "state": state}, text)

@@ -46,7 +46,8 @@ _OPERATOR_KEY = "operator.key"
     "--all",
     "every",
     is_flag=True,
-    help="Also restart what runs this version already, for example after a change of node.toml.",
+    help="Also restart what runs this version already, for example after a change of node.toml. "
+    "The trading rules stay as they are.",
 )
 @click.option(
     "--keep-rules",
@@ -115,17 +116,23 @@ def command(
         if check:
             return _checked(deployment)
         # An operator's machine has nothing to restart, and takes only the last step.
-        is_operators = (data / _OPERATOR_KEY).exists()
-        if back or every or keep_rules or not is_operators:
+        switches = (data / _OPERATOR_KEY).exists() and not (back or every or keep_rules)
+        if not switches:
             deployment.require_a_node_here()
         fields: dict[str, object] = {"restarted": [], "kept": []}
         lines = []
-        if deployment.members_here():
+        if deployment.members_here() and not (switches and _has_services(deployment)):
             fields, done = _to_this_version(deployment, data, back=back, every=every)
             lines.append(done)
         if not back:
-            lines.append(_last_step(deployment, switches=is_operators and not keep_rules))
+            lines.append(_last_step(deployment, switches=switches))
     return Result(fields, *lines)
+
+
+def _has_services(deployment: Deployment) -> bool:
+    """Return whether systemd runs this machine's nodes, so that only it can restart them."""
+    nodes = (running_program(deployment.lock_file(number)) for number in deployment.numbers_here())
+    return any(node is not None and node.is_service for node in nodes)
 
 
 def _last_step(deployment: Deployment, *, switches: bool) -> str:

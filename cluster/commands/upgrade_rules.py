@@ -30,7 +30,7 @@ def switch_to_newest_rules(deployment: Deployment) -> bool:
     """
     if rules_in_force(poll_status(deployment).values()) >= NEWEST_RULES:
         return False
-    _await_readiness(deployment)
+    await_readiness(deployment)
     if deployment.members_elsewhere() and not _is_launched(deployment.root):
         require_yes(
             "This machine sees only the nodes. Does every other machine run this release, with all "
@@ -46,7 +46,8 @@ def switch_to_newest_rules(deployment: Deployment) -> bool:
     return True
 
 
-def _await_readiness(deployment: Deployment) -> None:
+def await_readiness(deployment: Deployment) -> None:
+    """Wait until all nodes and programs are new and healthy. Raises DeploymentError."""
     deadline = time.monotonic() + PATIENCE_SECONDS
     with Progress() as progress:
         while obstacles := "; ".join([*_of_nodes(deployment), *_of_programs(deployment.root)]):

@@ -16,19 +16,22 @@ from quorumbook.client import Client
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.cluster.catalogue.team_names import MATCH_MARKET, confirmed_teams, match_titles
+from quorumbook.cluster.catalogue.waiting_rules import waiting_rules
 from quorumbook.cluster.commands.options.final_steps import outcome_text
 from quorumbook.cluster.commands.options.titles import read_texts
 from quorumbook.cluster.markets.model import evidence_hash
 from quorumbook.cluster.output.market_table import RESOLVED
 from quorumbook.cluster.parsing.titles import log_name
-from quorumbook.cluster.venue.results import void_prices_of
-from quorumbook.cluster.venue.votes import fields_of
+from quorumbook.cluster.venue.results import proposed_price, steps_for, void_prices_of
+from quorumbook.cluster.venue.votes import fields_of, number_in
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.event_results import winner_places
-from quorumbook.node.domain.terms import MarketState, PauseScope, Scope
+from quorumbook.node.domain.terms import MarketState, PauseScope, ResolutionStage, Scope
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _WITH_PRICE: Final = frozenset({commands.PROPOSE, commands.DECIDE, commands.MARKET_RESOLVE})
+_WITHOUT_WINDOW: Final = frozenset({commands.MARKET_RESOLVE, commands.EVENT_RESOLVE})
 _NOT_CONFIRMED: Final = "NOT CONFIRMED BY THE LOG"
 _CHANGED: Final = "this will be rejected: the event's markets have changed, or do not fit it"
 
@@ -51,6 +54,8 @@ class _Question(NamedTuple):
     event: EventRecord
     markets: dict[int, MarketRecord]
     entries: Mapping[tuple[str, int], Mapping[str, str]]
+    teams: tuple[str, str] | None = None
+    """The home and the away team of a match, if the log confirms them."""
 
     @property
     def unsettled(self) -> list[MarketRecord]:
@@ -59,8 +64,22 @@ class _Question(NamedTuple):
     def text(self, kind: str, number: int, field: str) -> str:
         return self.entries.get((kind, number), {}).get(field, "")
 
+    @property
+    def title(self) -> str:
+        """The event's name in the log, or the teams of a match."""
+        return match_titles(*self.teams)["both"] if self.teams else self.event.name
+
+    def title_of(self, market: int) -> str:
+        """Return a market's name in the log, or what that stands for in a match."""
+        name = self.markets[market].name
+        found = MATCH_MARKET.fullmatch(name)
+        return match_titles(*self.teams)[found["outcome"]] if found and self.teams else name
+
     def name(self, market: int) -> str:
-        return f"{self.markets[market].name!r} (market {market})"
+        named = f"{self.title_of(market)!r} (market {market})"
+        if self.teams and not self.event.exclusive:
+            return f"{named}, where YES is {self.teams[0]!r} and NO is {self.teams[1]!r}"
+        return named
 
 
 class VoteReader:
@@ -83,8 +102,9 @@ class VoteReader:
             market = 0
         prices = _prices(question, vote.command, fields, market)
         about = [market] if market else [market.number for market in question.unsettled]
-        summary = [f"question: {question.event.name!r} (event {event})"]
+        summary = [f"question: {question.title!r} (event {event})"]
         summary += _answer(question, vote.command, prices, market)
+        summary += await self._effects(question, vote.command, prices)
         if "evidence" in fields:
             summary.append(_evidence(question, fields["evidence"]))
         summary += _differences(question, about)
@@ -101,23 +121,50 @@ class VoteReader:
             markets = await self._client.queries.markets(number)
             by_number = {market.number: market for market in markets}
             entries = read_texts(self._data, [event], markets)
-            self._questions[number] = _Question(event, dict(sorted(by_number.items())), entries)
+            question = _Question(event, dict(sorted(by_number.items())), entries)
+            self._questions[number] = question._replace(teams=_teams(question))
         return self._questions.get(number)
+
+    async def _effects(
+        self, question: _Question, kind: int, prices: Mapping[int, int]
+    ) -> list[str]:
+        """Return what a result does to those that are proposed, and whether it pays at once."""
+        lines = []
+        for market, price in prices.items():
+            found = await self._client.queries.resolution(market)
+            if found is None or (old := proposed_price(found)) is None:
+                continue
+            if old != price:
+                lines.append(f"it replaces {outcome_text(old)} for {question.name(market)}")
+            if found.stage == ResolutionStage.DISPUTED:
+                lines.append(f"it decides the dispute about {question.name(market)}")
+        has_winner = bool(question.event.exclusive) and PRICE_SCALE in prices.values()
+        steps = await steps_for(self._client, prices, exclusive=has_winner)
+        if kind in _WITHOUT_WINDOW or any(step.is_final for step in steps):
+            lines.append("IT PAYS AT ONCE, or so soon that nobody can object")
+        return lines
 
     async def _rules_of(self, question: _Question, market: int) -> list[str]:
         terms = await self._client.queries.market_terms(market)
         return _rules(question, market, terms.rules_hash) if terms else []
 
 
-def _number(field: bytes) -> int:
-    return int.from_bytes(field, "little", signed=True)
+def _teams(question: _Question) -> tuple[str, str] | None:
+    """Return the teams of a match, if the name of each of its markets has their digest."""
+    for number in question.markets:
+        with suppress(msgspec.MsgspecError):  # It has no rule, or a thief has written it.
+            written = question.text("market", number, "resolver_rule")
+            rule = msgspec.json.decode(written, type=dict[str, object])
+            named = {confirmed_teams(market.name, rule) for market in question.markets.values()}
+            return named.pop() if len(named) == 1 else None
+    return None
 
 
 def _subject(kind: int, fields: Mapping[str, bytes]) -> tuple[int, int]:
     """Return the event and the market that a command names; 0 for none."""
     if "scope" not in fields:
-        return _number(fields.get("event", b"")), _number(fields.get("market", b""))
-    scope, subject = _number(fields["scope"]), _number(fields["subject"])
+        return number_in(fields.get("event", b"")), number_in(fields.get("market", b""))
+    scope, subject = number_in(fields["scope"]), number_in(fields["subject"])
     if kind == commands.PAUSE:
         return subject * (scope == PauseScope.EVENT), subject * (scope == PauseScope.MARKET)
     return 0, subject * (scope == Scope.MARKET)
@@ -129,18 +176,18 @@ def _prices(
     """Return the price that the command gives each market; none if it does not fit the event."""
     numbers = [market.number for market in question.unsettled]
     if kind in _WITH_PRICE and market:
-        price = _number(fields["price"])
+        price = number_in(fields["price"])
         wins_event = question.event.exclusive and price == PRICE_SCALE
         return dict.fromkeys(numbers if wins_event else (), 0) | {market: price}
-    if kind == commands.EVENT_RESOLVE and (winner := _number(fields["winner"])) in numbers:
+    if kind == commands.EVENT_RESOLVE and (winner := number_in(fields["winner"])) in numbers:
         return dict.fromkeys(numbers, 0) | {winner: PRICE_SCALE}
     if kind != commands.EVENT_PROPOSE:
         return {}
-    seen = (_number(fields["unsettled"]), _number(fields["last_market"]))
+    seen = (number_in(fields["unsettled"]), number_in(fields["last_market"]))
     places = set(winner_places(fields["winners"]))
     if seen != (len(numbers), max(numbers, default=0)) or max(places, default=0) >= len(numbers):
         return {}
-    if _number(fields["voids"]):
+    if number_in(fields["voids"]):
         return void_prices_of(question.event, question.unsettled)
     return {number: PRICE_SCALE * (place in places) for place, number in enumerate(numbers)}
 
@@ -186,20 +233,21 @@ def _evidence(question: _Question, digest: bytes) -> str:
 
 def _differences(question: _Question, markets: list[int]) -> Iterator[str]:
     """Yield each title in the catalogue that is not the name in the log."""
-    subjects = [("event", question.event.number, question.event.name)]
-    subjects += [("market", number, question.markets[number].name) for number in markets]
+    subjects = [("event", question.event.number, question.title)]
+    subjects += [("market", number, question.title_of(number)) for number in markets]
     for kind, number, name in subjects:
         title = question.text(kind, number, "title")
         if title in {"", name}:
             continue
         if log_name(title) == name:  # Its hash has only 32 bits, which a thief could match.
-            yield f"full title of {kind} {number}, of which the log has the beginning: {title!r}"
+            yield f"full title of {kind} {number}, beyond its beginning {_NOT_CONFIRMED}: {title!r}"
         else:
             yield f"{_NOT_CONFIRMED}: the catalogue calls {kind} {number} {title!r}, not {name!r}"
 
 
 def _rules(question: _Question, market: int, digest: bytes) -> list[str]:
-    text = question.text("market", market, "rules")
+    text = waiting_rules(question.entries.get(("market", market), {}), digest)
+    text = text or question.text("market", market, "rules")
     text = text or question.text("event", question.event.number, "rules")
     if rules_hash(text) == digest:
         return [f"rules, with the hash in the log: {text!r}"] if text else []

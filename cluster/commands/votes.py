@@ -9,6 +9,8 @@ import click
 from quorumbook.client import Client, Reply
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.questions import require_yes
+from quorumbook.cluster.commands.options.titles import publish_voted_rules
+from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.commands.resuming import (
     ends_halt,
@@ -16,14 +18,17 @@ from quorumbook.cluster.commands.resuming import (
     providers_option,
     require_agreement,
 )
+from quorumbook.cluster.commands.upgrade_rules import await_readiness
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.commands.vote_words import VoteReader, Words
+from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.output.console import print_lines
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.venue.replica_keys import save_replica_keys
 from quorumbook.cluster.venue.roles import await_complete, has_rules, protection_of, require_rules
-from quorumbook.cluster.venue.votes import WaitingCommand, waiting_commands
+from quorumbook.cluster.venue.votes import WaitingCommand, fields_of, number_in, waiting_commands
 from quorumbook.node.domain import commands
+from quorumbook.node.domain.groups import NEWEST_RULES
 
 
 @click.group("votes", short_help="show and join the votes of operators")
@@ -87,7 +92,8 @@ def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
 
     Questions, answers, evidence and rules are checked against the log, and any difference is shown.
     A thief can cast votes too. Join only what you have agreed on with the other operator. A
-    restored exchange is compared with its vault before a vote to end its halt.
+    restored exchange is compared with its vault before a vote to end its halt. A switch to this
+    release's rules waits until all nodes and programs run it, as in `upgrade`.
 
     Example: quorumbook votes join 3f2a9c0d5e7b1846
     """
@@ -103,11 +109,18 @@ def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
         if not sys.stdin.isatty():
             raise click.ClickException("nobody can be asked here; check the command, and add --yes")
         require_yes("Vote for it?")
+    kind, fields = found.votes[0].command, fields_of(found.votes[0].command, found.votes[0].body)
+    if kind == commands.RULES_SET and number_in(fields["version"]) == NEWEST_RULES:
+        with failures_explained():  # A server may have gone back since the first vote.
+            await_readiness(open_deployment(data))
     agrees = ends_halt(found.votes[0]) and require_agreement(data, rpc)
     index = trade(data, lambda client: client.admin.join_vote(found.votes[0])).log_index
     if agrees:
         note_resumed(data)
-    protects = found.votes[0].command in {commands.PROTECT, commands.SIGNATURES_REQUIRE}
+    if kind == commands.MARKET_TERMS:
+        market, digest = number_in(fields["market"]), fields["rules_hash"]
+        trade(data, lambda client: publish_voted_rules(data, client, market, digest))
+    protects = kind in {commands.PROTECT, commands.SIGNATURES_REQUIRE}
     next_steps = read(data, partial(_finish_protection, data)) if protects else []
     return Result(
         {"id": found.id, "command": found.text, "log_index": index},

@@ -196,8 +196,6 @@ async def _take(job: Job, question: Question, steps: list[Step], evidence: str) 
     with _retrying_transient_rejections():
         for step in steps:
             await take(job.client, step, digest)
-    pending = [await job.client.queries.resolution(one) for one in proposed]
-    await job.save(final_at_ns=max((one.final_at_ns for one in pending if one), default=0))
 
 
 @contextmanager

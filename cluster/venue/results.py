@@ -74,18 +74,25 @@ async def require_no_window(
         )
 
 
-async def step_for(client: Client, market: int, price: int) -> Step | None:
-    """Return how a market gets a result; None if that result is proposed and undisputed."""
+async def step_for(
+    client: Client, market: int, price: int, *, waits_for_votes: bool = False
+) -> Step | None:
+    """Return how a market gets a result; None if that result is proposed and undisputed.
+
+    A result that `waits_for_votes` disputes the one that it replaces, or that could be paid first.
+    """
     found = await client.queries.resolution(market)
     if found is not None and found.stage == ResolutionStage.PROPOSED and found.price == price:
         return None
     # Resolvers would dispute a new proposal and restore their own. They respect a decision.
-    is_attested = (
-        found is not None and found.stage == ResolutionStage.PROPOSED and found.attestations
+    needs_dispute = (
+        found is not None
+        and found.stage == ResolutionStage.PROPOSED
+        and (waits_for_votes or found.attestations)
     )
     terms = await client.queries.market_terms(market)
     has_window = terms is not None and terms.challenge_seconds > 0
-    if found is None or (found.round == 0 and not is_attested):
+    if found is None or (found.round == 0 and not needs_dispute):
         return Step(market, price, Action.PROPOSE, not has_window)
     action = Action.DECIDE if found.stage == ResolutionStage.DISPUTED else Action.OVERRULE
     rules = (await client.queries.status(linearizable=True)).rules_version
@@ -96,13 +103,19 @@ async def step_for(client: Client, market: int, price: int) -> Step | None:
     return Step(market, price, action, is_over and not starts_window)
 
 
-async def steps_for(client: Client, prices: Mapping[int, int], *, exclusive: bool) -> list[Step]:
+async def steps_for(
+    client: Client, prices: Mapping[int, int], *, exclusive: bool, waits_for_votes: bool = False
+) -> list[Step]:
     """Return how the unsettled markets of an event get these prices.
 
     In an exclusive event, the winner's step is the last one, and others need one only to take back
     what was proposed for them.
     """
-    steps = [step for one in prices.items() if (step := await step_for(client, *one))]
+    steps = [
+        step
+        for market, price in prices.items()
+        if (step := await step_for(client, market, price, waits_for_votes=waits_for_votes))
+    ]
     if not exclusive:
         return steps
     winning = [one for one in steps if one.price == PRICE_SCALE]

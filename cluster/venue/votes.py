@@ -62,6 +62,11 @@ def fields_of(kind: int, body: bytes) -> dict[str, bytes]:
     }
 
 
+def number_in(field: bytes) -> int:
+    """Return the value of a field that holds a number."""
+    return int.from_bytes(field, "little", signed=True)
+
+
 async def waiting_commands(client: Client) -> list[WaitingCommand]:
     """Return the commands that wait, the oldest first."""
     quorum = (await client.queries.protection()).operators
@@ -112,7 +117,7 @@ def _value(command: str, field: str, form: str, raw: bytes, keys: Mapping[bytes,
         key = keys.get(raw)
         role = "" if key is None else f" (key {key.number}, {_name(terms.Role, key.role)})"
         return (raw.hex() if any(raw) else "none") + role
-    number = int.from_bytes(raw, "little", signed=True)
+    number = number_in(raw)
     if form == "time":
         return at_text(number) if number > 0 else str(number)
     if form != "number" or field == "limit":

@@ -32,6 +32,7 @@ from quorumbook.cluster.catalogue.tables import (
     write_entry,
 )
 from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
+from quorumbook.cluster.catalogue.waiting_rules import RULES_PREFIX
 from quorumbook.cluster.web.fairness.metering import shared_task
 from quorumbook.cluster.web.side_names import checked_names, contradicts, is_up_or_down
 from quorumbook.cluster.web.views.about import MS, About, Evidence, SeriesPeriod, TextChange
@@ -119,6 +120,7 @@ def _about(entry: Entry, number: int, name: str, *, may_hide: bool = False) -> A
         evidence=tuple(
             (one["price"], Evidence(digest, one["text"]))
             for digest, one in orjson.loads(entry["evidence"] or "{}").items()
+            if not digest.startswith(RULES_PREFIX)
         ),
         changes=changes,
         up_or_down=bool(period and rule.get("starts")) and is_up_or_down(name),

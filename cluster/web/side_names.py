@@ -7,7 +7,7 @@ import re
 from collections.abc import Mapping
 from typing import Final
 
-from quorumbook.cluster.catalogue.team_names import MATCH_MARKET, match_titles, names_digest
+from quorumbook.cluster.catalogue.team_names import MATCH_MARKET, confirmed_teams, match_titles
 from quorumbook.cluster.parsing.titles import log_name, name_key
 from quorumbook.cluster.parsing.typed_names import plain_name
 
@@ -35,13 +35,13 @@ def checked_names(name: str, title: str, rule: Mapping[str, object]) -> tuple[tu
     found = MATCH_MARKET.fullmatch(name)
     if found is None:
         return (), title
-    outcome, given = found["outcome"], rule.get("teams" if found["names"] else "sides")
-    teams = tuple(map(str, given)) if isinstance(given, list) and len(given) == 2 else ()
+    outcome = found["outcome"]
     if not found["names"]:  # An earlier release has listed it. Only the title can confirm them.
-        are_teams = teams and not _ANSWERS & {one.strip().casefold() for one in teams}
-        return teams if are_teams and outcome == "both" and " v ".join(
-            teams
-        ) == title else (), title
-    if not teams or names_digest(*teams) != found["names"]:
+        given = rule.get("sides")
+        sides = tuple(map(str, given)) if isinstance(given, list) and len(given) == 2 else ()
+        are_teams = sides and not _ANSWERS & {side.strip().casefold() for side in sides}
+        is_confirmed = are_teams and outcome == "both" and " v ".join(sides) == title
+        return sides if is_confirmed else (), title
+    if (teams := confirmed_teams(name, rule)) is None:
         return (), _UNNAMED[outcome]
     return teams if outcome == "both" else (), match_titles(*teams)[outcome]

@@ -6,7 +6,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from quorumbook.client import Client, ClientError
+from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.cluster.catalogue.waiting_rules import waiting_rules, with_waiting_rules
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.local.deployment import open_deployment
 from quorumbook.cluster.output.console import print_lines
@@ -130,3 +132,27 @@ async def keep_texts(
     kind = Kind.MARKET if market else Kind.EVENT
     with catalogue_of(data) as catalogue, catalogue.writing() as transaction:
         write_entry(transaction, kind, market or event, texts, subjects, is_original=True)
+
+
+async def keep_rules(data: Path, client: Client, market: int, text: str) -> None:
+    """Publish a market's rules if the log has their hash. Otherwise keep them for their vote."""
+    terms = await client.queries.market_terms(market)
+    if terms is not None and terms.rules_hash == rules_hash(text):
+        await keep_texts(data, client, {"rules": text}, market=market)
+    else:
+        changes = with_waiting_rules(await _entry_of(data, client, market), text)
+        await keep_texts(data, client, changes, market=market)
+
+
+async def publish_voted_rules(data: Path, client: Client, market: int, digest: bytes) -> None:
+    """Publish the rules that have waited for a vote, now that it is complete."""
+    if text := waiting_rules(await _entry_of(data, client, market), digest):
+        await keep_rules(data, client, market, text)
+
+
+async def _entry_of(data: Path, client: Client, market: int) -> "Entry":
+    found = await client.queries.market(market)
+    event = await client.queries.event(found.event) if found else None
+    if found is None or event is None:
+        return {}
+    return read_texts(data, [event], [found]).get(("market", market), {})

@@ -1,5 +1,6 @@
 """Changes to a member, for the page and the command line. Each is recorded with who asked."""
 
+from collections.abc import Collection
 from typing import Final, Literal, NamedTuple
 
 from quorumbook.client.history.database import Transaction
@@ -32,11 +33,15 @@ def change_member(
     by: bytes,
     change: Change,
     member: Target,
+    unsettled: Collection[int],
     *,
     amount: int = 0,
     request_id: str = "",
 ) -> Request:
-    """Change the tables, and ask the granter for the rest, once for each id. Raises Problem."""
+    """Change the tables, and ask the granter for the rest, once for each id. Raises Problem.
+
+    `unsettled` are the markets whose results a dismissal can still stop.
+    """
     transaction.lock(SCHEMA)
     arguments = {"address": member.address.hex(), "amount": amount}
     if amount:
@@ -50,7 +55,7 @@ def change_member(
     if change == "give":
         require_gift_allowed(transaction, by, member.account, amount)
     if change in {"dismiss", "ban", "forget"}:
-        end_unfinished_work(transaction, by, *member)
+        end_unfinished_work(transaction, by, *member, unsettled)
     _apply(transaction, change, member.address)
     return moderation_tables.add_request(
         transaction,

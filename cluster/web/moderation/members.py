@@ -16,7 +16,7 @@ from quorumbook.cluster.web.http.problems import invalid
 from quorumbook.cluster.web.members import changes, listing
 from quorumbook.cluster.web.members.allowances import require_invitation_allowed
 from quorumbook.cluster.web.members.changes import Change, Target
-from quorumbook.cluster.web.members.dismissal import invitation_label, require_rights
+from quorumbook.cluster.web.members.dismissal import invitation_label, require_rights, unsettled_in
 from quorumbook.cluster.web.moderation.requests import (
     ModerationRequest,
     outcome_of,
@@ -122,9 +122,10 @@ async def change_member(call: Call, body: MemberChange) -> ModerationRequest:
         amount = read_amount(body.amount, MONEY_PLACES)
     except AmountError as error:
         raise invalid("amount", str(error)) from error
+    unsettled = unsettled_in(await services.exchange.client.queries.markets(archived=False))
     request = await services.play.write(
         lambda one: changes.change_member(
-            one, by, body.action, member, amount=amount, request_id=request_id
+            one, by, body.action, member, unsettled, amount=amount, request_id=request_id
         )
     )
     await services.leaderboard.forget()

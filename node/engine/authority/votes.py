@@ -13,7 +13,7 @@ from quorumbook.node.domain import records
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.engine.records.fields import i32_at, number_in
-from quorumbook.node.engine.records.protection import Vote, command_bytes
+from quorumbook.node.engine.records.protection import Vote, command_bytes, result_topic
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
@@ -79,7 +79,7 @@ def use_up(state: State, kind: i64, body: bytes, code: Code) -> None:
 
 
 def topic_of(kind: i64, frame: bytes, offset: i64) -> i64:
-    """Return the restriction that a valid command sets or lifts, 0 for none."""
+    """Return the restriction that a valid command sets or lifts, or its event; 0 for none."""
     first = offset + layout.COMMAND_BODY
     if kind == layout.STOP or kind == layout.STOP_LIFT:
         scope = i32_at(frame, offset + layout.STOP_SCOPE)
@@ -91,6 +91,8 @@ def topic_of(kind: i64, frame: bytes, offset: i64) -> i64:
         return number_in(HALT_TOPICS, i32_at(frame, first))
     if kind == layout.AUCTION_CALL or kind == layout.MARKET_TIMES:
         return number_in(HALT_TOPICS, i32_at(frame, first))
+    if kind == layout.EVENT_PROPOSE:
+        return result_topic(i32_at(frame, offset + layout.EVENT_PROPOSE_EVENT))
     return 0
 
 

@@ -1,7 +1,8 @@
 """Keeps an outage from using up the time in which a result can be disputed.
 
 While a result is pending, the leader writes an entry every second. So a gap in the log's time is an
-outage, whatever has caused it, and no node has to notice or to admit it.
+outage of the nodes, and none of them has to notice or to admit it. While the nodes commit, windows
+run on, even if web processes or resolvers are down.
 """
 
 from __future__ import annotations

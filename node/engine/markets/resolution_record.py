@@ -8,6 +8,7 @@ from quorumbook.node.domain import terms
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.engine.markets.market_terms import challenge_seconds
 from quorumbook.node.engine.records.market import Market
+from quorumbook.node.engine.records.protection import result_topic
 from quorumbook.node.engine.records.resolution import Attestation, Resolution
 from quorumbook.node.engine.records.timer import FINALITY
 from quorumbook.node.engine.settlement.position_changes import note_new_fallbacks
@@ -108,8 +109,10 @@ def announce_new_end(state: State, market: Market) -> None:
 def set_disputed(state: State, market: Market, key: i64, evidence: bytes) -> None:
     """Dispute the proposal; key 0 stands for the venue. A new round of attestations begins.
 
-    The end of the window is kept, because no decision is final before it.
+    The end of the window is kept, because no decision is final before it. Votes for the event's
+    result end: they were cast before this dispute, and completing one would decide it.
     """
+    state.protection.votes.drop_topic(result_topic(market.event.number))
     resolution = resolution_of(state, market)
     resolution.stage = terms.DISPUTED
     resolution.round += 1

@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import records
-from quorumbook.node.engine.records.fields import write_pair
+from quorumbook.node.engine.records.fields import number_in, write_pair
 from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
+
+RESULT_TOPICS: Final = 17
+"""The kind of topic of the votes for an event's result. Restrictions use the kinds below it."""
 
 
 class Vote(Record):
@@ -45,6 +50,11 @@ class Vote(Record):
         write_i64_le(out, self.topic)
         write_pair(out, len(self.body), 0)
         out.write((self.body + bytes(room))[:room])
+
+
+def result_topic(event: i64) -> i64:
+    """Return the topic of the votes for the result of a whole event."""
+    return number_in(RESULT_TOPICS, event)
 
 
 def command_bytes(kind: i64, body: bytes) -> bytes:
@@ -94,7 +104,7 @@ class Votes:
         return list(self.by_command.get(command_bytes(kind, body), []))
 
     def drop_topic(self, topic: i64) -> None:
-        """Delete the votes to lift a restriction."""
+        """Delete the votes to lift a restriction, or for an event's result."""
         while topic in self.by_topic:
             self.drop(self.by_topic[topic][0])
 

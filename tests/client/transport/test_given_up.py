@@ -62,6 +62,15 @@ def test_revocation_is_sent_and_a_grant_is_not(grant: int, end: int) -> None:
     assert kinds(queue) == [CANCEL, end]
 
 
+@pytest.mark.parametrize("result", [commands.PROPOSE, commands.DECIDE, commands.EVENT_PROPOSE])
+def test_dispute_is_sent_and_a_result_is_not(result: int) -> None:
+    queue = ResendQueue(4)
+    for sequence, kind in enumerate((result, commands.DISPUTE), 1):
+        queue.add(struct.pack("<IHxxQ", 16, kind, sequence), 1)
+    drop_given_up(queue, {1: 0.0, 2: 0.0}, 5)
+    assert kinds(queue) == [CANCEL, commands.DISPUTE]
+
+
 @pytest.mark.integration
 @with_nodes
 async def test_held_orders_run_only_for_callers_that_still_wait(nodes: list[SingleNode]) -> None:

@@ -3,17 +3,23 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from typing import Any
 
 import orjson
 import pytest
 
-from quorumbook.cluster.commands.options.titles import catalogue_of
+from quorumbook.cluster.catalogue.tables import Kind, own_entry
+from quorumbook.cluster.catalogue.team_names import names_digest
+from quorumbook.cluster.commands import event_results
+from quorumbook.cluster.commands.options.titles import catalogue_of, keep_texts
+from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import holds_cluster
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.markets.model import evidence_hash
 from tests.cluster.commands.test_protection import SECOND, VOTED, id_in
 from tests.support.terminal import Terminal
+from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
@@ -98,6 +104,8 @@ def test_joining_operator_sees_the_words_of_the_log_and_each_forgery(qb: Termina
         "question: 'Who wins the cup?' (event 2)",
         "answer: YES for 'Eagles' (market 5)",
         "answer: NO for 1 other market",
+        "it replaces YES for 'Lions' (market 4)",
+        "it decides the dispute about 'Lions' (market 4)",
         "evidence, with the hash in the vote: 'It ended 0:2.'",
         "rules, with the hash in the log: 'The Eagles lift the cup.'",
     ]
@@ -140,3 +148,120 @@ def test_joined_name_has_its_full_title(qb: Terminal) -> None:
     joined(qb, "market", "name", market, title)
 
     assert qb("market", "show", market)["title"] == title
+    qb("event", "close", event, code=VOTED)
+    (vote,) = qb("votes", "list")["votes"]
+    qb("votes", "withdraw")
+    marked = f"full title of market {market}, beyond its beginning NOT CONFIRMED BY THE LOG"
+    assert f"{marked}: {title!r}" in vote["about"]
+
+
+def new_markets(qb: Terminal, question: str, *names: str) -> tuple[str, list[str]]:
+    """Return an event whose markets are independent, and their numbers."""
+    event = str(qb("event", "create", question, "--independent")["event"])
+    markets = [str(qb("market", "create", event, name)["market"]) for name in names]
+    for market in markets:
+        qb("market", "terms", market, "--challenge", "2h")
+    return event, markets
+
+
+def rewrite(qb: Terminal, market: str, **texts: str) -> None:
+    """Write a market's entry in the catalogue, as any web server can."""
+    trade(qb.data, lambda client: keep_texts(qb.data, client, texts, market=int(market)))
+
+
+def test_joining_operator_sees_which_team_wins_a_match(qb: Terminal) -> None:
+    name = f"movable:both 2037-01-08T14:00:00Z 1a2b3c4d 5e6f7a8b {names_digest('Owls', 'Foxes')}"
+    event, (market,) = new_markets(qb, "league #7", name)
+    rewrite(qb, market, title="Owls v Foxes", resolver_rule='{"teams": ["Owls", "Foxes"]}')
+    joined(qb, "event", "close", event)
+    qb("event", "propose", event, "yes", code=VOTED)
+
+    honest = qb("votes", "list")["votes"][0]["about"]
+    rewrite(qb, market, title="Foxes v Owls")
+    with_swapped_title = qb("votes", "list")["votes"][0]["about"]
+    rewrite(qb, market, resolver_rule='{"teams": ["Foxes", "Owls"]}')
+    with_swapped_teams = " ".join(qb("votes", "list")["votes"][0]["about"])
+    qb("votes", "withdraw")
+
+    assert honest == [
+        f"question: 'Owls v Foxes' (event {event})",
+        f"answer: YES for 'Owls v Foxes' (market {market}), where YES is 'Owls' and NO is 'Foxes'",
+        "evidence: none",
+    ]
+    mark = f"NOT CONFIRMED BY THE LOG: the catalogue calls market {market} 'Foxes v Owls'"
+    assert with_swapped_title == [*honest, f"{mark}, not 'Owls v Foxes'"]
+    assert mark in with_swapped_teams
+    assert "YES is" not in with_swapped_teams
+
+
+def test_rules_are_published_only_when_their_vote_is_complete(qb: Terminal) -> None:
+    _, (market,) = new_markets(qb, "Will it rain?", "Rain")
+
+    def published() -> str:
+        with catalogue_of(qb.data) as catalogue, catalogue.writing() as transaction:
+            return own_entry(transaction, Kind.MARKET, int(market), None)["rules"]
+
+    qb("market", "terms", market, "--rules", "Any rain counts.")
+    joined(qb, "config", "limit", "challenge_seconds", "1")
+    weaker = ("--challenge", "0")  # This needs a vote.
+    vote = id_in(qb("market", "terms", market, *weaker, "--rules", "Snow counts too.", code=VOTED))
+
+    assert published() == "Any rain counts."
+    assert "'Snow counts too.'" in qb("votes", "list")["votes"][0]["about"][-1]
+    qb(*SECOND, "votes", "join", vote, "--yes")
+    assert published() == "Snow counts too."
+
+
+def test_late_market_does_not_keep_the_others_from_being_disputed(
+    qb: Terminal, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    event, (early, late) = new_markets(qb, "Who is on time?", "Early", "Late")
+    qb("market", "terms", early, "--challenge", "8s")
+    joined(qb, "event", "close", event)
+    joined(qb, "event", "propose", event, "none")
+
+    def trade_after_the_payout(*arguments: Any) -> object:
+        wait_until(
+            lambda: read(qb.data, lambda client: client.queries.resolution(int(early))) is None
+        )
+        return trade(*arguments)
+
+    monkeypatch.setattr(event_results, "trade", trade_after_the_payout)
+    refusal = qb("event", "correct", event, "Early", "Late", code=1)
+
+    assert f"no vote was cast, because the dispute of market {early}" in refusal
+    assert results(qb, int(late)) == [("disputed", 0)]
+
+
+def test_joining_operator_is_told_that_a_result_pays_at_once(qb: Terminal) -> None:
+    event, (market,) = new_markets(qb, "Is it disputed?", "Disputed")
+    qb("market", "terms", market, "--challenge", "50s")
+    joined(qb, "event", "close", event)
+    joined(qb, "event", "propose", event, "yes")
+    qb("resolution", "dispute", market)
+    qb("event", "correct", event, "yes", "--yes", code=VOTED)
+
+    about = qb("votes", "list")["votes"][0]["about"]
+    qb("votes", "withdraw")
+
+    assert about[2:4] == [
+        f"it decides the dispute about 'Disputed' (market {market})",
+        "IT PAYS AT ONCE, or so soon that nobody can object",
+    ]
+
+
+def test_waiting_correction_stops_the_wrong_result_under_older_rules(tmp_path: Path) -> None:
+    with exchange(tmp_path) as qb:
+        event, (market,) = new_markets(qb, "Does it snow?", "Snow")
+        joined(qb, "event", "close", event)
+        joined(qb, "event", "propose", event, "yes")
+        vote = id_in(qb("event", "correct", event, "no", code=VOTED))
+
+        assert results(qb, int(market)) == [("disputed", 10_000)]
+        qb(*SECOND, "votes", "join", vote, "--yes")
+        assert results(qb, int(market)) == [("proposed", 0)]
+
+        for outcome in ("4", "5"):
+            joined(qb, "market", "close", outcome)
+        joined(qb, "event", "propose", "2", "Lions")
+        assert "resolution dispute" in qb("event", "correct", "2", "Eagles", code=1)

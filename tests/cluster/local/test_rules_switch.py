@@ -3,12 +3,15 @@
 import json
 import os
 import signal
+import subprocess
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from quorumbook.cluster.commands import upgrade_rules
+from quorumbook.cluster.local.programs import running_program
 from quorumbook.cluster.local.side_processes import running
 from quorumbook.cluster.output.failure import VOTE_COUNTED
 from quorumbook.node.domain.groups import NEWEST_RULES
@@ -61,8 +64,31 @@ def test_rules_are_switched_only_when_every_node_and_program_is_healthy(
     assert advice_on_rules(cluster) == []
 
 
+def test_restart_of_all_nodes_keeps_the_rules(cluster: Terminal) -> None:
+    cluster("upgrade", "--all")
+
+    assert cluster("config", "rules")["rules"] == OLD_RULES
+
+
+def test_operator_beside_a_service_of_systemd_takes_only_the_last_step(cluster: Terminal) -> None:
+    lock_file = cluster.deployment.lock_file(3)
+    node = running_program(lock_file)
+    assert node is not None
+    cluster("node", "stop", "3")
+    as_service = ["sh", "-c", 'SYSTEMD_EXEC_PID=$$ exec "$@"', "sh", sys.executable, *node.words]
+
+    with subprocess.Popen(as_service, cwd=node.folder, stdout=subprocess.DEVNULL) as service:
+        try:
+            wait_until(lambda: running_program(lock_file) is not None)
+            assert "service of systemd" in cluster("upgrade", "--keep-rules", code=1)
+            assert cluster("upgrade")["restarted"] == []
+            wait_until(lambda: cluster("config", "rules")["rules"] == NEWEST_RULES)
+        finally:
+            service.terminate()
+
+
 def test_each_operator_confirms_the_switch_with_their_own_key(
-    cluster: Terminal, tmp_path: Path
+    cluster: Terminal, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cluster("up", "--protect", "--detach")
     for name in ("operator-2.key", "operator-3.key"):
@@ -72,5 +98,13 @@ def test_each_operator_confirms_the_switch_with_their_own_key(
         assert "next operator" in cluster("upgrade", code=VOTE_COUNTED)
 
     assert advice_on_rules(cluster)
-    cluster("--as", str(tmp_path / "operator-2.key"), "upgrade")
+    second = ("--as", str(tmp_path / "operator-2.key"))
+    (vote,) = cluster("votes", "list")["votes"]
+    with monkeypatch.context() as patch:  # Joining the vote skips none of the checks.
+        patch.setattr(upgrade_rules, "PATIENCE_SECONDS", 0)
+        cluster("node", "stop", "3")
+        refusal = cluster(*second, "votes", "join", vote["id"], "--yes", code=1)
+    assert "node 3 does not answer" in refusal
+    cluster("up", "--detach")
+    cluster(*second, "upgrade")
     wait_until(lambda: cluster("config", "rules")["rules"] == NEWEST_RULES)

@@ -33,7 +33,7 @@ def members(database: Database) -> Iterator[Transaction]:
 
 
 def give(members: Transaction, by: bytes, to: int, amount: int) -> Request:
-    return change_member(members, by, "give", Target(to, wallet(to)), amount=amount)
+    return change_member(members, by, "give", Target(to, wallet(to)), set(), amount=amount)
 
 
 def finish(members: Transaction, request: Request, **progress: object) -> Request:
@@ -98,12 +98,12 @@ def test_waiting_actions_end_with_the_rights_unless_they_are_half_done(
 ) -> None:
     gift, paying, of_colleague = (give(members, by, 3, 1) for by in (MONA, MONA, OTTO))
     tables.update_request(members, paying, paying._replace(progress={"due": [[3, 1]]}))
-    ban = change_member(members, MONA, "ban", Target(4, wallet(4)))
+    ban = change_member(members, MONA, "ban", Target(4, wallet(4)), set())
     result = tables.add_request(members, MONA, "resolve", "event 1", {"event": 1})
     set_webhook(members, "http://127.0.0.1/chat", "")
     tables.add_request(members, MONA, "webhook", "", {}, state="done")
 
-    change_member(members, FOUNDER, change, Target(1, MONA))
+    change_member(members, FOUNDER, change, Target(1, MONA), set())
 
     waiting = {one.id for one in tables.waiting_requests(members)}
     assert waiting >= {paying.id, of_colleague.id, ban.id}

@@ -1,14 +1,19 @@
 """Members can check moderators, and a person's agents count as that person."""
 
 import base64
+import os
 import re
+import signal
+import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 from io import BytesIO
 from typing import Any
 
 import pytest
 from PIL import Image
 
+from quorumbook.cluster.local.process_table import lock_owner
 from tests.cluster.moderation.test_questions import bet, cash, exchange, moderator
 from tests.cluster.play.test_members import account, buy, change, leaders, new_market
 from tests.support.web.browser import Browser
@@ -18,6 +23,7 @@ from tests.support.web.play_exchange import PlayExchange
 __all__ = ["exchange", "moderator"]
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 RECORD = "/v1/moderation/requests"
+_WINDOW_SECONDS = 8
 
 
 def history(exchange: PlayExchange, event: int) -> Any:
@@ -204,6 +210,28 @@ def test_dismissal_ends_invitations_and_stops_unpaid_results(
     for event, markets in questions:
         assert colleague.do("correct", event, winner=markets[0]).startswith("corrected")
     soon(lambda: [colleague.proposed(event) for event, _ in questions] == [["1"], ["1", "0"]])
+
+
+def test_dismissal_stops_a_result_whose_window_an_outage_has_extended(
+    exchange: PlayExchange, moderator: Moderator
+) -> None:
+    paid, _ = moderator.ask("Paid in time?", challenge_seconds=1)
+    event, (market,) = moderator.ask("Delayed by an outage?", challenge_seconds=_WINDOW_SECONDS)
+    moderator.do("resolve", paid, winner=0)
+    soon(lambda: moderator.shown(paid, "state") == ["resolved"])
+    moderator.do("resolve", event, winner=market)
+    with ExitStack() as outage:
+        for number in exchange.terminal.deployment.numbers_here():
+            node = lock_owner(exchange.terminal.deployment.lock_file(number))
+            assert node is not None
+            os.kill(node, signal.SIGSTOP)
+            outage.callback(os.kill, node, signal.SIGCONT)
+        time.sleep(_WINDOW_SECONDS + 1)
+
+    exchange.terminal("play", "moderator", str(account(moderator.browser)), "--dismiss")
+
+    soon(lambda: exchange.terminal("resolution", "show", str(market))["stage"] == "disputed")
+    assert history(exchange, paid)[-1]["action"] == "resolve"
 
 
 def test_moderator_learns_that_a_colleague_has_decided_meanwhile(

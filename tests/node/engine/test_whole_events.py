@@ -117,3 +117,18 @@ def test_result_whose_window_is_over_is_not_replaced_while_its_timer_waits() -> 
     venue.apply_commands([life.EventPropose(1, 16, 16), life.EventPropose(2, 17, 1)])
 
     assert venue.try_execute(life.EventPropose(2, 17, 1, (0,)))[0].code == Code.RESOLUTION_PENDING
+
+
+def test_vote_from_before_a_dispute_does_not_decide_it() -> None:
+    venue, markets = closed_event(2, EventKind.INDEPENDENT)
+    assert venue.agree(life.Propose(markets[0], 10_000)) == Code.OK
+    result = life.EventPropose(EVENT, markets[-1], 2, (0,))
+    assert venue.code_of(result) == Code.VOTES_MISSING
+    restored = venue.restored()
+
+    restored.execute(life.Dispute(markets[0]))
+    restored.run_until(restored.venue.stamp_ns + 2 * WINDOW * SECOND_NS)
+
+    assert restored.try_execute(result, venue.operators[1])[0].code == Code.VOTES_MISSING
+    assert restored.state_of(markets[0]) == MarketState.CLOSED
+    restored.execute(result)  # Two votes after the dispute do decide it.
