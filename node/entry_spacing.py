@@ -33,12 +33,17 @@ _TIMER_ERROR_NS: Final = 500_000
 class EntrySpacing:
     """Decides whether the next entry must wait. Until round trips are known, nodes are near."""
 
-    def __init__(self) -> None:
-        """Start without a round trip; the callables are set before this node can lead."""
-        self.processor_ns: Callable[[], int] = int
-        self.queued_ns: Callable[[], int] = int
+    def __init__(
+        self,
+        processor_ns: Callable[[], int],
+        queued_ns: Callable[[], int],
+        wake_after: Callable[[float], None],
+    ) -> None:
+        """Start without a round trip."""
+        self.processor_ns = processor_ns
+        self.queued_ns = queued_ns
         """For how long the event loop has run, and has waited for a processor."""
-        self.wake_after: Callable[[float], None] = lambda _seconds: None
+        self.wake_after = wake_after
         """Must call `note_timer` and ask `is_too_soon` again, after so many seconds."""
         self.are_nodes_distant = False
         self._round_trips: deque[int] = deque(maxlen=ROUND_TRIPS_KEPT)

@@ -8,7 +8,7 @@ import sys
 from collections.abc import Callable, Collection
 from contextlib import AbstractContextManager, nullcontext, suppress
 from pathlib import Path
-from typing import Final, NoReturn
+from typing import Final, NamedTuple, NoReturn
 
 import structlog
 
@@ -50,6 +50,35 @@ def fail_stop(event: str, error: BaseException | None = None, **facts: object) -
         os._exit(EXIT_FAILED)  # Also when the log's disk is as full as the journal's.
 
 
+class Collector(NamedTuple):
+    """How the garbage collector is kept away from the state."""
+
+    keeping_new_objects: Callable[[], AbstractContextManager[None]]
+    replacing_state: Callable[[], AbstractContextManager[None]]
+
+
+UNTOUCHED_COLLECTOR: Final = Collector(nullcontext, nullcontext)
+"""For programs that only embed a machine, and keep their collector as it is."""
+
+
+class MachineOwner(NamedTuple):
+    """What a machine asks of its node, and what it tells it."""
+
+    before_entry: Callable[[Venue, bytes], None]
+    publish: Callable[[bytes, bytes], None]
+    """Gets the replies and the events of each entry."""
+    confirm: Callable[[Venue, bytes], None]
+    """Gets each entry that was applied, last of all."""
+    describe: Callable[[Checkpoint], SnapshotMeta]
+    reload: Callable[[], Venue]
+    """Returns the state of the stored snapshot."""
+    on_replaced: Callable[[], None]
+    audit: Callable[[Venue, bytes], None] | None
+    """None if the node keeps no log of administrative commands."""
+    trace: Callable[[Venue], None] | None
+    """None if the node traces nothing."""
+
+
 class Machine:
     """The state machine that the log drives.
 
@@ -62,33 +91,34 @@ class Machine:
         events: EventJournal,
         checkpointer: Checkpointer,
         stages: StageClock,
-        stop: Stop | None = None,
+        owner: MachineOwner,
+        *,
+        stop: Stop,
+        collector: Collector,
+        verifier_threads: VerifierThreads | None,
     ) -> None:
-        """Drive `venue`; `publish` and `describe` are set before the first group.
+        """Drive `venue`. `stop` ends the process.
 
-        `stop` ends the process instead of `fail_stop`.
+        Without `verifier_threads`, the venue verifies each signature when it meets it.
         """
         self.venue = venue
         self.stages = stages
-        self.publish: Callable[[bytes, bytes], None] = lambda _replies, _events: None
-        self.audit: Callable[[Venue, bytes], None] = lambda _venue, _group: None
-        self.confirm: Callable[[Venue, bytes], None] = lambda _venue, _group: None
-        self.before_entry: Callable[[Venue, bytes], None] | None = None
-        self.on_replaced: Callable[[], None] = lambda: None
-        self.trace: Callable[[Venue], None] | None = None
-        self.describe: Callable[[Checkpoint], SnapshotMeta] | None = None
-        self.reload: Callable[[], Venue] | None = None
-        # A node's process sets these. Programs that only embed a machine keep their collector, and
-        # get no threads.
-        self.verifier_threads: VerifierThreads | None = None
-        self.keeping_new_objects: Callable[[], AbstractContextManager[None]] = nullcontext
-        self.replacing_state: Callable[[], AbstractContextManager[None]] = nullcontext
+        self.before_entry = owner.before_entry
+        self.publish = owner.publish
+        self.confirm = owner.confirm
+        self.describe = owner.describe
+        self.reload = owner.reload
+        self.on_replaced = owner.on_replaced
+        self.audit = owner.audit
+        self.trace = owner.trace
+        self.verifier_threads = verifier_threads
+        self.keeping_new_objects = collector.keeping_new_objects
+        self.replacing_state = collector.replacing_state
         self._uncollected_commands = 0
         self._events = events
         self._checkpointer = checkpointer
-        checkpointer.log_share = self._log_share
         self._commands_at_freeze = 0
-        self._stop = stop or fail_stop
+        self._stop = stop
         self._digests: list[tuple[int, bytes]] = [(-1, b"")] * DIGESTS_KEPT
 
     def apply(self, index: int, term: int, group: bytes) -> None:
@@ -106,8 +136,7 @@ class Machine:
         stages.committed(stamp_ns, count, len(group))
         if self.verifier_threads is not None and venue.requires_signatures:
             self.verifier_threads.prepare(venue, group)
-        if self.before_entry is not None:
-            self.before_entry(venue, group)
+        self.before_entry(venue, group)
         self._uncollected_commands += count
         if self._uncollected_commands < COMMANDS_A_COLLECTION and count < COMMANDS_NEVER_SCANNED:
             venue.apply(index, group)
@@ -123,7 +152,8 @@ class Machine:
         self._events.append(index, events)
         self.publish(venue.replies, events)
         stages.replied()
-        self.audit(venue, group)
+        if self.audit is not None:
+            self.audit(venue, group)
         if self.trace is not None:
             self.trace(venue)
         if venue.checkpoint_due:
@@ -144,12 +174,9 @@ class Machine:
         """The bytes of log between two checkpoints, for the state as it is now."""
         return checkpoint_interval(self.venue.state)
 
-    def _log_share(self) -> float:
+    def log_share(self) -> float:
+        """Return how far the log is on its way to the next checkpoint, from 0 to 1."""
         return self.venue.state.checkpoint_bytes / self.checkpoint_interval
-
-    def hold_snapshots(self, until: Callable[[SnapshotMeta], bool]) -> None:
-        """Write no snapshot before `until` agrees."""
-        self._checkpointer.may_commit = until
 
     def begin_extra_checkpoint(self) -> None:
         """Begin a checkpoint that the log has not called for, unless one is running."""
@@ -167,7 +194,6 @@ class Machine:
             )
             self._checkpointer.owe(self._begin_checkpoint)
             return
-        assert self.describe is not None
         self._events.snapshot_begun()
         self._checkpointer.begin(self.venue.freeze(), self.describe)
 
@@ -181,7 +207,6 @@ class Machine:
     def restore_from(self, snapshot_file: Path) -> None:
         """Load the state of the snapshot that consensus has just installed."""
         del snapshot_file  # It has replaced ours, and is read from there.
-        assert self.reload is not None
         self._checkpointer.abandon()
         with self.replacing_state():
             self.venue = self.reload()

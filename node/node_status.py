@@ -4,7 +4,7 @@ Gathered from its parts when an operator asks, never on the way of a command.
 """
 
 from collections.abc import Callable
-from typing import Final
+from typing import Final, NamedTuple
 
 from quorumbook.node.consensus.replica import Replica
 from quorumbook.node.domain.codes import Code
@@ -39,10 +39,23 @@ _COUNT_EVERY_SECONDS: Final = 1.0
 """Shortest time between two counts, however often `/healthz` and `/status` are requested."""
 
 
+class OtherReadings(NamedTuple):
+    """What the rest of a node's process reports. Each may be called in any thread."""
+
+    certificates: Callable[[], dict[str, int]]
+    """When the certificates expire."""
+    diverged_peers: Callable[[], int]
+    """How many nodes have reached another state."""
+    disk_free_bytes: Callable[[], int]
+    traces_dropped: Callable[[], int]
+    confirmation: Callable[[], ConfirmationReading]
+    progress: Callable[[], ProgressReading]
+
+
 class NodeStatus:
     """Reads the parts of a node without a lock: `readings` may be called in any thread."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913, PLR0917
         self,
         build: Build,
         node: int,
@@ -53,6 +66,7 @@ class NodeStatus:
         events: EventJournal,
         checkpointer: Checkpointer,
         store: SnapshotStore,
+        others: OtherReadings,
         now: Callable[[], float],
     ) -> None:
         """Read from these parts; `now` is a monotonic clock in seconds."""
@@ -66,16 +80,7 @@ class NodeStatus:
         self._events = events
         self._checkpointer = checkpointer
         self._store = store
-        self.certificates: Callable[[], dict[str, int]] = dict
-        """When the certificates expire; empty until the node sets it."""
-        self.diverged_peers: Callable[[], int] = int
-        """How many nodes have reached another state; none until then, too."""
-        self.disk_free_bytes: Callable[[], int] = int
-        """Free bytes of the disk; not set until then, too."""
-        self.traces_dropped: Callable[[], int] = int
-        """How many traces were dropped; none while there is no exporter."""
-        self.confirmation: Callable[[], ConfirmationReading] = ConfirmationReading
-        self.progress: Callable[[], ProgressReading] = ProgressReading
+        self._others = others
         self._orders_counted = 0
         self._limits_in_use: dict[str, tuple[int, int]] = {}
         self._count_again_at = 0.0
@@ -101,14 +106,14 @@ class NodeStatus:
             self._events.size_bytes,
             self._events.oldest_index,
             self._checkpointer.pause_ns_max,
-            self.certificates(),
-            self.disk_free_bytes(),
-            self.diverged_peers(),
+            self._others.certificates(),
+            self._others.disk_free_bytes(),
+            self._others.diverged_peers(),
             rules=self._rules(),
-            traces_dropped=self.traces_dropped(),
+            traces_dropped=self._others.traces_dropped(),
             members=self._members(),
-            confirmation=self.confirmation(),
-            progress=self.progress(),
+            confirmation=self._others.confirmation(),
+            progress=self._others.progress(),
         )
 
     def _members(self) -> MembersReading:

@@ -32,13 +32,19 @@ class ProgressWatch:
     state is current, and the entries in its log get committed.
     """
 
-    def __init__(self, replica: Replica, timing: Timing, now: Callable[[], float]) -> None:
+    def __init__(
+        self,
+        replica: Replica,
+        timing: Timing,
+        now: Callable[[], float],
+        on_resumed: Callable[[], None],
+    ) -> None:
         """Watch `replica` after `start`. `now` is its monotonic clock, in seconds."""
         self._replica = replica
         self._now = now
         self.long_seconds: Final = PAUSE_SECONDS + timing.election_most
         self._current_seconds = max(1.0, _CURRENT_HEARTBEATS * timing.heartbeat)
-        self.on_resumed: Callable[[], None] = lambda: None
+        self.on_resumed = on_resumed
         """Is called when a leader works again after a long pause."""
         self._worked_at = now()
         self._has_worked = False

@@ -29,7 +29,7 @@ class StallNotice:
         gateway: Gateway,
         stamp: Callable[[], int],
         in_flight: Callable[[], int],
-        is_long_pause: Callable[[], bool] = bool,
+        is_long_pause: Callable[[], bool],
     ) -> None:
         """`stamp` returns the next entry's timestamp, and `in_flight` how many are not applied."""
         self._machine = machine

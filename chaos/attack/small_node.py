@@ -23,6 +23,7 @@ from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_session_open
 from quorumbook.node.protocol.framing import FrameScanner
+from quorumbook.node.protocol.messages import CONFIRMATION_SIZE
 
 CLUSTER_ID: Final = bytes(range(16))
 OPERATOR: Final = SigningKey(b"operator".ljust(32, b"."))
@@ -98,7 +99,7 @@ class SmallNode:
         self.gateway = Gateway(
             identity=GatewayIdentity(CLUSTER_ID, 1),
             limits=GatewayLimits(client_percent=10**6),  # All inputs come from one address.
-            view=VenueReads(self.venue),
+            view=VenueReads(self.venue, lambda: 0, lambda: bytes(CONFIRMATION_SIZE)),
             leadership=self,
             history=NoHistory(),
             random_bytes=urandom,

@@ -147,8 +147,9 @@ CONSENSUS: Final = (
         "lost-disk-votes",
         "a node that lost its disk votes as if it had promised nothing",
         "node/consensus/raft/raft_guard.py",
-        "        election.may_vote = self._may_vote\n",
-        "        election.may_vote = lambda: True\n        self.recovery.active = False\n",
+        "        return ElectionChecks(\n            may_vote=self._may_vote,\n",
+        "        self.recovery.active = False\n"
+        "        return ElectionChecks(\n            may_vote=lambda: True,\n",
         breaks=("leaders know all", "one leader a term"),
     ),
     Mutant(

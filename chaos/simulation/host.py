@@ -24,7 +24,9 @@ from quorumbook.node.consensus.recovery_marker import RECOVERING_MARKER
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.environment import Environment
+from quorumbook.node.machine import UNTOUCHED_COLLECTOR
 from quorumbook.node.storage.errors import StorageError
+from quorumbook.node.telemetry.audit_log import note_nothing
 
 ROOT = Path("/node")
 JOURNAL = ROOT / "journal"
@@ -245,6 +247,9 @@ class Host:
             self._make_disk,
             self._surroundings(),
             self._stop,
+            collector=UNTOUCHED_COLLECTOR,
+            has_threads=False,
+            note_login=note_nothing,
             replica_key=lambda: replica_key(self.settler_number) if self.settler_number else None,
         )
         setting = self.setting

@@ -63,6 +63,9 @@ class Confirmations:
         surroundings: Environment,
         key: Callable[[], SigningKey | None],
         interval: float,
+        *,
+        on_required: Callable[[], None],
+        on_disk_failed: Callable[[OSError], None],
     ) -> None:
         """Read the files in `folder`. `key` returns the replica key. Raises StorageError."""
         self._machine, self._store, self._files, self._folder = machine, store, files, folder
@@ -71,9 +74,9 @@ class Confirmations:
         self.snapshots: Final = CheckedSnapshots(store, self._other_keys)
         self._common = CommonSnapshot(self._take_snapshot)
         self._guard: RaftGuard | None = None
-        self.on_required: Callable[[], None] = lambda: None
+        self.on_required = on_required
         """Called once, when the node runs and knows that the exchange requires signatures."""
-        self.on_disk_failed: Callable[[OSError], None] = lambda _error: None
+        self.on_disk_failed = on_disk_failed
         """Must stop the node: after a failed sync, the next one can succeed and save nothing."""
         self._timer: asyncio.TimerHandle | None = None
         self._writing: asyncio.Future[None] | None = None
@@ -146,14 +149,11 @@ class Confirmations:
     def start(self, guard: RaftGuard) -> None:
         """Talk to the peers of `guard`, before it has any."""
         self._guard = guard
-        guard.on_stated = self._receive
         if self._history is not None:
             self._begin()
 
     def _begin(self) -> None:
         assert self._guard is not None
-        self._machine.hold_snapshots(self._has_saved)
-        self._machine.before_entry = self._before_entry
         self._guard.ahead_limit_ns = TIME_LIMIT_NS
         self.on_required()
         self._reading = ConfirmationReading(is_required=True)
@@ -172,9 +172,10 @@ class Confirmations:
 
     # Events of the node.
 
-    def _before_entry(self, venue: Venue, group: bytes) -> None:
-        assert self._history is not None
-        self._judge.before_entry(self._history, venue, group)
+    def before_entry(self, venue: Venue, group: bytes) -> None:
+        """Look at the entry that is about to be applied."""
+        if self._history is not None:
+            self._judge.before_entry(self._history, venue, group)
 
     def applied(self, venue: Venue, group: bytes) -> None:
         """Judge the entry that was just applied."""
@@ -196,12 +197,13 @@ class Confirmations:
         if self._history is not None:
             self._history.took_snapshot(Point(meta.index, snapshot_hash(meta)))
 
-    def _has_saved(self, meta: SnapshotMeta) -> bool:
+    def has_saved(self, meta: SnapshotMeta) -> bool:
         """Save the point that a new snapshot is of; return whether that is done, or of no use.
 
         Otherwise a power loss could leave all nodes with a snapshot that none can vouch for.
         """
-        assert self._history is not None
+        if self._history is None:
+            return True
         snapshot = Point(meta.index, snapshot_hash(meta))
         is_due = snapshot in self._history.snapshots and snapshot not in self._saved.snapshots
         if not is_due or self._has_failed:
@@ -252,7 +254,8 @@ class Confirmations:
 
     # Statements.
 
-    def _receive(self, message: Stated) -> None:
+    def receive(self, message: Stated) -> None:
+        """Count a peer's statement."""
         history = self._history
         if history is None:
             return

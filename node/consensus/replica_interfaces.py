@@ -31,5 +31,8 @@ class StateMachine(Protocol):
 class GroupSource(Protocol):
     """Where the leader gets groups from."""
 
+    def has_group(self) -> bool:
+        """Return whether a group may wait, so that another pass is worth it."""
+
     def take_group(self, max_bytes: int) -> bytes | None:
         """Return the next group to propose, at most about `max_bytes`; None when nothing waits."""

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Callable, Mapping
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
 from quorumbook.node.consensus.errors import (
     NotLeaderError,
@@ -25,6 +25,16 @@ from quorumbook.node.membership.member_list import NO_MEMBERS, Address, Membersh
 REMOVED_MARKER: Final = "removed"
 
 
+class MemberLinks(NamedTuple):
+    """The parts that act on a member list. Guard and dialler are created after the first load."""
+
+    guard: Callable[[], RaftGuard]
+    dialler: Callable[[], PeerDialler]
+    on_members: Callable[[Membership], None]
+    """Gets each newer list that is committed while the node runs."""
+    fail: Callable[[BaseException], None]
+
+
 class ReplicaMembers:
     """The newest list that is known to be committed, and all that is decided by it.
 
@@ -41,9 +51,10 @@ class ReplicaMembers:
         files: FileSystem,
         directory: Path,
         snapshot_members: Callable[[], bytes],
+        links: MemberLinks,
         *,
         joins: bool,
-        doubts_peers: Callable[[], bool] = lambda: True,
+        doubts_peers: Callable[[], bool],
     ) -> None:
         """Start with the members of `node.toml`. Raises RemovedError if this node was removed."""
         self._node = identity.node
@@ -58,55 +69,46 @@ class ReplicaMembers:
         self._record: MemberRecord | None = None
         self.committed = NO_MEMBERS if joins else Membership.founding(settings)
         self.history = MemberHistory(self.committed)
-        self._on_committed: Callable[[], None] = lambda: None
+        self._links = links
         self._asked: list[tuple[Membership, asyncio.Future[Membership]]] = []
         if files.exists(directory / REMOVED_MARKER):
             raise RemovedError(self._node)
 
     def load(self, snapshot_index: int, core: RaftCore) -> None:
-        """Take the lists from snapshot and log: at the start, and after an installed snapshot.
+        """Take the lists from snapshot and log at the start, when nobody has to be told.
 
         Raises RemovedError, or MembersChangedError if `node.toml` still counts and has changed.
         """
         self.history.load(snapshot_index, self._snapshot_members(), core.journal.entries)
-        self._learn_from_log(self.history.at(core.commit_index))
-        if self._record is None and not self._joins and self.committed.version == 0:
+        if self._believes_log(listed := self.history.at(core.commit_index)):
+            self._adopt(listed)
+        if not self._joins and self.committed.version == 0:
             self._record = MemberRecord(self._files, self._directory, self._settings)
 
-    def attach(
-        self,
-        guard: RaftGuard,
-        dialler: PeerDialler,
-        on_members: Callable[[Membership], None],
-        fail: Callable[[BaseException], None],
-    ) -> None:
-        """Follow the lists that `guard` meets, and give each committed one to `on_members`."""
+    def installed(self, snapshot_index: int) -> None:
+        """Take the lists from the log and a snapshot that was just installed."""
+        guard = self._links.guard()
+        self.history.load(snapshot_index, self._snapshot_members(), guard.journal.entries)
+        guard.follow_newest_list()
+        if self._believes_log(listed := self.history.at(guard.core.commit_index)):
+            self.learn(listed)
 
-        def dial() -> None:
-            dialler.set_peers(self._peer_addresses())
+    def dial(self) -> None:
+        """Connect to the peers of the lists as they are now."""
+        self._links.dialler().set_peers(self._peer_addresses())
 
-        def told(peer: int, committed: Membership) -> None:
-            self._told[peer] = committed
-            try:
-                if not self._doubts_peers() or self._count_tellers(committed) > 1:
-                    self.learn(committed)
-            except RemovedError as error:  # The transport would only close the connection.
-                fail(error)
-            if self._has_lost_its_disk(committed, guard.core):
-                RecoveryMarker(self._files, self._directory).set()
-                guard.recovery.start_without_votes()
-
-        def spread() -> None:
-            guard.tell_members(self.committed)
-            dial()
-            on_members(self.committed)
-
-        guard.core.on_members_applied = self._applied
-        guard.receiver.on_installed = lambda index: self.load(index, guard.core)
-        guard.on_members_told = told
-        guard.on_members_changed = dial
-        self._on_committed = spread
-        dial()
+    def told(self, peer: int, committed: Membership) -> None:
+        """Take note of a list that a peer says is committed."""
+        self._told[peer] = committed
+        try:
+            if not self._doubts_peers() or self._count_tellers(committed) > 1:
+                self.learn(committed)
+        except RemovedError as error:  # The transport would only close the connection.
+            self._links.fail(error)
+        guard = self._links.guard()
+        if self._has_lost_its_disk(committed, guard.core):
+            RecoveryMarker(self._files, self._directory).set()
+            guard.recovery.start_without_votes()
 
     def _count_tellers(self, listed: Membership) -> int:
         """Count only voters, if any are known: a joining node repeats what one peer tells it."""
@@ -127,22 +129,28 @@ class ReplicaMembers:
         if self._record is not None and self.committed.version == 0:
             self._record.update(commit_index)
 
-    def _learn_from_log(self, listed: Membership) -> None:
+    def _believes_log(self, listed: Membership) -> bool:
         # An honest leader never sends a node the entry that removes it.
-        if not (listed.has_removed(self._node) and self._doubts_peers()):
-            self.learn(listed)
+        return not (listed.has_removed(self._node) and self._doubts_peers())
 
     def learn(self, committed: Membership) -> None:
-        """Take note of a committed list. Raises RemovedError if it has removed this node."""
+        """Act on a committed list. Raises RemovedError if it has removed this node."""
+        if self._adopt(committed):
+            self._links.guard().tell_members(committed)
+            self.dial()
+            self._links.on_members(committed)
+
+    def _adopt(self, committed: Membership) -> bool:
+        """Keep a committed list, and return whether it is new. Raises RemovedError."""
         if committed.version <= self.committed.version:
-            return
+            return False
         self.committed = committed
         if committed.has_removed(self._node):
             if not self._doubts_removal():
                 self._files.close(self._files.create(self._directory / REMOVED_MARKER))
                 self._files.sync_directory(self._directory)
             raise RemovedError(self._node)
-        self._on_committed()
+        return True
 
     def _doubts_removal(self) -> bool:
         """Return whether the peers must tell the removal again after each start.
@@ -160,10 +168,11 @@ class ReplicaMembers:
         self._asked.append((appended, future))
         return future
 
-    def _applied(self, index: int) -> None:
+    def applied(self, index: int) -> None:
         """Continue after the entry at `index`, which has a list, was applied."""
         listed = self.history.at(index)
-        self._learn_from_log(listed)
+        if self._believes_log(listed):
+            self.learn(listed)
         for asked, future in self._asked:
             if asked == listed and not future.done():
                 future.set_result(listed)

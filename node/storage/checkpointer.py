@@ -31,6 +31,9 @@ class Checkpointer:
         on_durable: Callable[[SnapshotMeta, int], None],
         on_failed: Callable[[BaseException], None],
         now_ns: Callable[[], int],
+        *,
+        log_share: Callable[[], float],
+        may_commit: Callable[[SnapshotMeta], bool],
     ) -> None:
         """Commit to `store`; report each meta with its duration in ns, or the error.
 
@@ -45,16 +48,16 @@ class Checkpointer:
         self._encoding: Checkpoint | None = None
         self._next_slice: asyncio.Handle | None = None
         self._changes = ChangedPages()
-        self.log_share: Callable[[], float] = float
+        self.log_share = log_share
         """Returns how far the log is on its way to the next checkpoint, from 0 to 1."""
         self.large_pages = LARGE_PAGES
         """Checkpoints with so many changed pages are paced. The simulator lowers it."""
-        self._pace = SnapshotPace(self.log_share, now_ns, is_large=False)
+        self._pace = SnapshotPace(lambda: 0.0, now_ns, is_large=False)  # No checkpoint runs yet.
         self._is_finishing = False
         self._owed: Callable[[], None] | None = None
         self._began_ns = self._all_encoded_ns = self._frozen_pages = 0
         self._is_held = False
-        self.may_commit: Callable[[SnapshotMeta], bool] = lambda _meta: True
+        self.may_commit = may_commit
         """Asked again and again until it agrees, before a snapshot replaces the last one."""
         self.duration = Histogram()
         """From freezing to the durable commit."""

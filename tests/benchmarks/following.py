@@ -37,7 +37,6 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.terms import Intent, OrderFlag, TimeInForce
 from quorumbook.node.engine.records.account import Account
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.event_routes import select_events
 from tests.benchmarks.recorded_prices import (
@@ -51,6 +50,7 @@ from tests.benchmarks.recorded_prices import (
 from tests.support.commands import basic as c
 from tests.support.commands.rules import TakerDelaySet
 from tests.support.engine.venue_driver import VenueDriver, address_of, genesis, key_of, read_replies
+from tests.support.node.parts import reads_of
 
 SECOND_NS: Final = 10**9
 LIQUIDITY: Final = 500 * 10**6
@@ -109,7 +109,7 @@ class Simulation:
             genesis(rules_version=scenario.rules, fills_per_order=scenario.fill_limit)
         )
         self._venue, self._ids = self._driver.venue, count(1)
-        self._reads = VenueReads(self._venue)
+        self._reads = reads_of(self._venue)
         for one in (_MAKER, _TRADER, *OTHERS):
             self._driver.execute(c.AccountOpen(address_of(one), key_of(one)))
             self._driver.execute(c.Deposit(one, _CASH, one))

@@ -3,6 +3,7 @@
 import pytest
 
 from quorumbook.node.entry_spacing import LOOK_NS, ROUND_TRIPS_KEPT, EntrySpacing
+from tests.support.node.parts import idle_spacing
 
 MS = 1_000_000
 
@@ -28,7 +29,7 @@ def run_for_a_while(spacing: EntrySpacing, now_ns: int, busy: float, queued: flo
 
 
 def test_nodes_are_near_until_three_round_trips_show_otherwise() -> None:
-    spacing = EntrySpacing()
+    spacing = idle_spacing()
     spacing.note_round_trip(4 * MS)
     spacing.note_round_trip(4 * MS)
     assert not spacing.are_nodes_distant
@@ -40,7 +41,7 @@ def test_nodes_are_near_until_three_round_trips_show_otherwise() -> None:
 
 def test_one_quick_round_trip_among_slow_ones_shows_that_nodes_are_near() -> None:
     """Load slows most round trips. A leader that loses its near follower notices that, too."""
-    spacing = EntrySpacing()
+    spacing = idle_spacing()
     spacing.note_round_trip(MS // 2)
     for _ in range(ROUND_TRIPS_KEPT - 1):
         spacing.note_round_trip(9 * MS)
@@ -53,11 +54,11 @@ def test_one_quick_round_trip_among_slow_ones_shows_that_nodes_are_near() -> Non
 
 @pytest.mark.parametrize(("commit_ms", "expected_ms"), [(3, 3), (12, 4), (24, 8), (1 << 20, 10)])
 def test_the_gap_is_a_third_of_a_commit_within_limits(commit_ms: int, expected_ms: int) -> None:
-    assert gap_ms(EntrySpacing(), 1, commit_ms) == expected_ms
+    assert gap_ms(idle_spacing(), 1, commit_ms) == expected_ms
 
 
 def test_one_timer_ends_the_wait_even_if_it_is_a_little_early() -> None:
-    spacing, wanted = EntrySpacing(), list[float]()
+    spacing, wanted = idle_spacing(), list[float]()
     spacing.wake_after = wanted.append
 
     waits = [spacing.is_too_soon(now_ns, MS, 9 * MS) for now_ns in (MS, 2 * MS, 3 * MS)]
@@ -68,7 +69,7 @@ def test_one_timer_ends_the_wait_even_if_it_is_a_little_early() -> None:
 
 
 def test_timer_that_is_much_too_early_is_set_again() -> None:
-    spacing, wanted = EntrySpacing(), list[float]()
+    spacing, wanted = idle_spacing(), list[float]()
     spacing.wake_after = wanted.append
     assert spacing.is_too_soon(MS, MS, 9 * MS)
 
@@ -79,7 +80,7 @@ def test_timer_that_is_much_too_early_is_set_again() -> None:
 
 
 def test_a_busy_event_loop_lengthens_the_gap_until_the_load_is_over() -> None:
-    spacing = EntrySpacing()
+    spacing = idle_spacing()
 
     now_ns = run_for_a_while(spacing, 0, 0.7)
     assert gap_ms(spacing, now_ns, 9) == 3
@@ -90,13 +91,13 @@ def test_a_busy_event_loop_lengthens_the_gap_until_the_load_is_over() -> None:
 
 
 def test_leader_without_a_core_of_its_own_keeps_one_entry_in_flight() -> None:
-    spacing = EntrySpacing()
+    spacing = idle_spacing()
 
     assert gap_ms(spacing, run_for_a_while(spacing, 0, busy=0.4, queued=0.2), 9) == 20
 
 
 def test_the_first_commands_after_a_quiet_time_do_not_pay_for_an_old_load() -> None:
-    spacing = EntrySpacing()
+    spacing = idle_spacing()
     now_ns = run_for_a_while(spacing, 0, 0.9)
 
     assert gap_ms(spacing, now_ns + 2_000 * MS, 9) == 3

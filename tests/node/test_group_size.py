@@ -13,11 +13,11 @@ from quorumbook.node.domain.limits import CHECKPOINT_BYTES
 from quorumbook.node.engine.records.client_order_ids import ClientOrderIds, RecentIds
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.group_size import DOUBLING_NS, MANY_PAGES, SNAPSHOT_BYTES, GroupSize
-from quorumbook.node.machine import Machine
-from quorumbook.node.storage.checkpointer import Checkpointer
 from quorumbook.node.storage.event_journal import EventJournal
 from quorumbook.node.storage.snapshot_store import SnapshotStore
 from quorumbook.node.telemetry.stages import StageClock
+from tests.support.node.parts import eager_checkpointer
+from tests.support.node.small_venue import lone_machine
 
 FULL = 256_000
 
@@ -28,9 +28,9 @@ class Leader:
     def __init__(self, store: SnapshotStore) -> None:
         self.now_ns = self.used_ns = 1
         self.venue = Venue(Genesis(bytes(16), 0, bytes(32), default_limits(), NEWEST_RULES))
-        self.checkpointer = Checkpointer(store, print, print, lambda: self.now_ns)
+        self.checkpointer = eager_checkpointer(store, print, print, lambda: self.now_ns)
         self.stages = StageClock(lambda: self.now_ns, lambda: self.used_ns)
-        machine = Machine(self.venue, EventJournal(0, 1 << 20), self.checkpointer, self.stages)
+        machine = lone_machine(self.venue, EventJournal(0, 1 << 20), self.checkpointer, self.stages)
         self.size = GroupSize(machine, lambda: self.now_ns)
 
     def after(self, size: int, used_ms: int, waited_ms: int = 0) -> int:

@@ -18,7 +18,7 @@ def test_open_order_count_is_cached_for_one_second() -> None:
     driver.execute(c.buy_yes(1, 1, 100, 1, 1))
     machine: Any = SimpleNamespace(venue=driver.venue)
     nothing: Any = None
-    unread = (nothing, nothing, nothing, nothing, nothing)
+    unread = (nothing, nothing, nothing, nothing, nothing, nothing)
     status = NodeStatus(Build("0", "pure"), 1, nothing, machine, *unread, lambda: now[0])
     first = status._venue().open_orders
     driver.execute(c.buy_yes(1, 1, 100, 1, 2))

@@ -47,8 +47,9 @@ class Node:
         self.accepts = True
         self.resumes = 0
         replica: Any = self
-        self.watch = ProgressWatch(replica, Timing(election_most=0.5), lambda: self.now)
-        self.watch.on_resumed = self._count_resume
+        self.watch = ProgressWatch(
+            replica, Timing(election_most=0.5), lambda: self.now, self._count_resume
+        )
 
     def _count_resume(self) -> None:
         self.resumes += 1

@@ -8,9 +8,9 @@ import pytest
 from quorumbook.node.consensus.log_group import group_stamp_ns
 from quorumbook.node.domain.groups import GROUP_COUNT
 from quorumbook.node.engine.venue import Venue
-from quorumbook.node.proposer import Proposer
 from quorumbook.node.storage.snapshot_store import SnapshotStore
 from quorumbook.node.telemetry.stages import StageClock
+from tests.support.node.parts import idle_proposer
 from tests.support.node.small_venue import (
     GENESIS_HASH,
     machine_of,
@@ -29,7 +29,7 @@ def test_proposed_entry_holds_the_timestamp_and_the_queued_commands(
     venue: Venue, tmp_path: Path
 ) -> None:
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
-    proposer = Proposer(machine_of(venue, store)[0], monotonic_ns)
+    proposer = idle_proposer(machine_of(venue, store)[0], monotonic_ns)
     waiting: list[tuple[list[bytes], int]] = [([b"r" * 56, b"r" * 112], 3)]
     proposer.take = lambda _most: waiting.pop() if waiting else None
     proposer.waiting = lambda: len(waiting)
@@ -52,7 +52,7 @@ def test_entry_size_is_reduced_temporarily_after_a_slow_entry(venue: Venue, tmp_
     machine = machine_of(venue, store)[0]
     now = [1]
     machine.stages = StageClock(lambda: now[0])
-    proposer = Proposer(machine, lambda: now[0])
+    proposer = idle_proposer(machine, lambda: now[0])
     asked: list[int] = []
     proposer.take = asked.append
     for size, took_ns, later_ns in (
@@ -96,7 +96,7 @@ def test_few_commands_wait_only_for_a_commit_that_is_near(
     machine, now = machine_of(venue, store)[0], [1]
     store.close()
     machine.stages = StageClock(lambda: now[0])
-    proposer = Proposer(machine, lambda: now[0])
+    proposer = idle_proposer(machine, lambda: now[0])
     proposer.take = lambda _most: ([], 0)
     proposer.take_group(1_000)
     now[0] += commit_ms * 1_000_000
@@ -122,7 +122,7 @@ def test_commands_share_one_entry_in_flight_under_heavy_load(
     venue: Venue, tmp_path: Path, per_second: int, waiting: int, later_ms: int, *, is_proposed: bool
 ) -> None:
     store, now = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH), [1]
-    proposer = Proposer(machine_of(venue, store)[0], lambda: now[0])
+    proposer = idle_proposer(machine_of(venue, store)[0], lambda: now[0])
     store.close()
     proposer.take = lambda _most: ([], per_second // 200)
     for _ in range(200):
@@ -161,7 +161,7 @@ def test_many_signed_writes_wait_for_a_near_commit_or_for_a_third_of_a_distant_o
     store, now = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH), [1]
     machine = machine_of(SigningVenue().require_signatures().venue, store)[0]
     machine.stages.least_quorum_ns = 9_000_000
-    proposer = Proposer(machine, lambda: now[0])
+    proposer = idle_proposer(machine, lambda: now[0])
     for _ in range(3):
         proposer.spacing.note_round_trip(round_trip_ms * 1_000_000)
     store.close()
@@ -181,7 +181,7 @@ def test_empty_entries_are_proposed_while_background_jobs_are_pending(
 ) -> None:
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
     machine, _, _ = machine_of(venue, store)
-    proposer = Proposer(machine, monotonic_ns)
+    proposer = idle_proposer(machine, monotonic_ns)
     proposer.stamp = lambda: 9
     flying = [0]
     proposer.in_flight = lambda: flying[0]

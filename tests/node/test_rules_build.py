@@ -3,7 +3,7 @@
 from pathlib import Path
 from types import SimpleNamespace
 
-from quorumbook.node.consensus.raft.peer_rules import PeerRules
+from quorumbook.node.consensus.raft.peer_rules import OwnRules, PeerRules
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.rules_build import RELEASED_RULES, rules_build
 
@@ -25,8 +25,7 @@ def test_build_id_of_unreleased_rules_depends_only_on_core_sources(tmp_path: Pat
 def test_rules_switch_waits_for_peers_with_another_build() -> None:
     """A peer that supports newer rules has the final build of all earlier ones."""
     peer = SimpleNamespace(connected=True)
-    rules = PeerRules({2: peer, 3: peer, 4: peer})
-    rules.own, rules.build = 2, 77
+    rules = PeerRules({2: peer, 3: peer, 4: peer}, OwnRules(2, 77, lambda: 1))
     rules.update(2, 2, 77)
     rules.update(3, 2, 78)
     rules.update(4, 3, 5)

@@ -22,9 +22,9 @@ from quorumbook.node.gateway.interfaces import QueryResult
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.machine import DivergenceAlarm
 from quorumbook.node.protocol import messages
-from quorumbook.node.storage.checkpointer import Checkpointer
 from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.storage.snapshot_store import SnapshotStore
+from tests.support.node.parts import eager_checkpointer, reads_of
 from tests.support.node.small_venue import (
     GENESIS,
     GENESIS_HASH,
@@ -124,7 +124,7 @@ def test_error_at_any_step_of_a_checkpoint_is_reported(
         if where == "describe":
             describe = fail
         on_durable = fail if where == "on_durable" else lambda *_: None
-        checkpointer = Checkpointer(store, on_durable, errors.append, monotonic_ns)
+        checkpointer = eager_checkpointer(store, on_durable, errors.append, monotonic_ns)
         checkpointer.begin(venue.freeze(), describe)
         if where == "owed":
             checkpointer.owe(fail)
@@ -143,7 +143,7 @@ def test_frozen_pages_count_while_the_next_checkpoint_is_deferred(
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
 
     async def run() -> None:
-        checkpointer = Checkpointer(store, lambda *_: None, lambda _: None, lambda: 0)
+        checkpointer = eager_checkpointer(store, lambda *_: None, lambda _: None, lambda: 0)
         checkpointer.begin(venue.freeze(), meta_of)
         pages = checkpointer.frozen_pages
         await asyncio.sleep(0)  # The clock stands still, so one slice encodes all pages.
@@ -239,7 +239,7 @@ def find_all(reads: VenueReads, subject: int, number: int, most_bytes: int) -> l
 def test_paginated_query_returns_each_record_once_in_order(
     venue: Venue, records_an_answer: int
 ) -> None:
-    reads = VenueReads(venue)
+    reads = reads_of(venue)
     sizes = {
         messages.OPEN_ORDERS: (1, records.ORDER_SIZE, 3),
         messages.POSITIONS: (1, records.POSITION_SIZE, 2),
@@ -254,7 +254,7 @@ def test_paginated_query_returns_each_record_once_in_order(
 
 
 def test_query_for_an_unknown_id_or_another_accounts_order_returns_none(venue: Venue) -> None:
-    reads = VenueReads(venue)
+    reads = reads_of(venue)
 
     assert reads.find(messages.ACCOUNT, 9, 0, 0, 1_000) is None
     assert reads.find(messages.ORDER, 2, 1, 0, 1_000) is None
@@ -268,7 +268,7 @@ def test_query_for_an_unknown_id_or_another_accounts_order_returns_none(venue: V
 
 
 def test_depth_query_returns_one_record_per_price_level(venue: Venue) -> None:
-    answer = VenueReads(venue).find(messages.DEPTH, 1, 0, 0, 1_000)
+    answer = reads_of(venue).find(messages.DEPTH, 1, 0, 0, 1_000)
 
     assert answer is not None
     assert (answer.record_size, answer.record_count) == (records.LEVEL_SIZE, 1)

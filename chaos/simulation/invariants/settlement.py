@@ -22,6 +22,7 @@ from quorumbook.cluster.settlement.state_tree.solvency import SolvencyError
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol import messages
+from quorumbook.node.protocol.messages import CONFIRMATION_SIZE
 
 
 class BatchesSettle(Invariant):
@@ -78,7 +79,7 @@ class BatchesSettle(Invariant):
         for host in self.cluster.hosts.values():
             if host.node is None:
                 continue
-            reads = VenueReads(host.node.machine.venue)
+            reads = VenueReads(host.node.machine.venue, lambda: 0, lambda: bytes(CONFIRMATION_SIZE))
             books = VenueBooks(
                 parse_vault_accounts(_all(reads, messages.HOLDERS)),
                 parse_position_changes(_all(reads, messages.LANES)),

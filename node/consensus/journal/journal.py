@@ -14,7 +14,6 @@ from quorumbook.node.consensus.journal.journal_record import (
     BASE,
     COMMIT,
     ENTRY,
-    MEMBERS_ENTRY,
     RESET,
     TRUNCATE,
     VOTE,
@@ -78,10 +77,6 @@ class Journal:
         """
         files = files or FileSystem()
         self._next_nonce = nonce
-        self.on_member_list: Callable[[int, bytes], None] = lambda _index, _payload: None
-        """Gets each appended entry that has a member list."""
-        self.on_cut: Callable[[int], None] = lambda _index: None
-        """Gets the index from which on entries were removed."""
         files.make_directory(directory)
         recovered = recover(files, directory)
         self.entries: list[Entry] = recovered.entries
@@ -187,8 +182,6 @@ class Journal:
         self.entries.append((payload, index, term))
         self.bytes += len(payload)
         self._record(Record(ENTRY, index, term, payload))
-        if payload.startswith(MEMBERS_ENTRY):
-            self.on_member_list(index, payload)
 
     def save_vote(self, term: int, vote: int) -> None:
         """Record the current term and this node's vote in it (0: no vote yet)."""
@@ -208,7 +201,6 @@ class Journal:
         del self.entries[at:]
         self._lower_synced(index - 1)
         self._record(Record(TRUNCATE, index, 0))
-        self.on_cut(index)
 
     def _lower_synced(self, index: int) -> None:
         self.synced_index = min(self.synced_index, index)

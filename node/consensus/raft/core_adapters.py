@@ -1,12 +1,28 @@
 """What pysyncobj is given in place of its own journal, transport and poller."""
 
 from collections.abc import Callable
-from typing import Any, Protocol
+from typing import Any, NamedTuple, Protocol
 
 from pysyncobj.node import Node
 from pysyncobj.transport import Transport
 
 from quorumbook.node.consensus.journal.journal import Journal
+from quorumbook.node.consensus.journal.journal_record import MEMBERS_ENTRY
+
+
+class CoreListener(NamedTuple):
+    """Who is told what the core does."""
+
+    apply: Callable[[int, int, bytes], None]
+    """Gets the index, the term and the group of each committed entry."""
+    on_members_applied: Callable[[int], None]
+    """Gets the index of each committed entry that has a member list."""
+    on_member_list: Callable[[int, bytes], None]
+    """Gets each appended entry that has a member list."""
+    on_cut: Callable[[int], None]
+    """Gets the index from which on entries were removed."""
+    on_vote: Callable[[int, int], None]
+    on_state: Callable[[int], None]
 
 
 class VoteListener(Protocol):
@@ -45,9 +61,10 @@ class PeerNodes(dict[int, PeerNode]):
 class CoreLog:
     """A Journal with the method names that pysyncobj calls."""
 
-    def __init__(self, journal: Journal) -> None:
-        """Wrap `journal`."""
+    def __init__(self, journal: Journal, listener: CoreListener) -> None:
+        """Wrap `journal`, and tell `listener` of each change that can concern the members."""
         self._journal = journal
+        self._listener = listener
 
     def __len__(self) -> int:
         return len(self._journal.entries)
@@ -58,10 +75,14 @@ class CoreLog:
     def add(self, payload: bytes, index: int, term: int) -> None:
         """Record an entry."""
         self._journal.append(payload, index, term)
+        if payload.startswith(MEMBERS_ENTRY):
+            self._listener.on_member_list(index, payload)
 
     def deleteEntriesFrom(self, place: int) -> None:  # noqa: N802
         """Remove the entries from a list index on."""
-        self._journal.truncate_from(self._journal.base_index + place)
+        index = self._journal.base_index + place
+        self._journal.truncate_from(index)
+        self._listener.on_cut(index)
 
     def setRaftCommitIndex(self, index: int) -> None:  # noqa: N802
         """Store the commit index, which never decreases."""

@@ -6,7 +6,7 @@ Practice", 2014.
 
 from collections.abc import Callable
 from random import Random
-from typing import Final
+from typing import Final, NamedTuple
 
 from quorumbook.node.consensus.peers.outbound import Outbound
 from quorumbook.node.consensus.peers.peer_messages import (
@@ -32,6 +32,21 @@ The successor's election would be as slow, and over a slow link all other clocks
 """
 
 
+class ElectionChecks(NamedTuple):
+    """What the other parts know about this node and its peers."""
+
+    may_vote: Callable[[], bool]
+    may_campaign: Callable[[], bool]
+    is_in_doubt: Callable[[], bool]
+    knows_doubtful_votes: Callable[[int], bool]
+    is_leaving: Callable[[int], bool]
+    is_second_choice: Callable[[], bool]
+    """Whether others should lead, as long as one of them can: perhaps only this node's log has
+    everything that was acknowledged."""
+    has_long_backlog: Callable[[], bool]
+    """Whether this node is the second choice because it must apply entries for long."""
+
+
 class Election:
     """Starts elections and answers vote requests (section 3.4).
 
@@ -51,22 +66,19 @@ class Election:
         self,
         core: RaftCore,
         outbound: Outbound,
-        peers: dict[int, Progress],
         timing: Timing,
         now: Callable[[], float],
         random: Random,
-        voters: Voters | None = None,
+        voters: Voters,
+        checks: ElectionChecks,
     ) -> None:
-        """Elect for `core` among `peers`. Without `voters`, all of them vote.
-
-        The node neither votes nor stands for election until the caller has set the checks below.
-        """
+        """Elect for `core` among `voters`."""
         self._core = core
         self._outbound = outbound
         self._timing = timing
         self._now = now
         self._random = random
-        self._voters: Voters = voters or Voters(core.number, peers)
+        self._voters: Voters = voters
         self._contact_at = NEVER
         self._answered_at = NEVER
         """When the leader's last message, or a part of one, got an answer."""
@@ -77,16 +89,13 @@ class Election:
         self._pre_term = 0
         """The term for which pre-votes are counted, or 0 for none."""
         self._votes: dict[int, bool] = {}
-        self.is_leaving: Callable[[int], bool] = lambda _peer: True
-        self.may_vote: Callable[[], bool] = lambda: False
-        self.is_in_doubt: Callable[[], bool] = lambda: True
-        self.knows_doubtful_votes: Callable[[int], bool] = lambda _peer: False
-        self.may_campaign: Callable[[], bool] = lambda: False
-        self.is_second_choice: Callable[[], bool] = lambda: True
-        """Whether others should lead, as long as one of them can: perhaps only this node's log has
-        everything that was acknowledged."""
-        self.has_long_backlog: Callable[[], bool] = lambda: False
-        """Whether this node is the second choice because it must apply entries for long."""
+        self.may_vote = checks.may_vote
+        self.may_campaign = checks.may_campaign
+        self.is_in_doubt = checks.is_in_doubt
+        self.knows_doubtful_votes = checks.knows_doubtful_votes
+        self.is_leaving = checks.is_leaving
+        self.is_second_choice = checks.is_second_choice
+        self.has_long_backlog = checks.has_long_backlog
         self._defer_until = now() + timing.wrong_clock_delay
         self.transferring_to: int | None = None
         self._transfer_until = NEVER
@@ -105,7 +114,6 @@ class Election:
         """When a follower asks for pre-votes, and a candidate gives up. It is never later than
         `Timing.longest_election` after a candidate's requests have left: see `RecoveryMode`."""
         self._wait()
-        core.on_vote = self._vote
 
     def _wait(self) -> None:
         timing = self._timing
@@ -383,7 +391,8 @@ class Election:
         elif message.term > term:
             self._core.enter_term(message.term)
 
-    def _vote(self, peer: int, term: int) -> None:
+    def send_vote(self, peer: int, term: int) -> None:
+        """Send the vote that the core has just given to `peer`."""
         self._wait()
         self._record_vote()
         self._grant(peer, term, is_pre_vote=False)

@@ -1,6 +1,6 @@
 """The member lists of one node's snapshot and log."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 
 from quorumbook.node.consensus.journal.journal_record import MEMBERS_ENTRY
 from quorumbook.node.consensus.journal.journal_recovery import Entry
@@ -18,7 +18,6 @@ class MemberHistory:
         self._first = first
         self._lists = [(0, first)]
         """Each with the index from which on it counts."""
-        self.on_change: Callable[[], None] = lambda: None
 
     @property
     def newest(self) -> Membership:
@@ -42,15 +41,14 @@ class MemberHistory:
             for payload, index, _term in entries
             if payload.startswith(MEMBERS_ENTRY) and index > snapshot_index
         ]
-        self.on_change()
 
     def append(self, index: int, payload: bytes) -> None:
         """Count by the list in the entry that the journal has just appended."""
         self._lists.append((index, decode_list_entry(payload[1:])[0]))
-        self.on_change()
 
-    def cut(self, index: int) -> None:
-        """Forget the lists from `index` on, whose entries the journal has removed."""
-        if self.newest_index >= index:
-            self._lists = [one for one in self._lists if one[0] < index]
-            self.on_change()
+    def cut(self, index: int) -> bool:
+        """Forget the lists from `index` on, whose entries are removed. Return whether any were."""
+        if self.newest_index < index:
+            return False
+        self._lists = [listed for listed in self._lists if listed[0] < index]
+        return True

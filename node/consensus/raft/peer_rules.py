@@ -1,7 +1,7 @@
 """Which trading rules each peer supports: nodes tell each other in their gossip."""
 
 from collections.abc import Callable, Iterable, Mapping
-from typing import Final, Protocol
+from typing import Final, NamedTuple, Protocol
 
 FIRST_RULES: Final = 1
 """Version 0.1.0 tells nothing, and supports these."""
@@ -14,20 +14,28 @@ class Peer(Protocol):
     connected: bool
 
 
+class OwnRules(NamedTuple):
+    """The trading rules of this node."""
+
+    newest: int
+    """The newest rules that it supports."""
+    build: int
+    """Which build of them it runs, if they are not released yet: see `node.rules_build`."""
+    required: Callable[[], int]
+    """Returns the rules that the state is under."""
+
+
 class PeerRules:
     """Keeps old programs from leading a cluster that has switched to rules they do not support."""
 
-    def __init__(self, peers: Mapping[int, Peer]) -> None:
-        """Know nothing yet. `own` and `required` are set before the first message."""
+    def __init__(self, peers: Mapping[int, Peer], own: OwnRules) -> None:
+        """Know nothing of the peers yet."""
         self._peers = peers
         self._newest: dict[int, int] = {}
         self._builds: dict[int, int] = {}
-        self.own: int = FIRST_RULES
-        """The newest rules that this node supports."""
-        self.build: int = 0
-        """Which build of them it runs, if they are not released yet: see `node.rules_build`."""
-        self.required: Callable[[], int] = lambda: FIRST_RULES
-        """Returns the rules that the state is under."""
+        self.own: int = own.newest
+        self.build: int = own.build
+        self.required = own.required
 
     def update(self, peer: int, newest: int, build: int) -> None:
         """Take note of what a peer supports."""

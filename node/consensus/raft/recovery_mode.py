@@ -32,8 +32,9 @@ class RecoveryMode:
         now: Callable[[], float],
         *,
         active: bool,
-        is_only_truncated: bool = False,
-        are_old_votes_void: Callable[[], bool] = bool,
+        is_only_truncated: bool,
+        are_old_votes_void: Callable[[], bool],
+        on_recovered: Callable[[], None],
     ) -> None:
         """Start recovering if `active`.
 
@@ -43,7 +44,7 @@ class RecoveryMode:
         self.active = active
         self._is_only_truncated = is_only_truncated
         self._term_at_start = core.term
-        self.on_recovered: Callable[[], None] = lambda: None
+        self.on_recovered = on_recovered
         self._core = core
         self._outbound = outbound
         self._timing = timing

@@ -166,8 +166,14 @@ class SnapshotReceiver:
     Only a loaded and verified snapshot does.
     """
 
-    def __init__(self, core: RaftCore, outbound: Outbound, port: SnapshotPort) -> None:
-        """Receive into `port`."""
+    def __init__(
+        self,
+        core: RaftCore,
+        outbound: Outbound,
+        port: SnapshotPort,
+        on_installed: Callable[[int], None],
+    ) -> None:
+        """Receive into `port`. `on_installed` gets the index of each snapshot that is loaded."""
         self._core = core
         self._outbound = outbound
         self._port = port
@@ -178,7 +184,7 @@ class SnapshotReceiver:
         self._size = 0
         self.installing = False
         self.installed = 0
-        self.on_installed: Callable[[int], None] = lambda _index: None
+        self._on_installed = on_installed
 
     def receive_offer(self, peer: int, message: SnapshotOffer) -> None:
         """Prepare for a snapshot that is ahead of us."""
@@ -242,7 +248,7 @@ class SnapshotReceiver:
         index, term = installed
         self._core.install(index, term)
         self.installed += 1
-        self.on_installed(index)
+        self._on_installed(index)
         # This is a promise: it is sent when the journal's reset is durable.
         self._outbound.send_when_durable(
             peer, SnapshotAck(self._core.term, transfer, index + 1, INSTALLED)

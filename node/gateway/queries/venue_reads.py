@@ -63,13 +63,15 @@ _VENUE_SIZE: Final = records.VENUE_LIMITS + 8 * LIMIT_COUNT
 class VenueReads:
     """The gateway's view of a venue. Nothing here waits, and nothing changes anything."""
 
-    def __init__(self, venue: Venue, wall_ns: Callable[[], int] = lambda: 0) -> None:
+    def __init__(
+        self, venue: Venue, wall_ns: Callable[[], int], confirmation: Callable[[], bytes]
+    ) -> None:
         """Read from `venue`; set `replace` when a snapshot has replaced it.
 
         `wall_ns` returns the earliest timestamp that the next log entry could have.
         """
         self._venue = venue
-        self.confirmation: Callable[[], bytes] = lambda: bytes(messages.CONFIRMATION_SIZE)
+        self.confirmation = confirmation
         """Returns the record of that name."""
         self._wall_ns = wall_ns
 

@@ -58,6 +58,7 @@ class Node(GuardHarness):
         """Start with the list `first`."""
         super().__init__()
         self.guard.history.load(0, first.encode(), [])
+        self.guard.follow_newest_list()
         self.guard.rules.required = lambda: MEMBER_RULES
         self.guard.connect(4)
         for peer in (2, 3, 4):

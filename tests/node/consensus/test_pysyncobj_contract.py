@@ -17,6 +17,7 @@ from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.consensus.raft import raft_core
 from quorumbook.node.consensus.raft.core_pin import check_core
 from quorumbook.node.consensus.raft.raft_core import PRIVATE_FIELDS, PRIVATE_NAMES, RaftCore
+from tests.support.consensus.owners import only_applying
 
 SOURCE = inspect.getsource(pysyncobj.syncobj)
 
@@ -62,7 +63,7 @@ def test_raft_core_uses_our_journal_and_restores_the_patched_factory() -> None:
     before = pysyncobj.syncobj.createJournal
     journal = Journal(Path("/journal"), files=SimulatedDisk(Random(1)))
 
-    core = RaftCore(1, [2, 3], journal, lambda *_entry: None)
+    core = RaftCore(1, [2, 3], journal, only_applying())
 
     assert pysyncobj.syncobj.createJournal is before
     assert core.journal.entries == [(b"\x01", 1, 0)]
@@ -76,7 +77,7 @@ def test_failed_apply_raises_and_is_not_retried() -> None:
         calls.append(index)
         raise ZeroDivisionError
 
-    core = RaftCore(1, [2, 3], journal, apply)
+    core = RaftCore(1, [2, 3], journal, only_applying(apply))
     core.receive_append(2, 1, (1, 0), [(b"\x00x", 2, 1)], 2)
 
     with pytest.raises(ZeroDivisionError):
@@ -88,7 +89,7 @@ def test_failed_apply_raises_and_is_not_retried() -> None:
 def test_applying_entries_yields_to_the_event_loop() -> None:
     """A long replay runs in slices, so that heartbeats continue."""
     journal = Journal(Path("/journal"), files=SimulatedDisk(Random(1)))
-    core = RaftCore(1, [2, 3], journal, lambda *_entry: None)
+    core = RaftCore(1, [2, 3], journal, only_applying())
     entries = [(b"\x00x", index, 1) for index in range(2, 12)]
     core.receive_append(2, 1, (1, 0), entries, 11)
 

@@ -1,7 +1,6 @@
 """Elections among nodes whose disks or links stay slow, and what must not suffer from that."""
 
 from collections.abc import Iterator
-from random import Random
 
 import pytest
 import structlog
@@ -18,7 +17,6 @@ from quorumbook.node.consensus.peers.peer_messages import (
     Vote,
     VoteRequest,
 )
-from quorumbook.node.consensus.raft.election import Election
 from quorumbook.node.consensus.raft.election_backoff import ElectionBackoff
 from quorumbook.node.consensus.raft.gossip import NO_DIGEST
 from quorumbook.node.consensus.raft.raft_core import CANDIDATE, FOLLOWER
@@ -252,16 +250,14 @@ def test_node_without_its_disk_outwaits_a_long_election_of_a_silent_voter(
     assert harness.now - began == pytest.approx(seconds, abs=0.06)
 
 
-def test_election_without_its_safety_checks_neither_votes_nor_stands() -> None:
+def test_election_neither_votes_nor_stands_while_its_safety_checks_forbid_it() -> None:
     harness = GuardHarness()
-    guard = harness.guard
-    bare = Election(
-        harness.core, guard.outbound, guard.peers, TIMING, lambda: harness.now, Random(0)
-    )
+    election = harness.guard.election
+    election.may_vote = election.may_campaign = lambda: False
 
     harness.now += 10
-    bare.heartbeat()
-    bare.receive_vote_request(2, VoteRequest(5, 9, 4))
+    election.heartbeat()
+    election.receive_vote_request(2, VoteRequest(5, 9, 4))
     harness.sync()
 
     assert (harness.take_sent(PreVoteRequest), harness.take_sent(Vote)) == ([], [])

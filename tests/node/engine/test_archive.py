@@ -13,7 +13,6 @@ from quorumbook.node.engine.snapshot.checkpoint import page_key
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.state.number_index import BUCKETS, NumberIndex
 from quorumbook.node.engine.venue import restore
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol.messages import NOT_ARCHIVED, Subject
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
@@ -21,6 +20,7 @@ from tests.support.commands import lifecycle as life
 from tests.support.commands import rules as r
 from tests.support.engine.vault_venue import BoundVenue
 from tests.support.engine.venue_driver import SECOND_NS, VenueDriver, address_of, genesis, key_of
+from tests.support.node.parts import reads_of
 
 OPEN = (3, 4, 5, 64, 70)
 """The markets of `seventy_markets` that are not resolved."""
@@ -60,7 +60,7 @@ def listed(driver: VenueDriver, subject: int, number: int = 0, identifier: int =
     found: list[Any] = []
     cursor = 0
     while True:
-        answer = VenueReads(driver.venue).find(subject, number, identifier, cursor, 600)
+        answer = reads_of(driver.venue).find(subject, number, identifier, cursor, 600)
         assert answer is not None
         found += parse(answer.records)
         if not (cursor := answer.cursor):

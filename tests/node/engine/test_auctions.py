@@ -29,7 +29,6 @@ from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.market_rules import MarketRules
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.position import Position
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol import messages
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
@@ -45,6 +44,7 @@ from tests.support.engine.venue_driver import (
     genesis,
     key_of,
 )
+from tests.support.node.parts import reads_of
 
 BUDGET = 16
 ORDERS = 30
@@ -392,7 +392,7 @@ def test_indicative_price_equals_the_opening_price(rules: int, expected: int) ->
     pair.execute(life.AuctionCall(1))
     pair.execute(c.buy_no(2, 1, 5_500, 10, 2))
     pair.execute(c.buy_yes(1, 1, 9_900, 11, 2))
-    found = VenueReads(pair.engine.venue).find(messages.CLEARING, 1, 0, 0, 1_000)
+    found = reads_of(pair.engine.venue).find(messages.CLEARING, 1, 0, 0, 1_000)
     assert found is not None
     _, applied = pair.engine.try_execute(c.MarketOpen(1))
     assert {fill.price for fill in applied.fills} == {expected}

@@ -17,7 +17,6 @@ from quorumbook.node.engine.snapshot.checkpoint import split_key
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.venue import restore
 from quorumbook.node.gateway.gateway import Gateway
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol.encoding import encode_resume
 from quorumbook.node.stall_notice import StallNotice
 from tests.support.commands import basic as c
@@ -30,6 +29,7 @@ from tests.support.engine.venue_driver import (
     genesis,
     key_of,
 )
+from tests.support.node.parts import reads_of
 
 
 class Delayed:
@@ -114,12 +114,14 @@ def test_short_outage_restarts_delays_and_since_rules_7_pauses_nothing(
     gateway: Any = SimpleNamespace(
         command_queue=SimpleNamespace(add_internal=added.append),
         take=lambda _most: None,
-        _view=VenueReads(machine.venue, int),
+        _view=reads_of(machine.venue),
     )
     if cause == "failover":
         Gateway.leadership_gained(gateway, after_long_pause=False)
     else:
-        StallNotice(machine, gateway, lambda: machine.venue.stamp_ns + 2 * SECOND_NS, int).take(99)
+        StallNotice(
+            machine, gateway, lambda: machine.venue.stamp_ns + 2 * SECOND_NS, int, bool
+        ).take(99)
 
     assert market.after(2, *added).fills == []
     assert assess(machine.venue, machine.log[-1][1], {}).value == 1_000 * 10_000
@@ -152,7 +154,11 @@ def test_leader_that_has_stalled_says_so_once(
     queue = SimpleNamespace(add_internal=added.append)
     gateway: Any = SimpleNamespace(command_queue=queue, take=lambda _most: None)
     notice = StallNotice(
-        machine, gateway, lambda: machine.venue.stamp_ns + int(seconds * 1e9), lambda: in_flight
+        machine,
+        gateway,
+        lambda: machine.venue.stamp_ns + int(seconds * 1e9),
+        lambda: in_flight,
+        bool,
     )
     for _ in range(2):
         notice.take(1_000)

@@ -5,11 +5,11 @@ import struct
 from quorumbook.client.record_types.life_records import parse_resolution
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.events import EventType
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol.messages import Subject
 from tests.support.commands import basic as c
 from tests.support.commands.lifecycle import Dispute, Propose
 from tests.support.engine.venue_driver import SECOND_NS, Applied, VenueDriver, genesis
+from tests.support.node.parts import reads_of
 
 HOUR_NS = 3_600 * SECOND_NS
 
@@ -30,7 +30,7 @@ def after_outage(driver: VenueDriver, span_ns: int) -> Applied:
 
 
 def answered_end_ns(driver: VenueDriver, market: int) -> int:
-    answer = VenueReads(driver.venue).find(Subject.RESOLUTION, market, 0, 0, 1_000)
+    answer = reads_of(driver.venue).find(Subject.RESOLUTION, market, 0, 0, 1_000)
     assert answer is not None
     return parse_resolution(answer.records).final_at_ns
 

@@ -7,11 +7,11 @@ import pytest
 
 from quorumbook.client.record_types.records import parse_orders
 from quorumbook.node.domain.records import ORDER_SIZE, POSITION_SIZE
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol import messages
 from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.engine.venue_driver import VenueDriver, address_of, key_of
+from tests.support.node.parts import reads_of
 
 
 def test_order_cursor_finds_the_next_order_and_skips_empty_positions() -> None:
@@ -51,7 +51,7 @@ def test_paged_read_misses_nothing_when_a_market_pays_out_between_pages(
                 driver.execute(c.MarketCreate(market))
                 driver.execute(c.MarketOpen(market))
                 driver.execute(c.buy_yes(1, market, 100, 1, market))
-            reads = VenueReads(driver.venue)
+            reads = reads_of(driver.venue)
             found, cursor, answers = set(), 0, 0
             while cursor or not answers:
                 answer = reads.find(subject, 1, 0, cursor, size)
@@ -70,7 +70,7 @@ def test_auction_scheduled_after_the_closing_time_is_not_reported() -> None:
     driver = VenueDriver()
     driver.execute(c.EventCreate(exclusive=0))
     driver.execute(c.MarketCreate(1))
-    reads = VenueReads(driver.venue)
+    reads = reads_of(driver.venue)
 
     def timers() -> tuple[int, ...]:
         found = reads.find(messages.MARKET_TIMERS, 1, 0, 0, 100)
@@ -101,7 +101,7 @@ def test_pages_of_newest_orders_have_each_order_once_while_others_are_cancelled(
     for name in range(1, 200):
         number, buy = random.randint(1, 3), random.choice([c.buy_yes, c.buy_no])
         markets[driver.execute(buy(1, number, 100, 1, name)).result] = number
-    reads, found, cursor = VenueReads(driver.venue), list[int](), 0
+    reads, found, cursor = reads_of(driver.venue), list[int](), 0
     while True:
         answer = reads.find(messages.NEWEST_ORDERS, 1, 7 << 32 | market, cursor, 10_000)
         assert answer is not None

@@ -9,20 +9,20 @@ from quorumbook.client.record_types.vault_records import parse_vault_accounts
 from quorumbook.node.domain import records
 from quorumbook.node.domain.terms import Role, Scope
 from quorumbook.node.gateway.queries.restriction_reads import SUBJECTS_A_STEP
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol import messages
 from quorumbook.node.telemetry.limit_use import limits_in_use
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
 from tests.support.engine.protected_venue import ProtectedVenue
 from tests.support.engine.venue_driver import SECOND_NS, VenueDriver, address_of, genesis, key_of
+from tests.support.node.parts import reads_of
 
 
 def pages(
     driver: VenueDriver, subject: int, number: int, identifier: int = 0, size: int = 65_536
 ) -> list[bytes]:
     """Return the records of each answer to a query."""
-    reads, cursor, found = VenueReads(driver.venue), 0, list[bytes]()
+    reads, cursor, found = reads_of(driver.venue), 0, list[bytes]()
     while cursor or not found:
         answer = reads.find(subject, number, identifier, cursor, size)
         assert answer is not None

@@ -8,7 +8,6 @@ from quorumbook.client.record_types.life_records import parse_resolution
 from quorumbook.node.domain import rights
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, MarketState, Role
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol.messages import Subject
 from tests.node.engine.test_approvals import BROKER, THIEF, USDC, VICTIM, Approving
 from tests.support.commands import accounts as a
@@ -17,6 +16,7 @@ from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.engine.protected_venue import CASH, KEYS, ProtectedVenue, protected
 from tests.support.engine.venue_driver import SECOND_NS, address_of
+from tests.support.node.parts import reads_of
 
 BUDGET, PERIODS, SUBACCOUNT = 50 * USDC, 10, 4
 WINDOW, YES, NO = 3_600, 10_000, 0
@@ -102,7 +102,7 @@ def test_resolvers_do_not_overrule_a_stoppers_dispute() -> None:
     venue.execute(life.Dispute(1), venue.open_session(KEYS[Role.STOPPER]))
     wait(venue, 2 * WINDOW)
     assert attest(venue, NO, 1) == {Code.RESOLUTION_DISPUTED}
-    answer = VenueReads(venue.restored().venue).find(Subject.RESOLUTION, 1, 0, 0, 1_000)
+    answer = reads_of(venue.restored().venue).find(Subject.RESOLUTION, 1, 0, 0, 1_000)
     assert answer is not None
     found = parse_resolution(answer.records)
     assert (found.held_by, found.attestations) == (venue.number_of(KEYS[Role.STOPPER]), ())

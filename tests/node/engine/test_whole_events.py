@@ -6,12 +6,12 @@ from quorumbook.client.record_types.key_records import parse_long_votes, parse_v
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import EventKind, MarketState
 from quorumbook.node.engine.settlement.pieces import WIDEST_EVENT
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol.messages import Subject
 from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.engine.protected_venue import ProtectedVenue, protected
 from tests.support.engine.venue_driver import SECOND_NS, VenueDriver, genesis
+from tests.support.node.parts import reads_of
 
 EVENT, WINDOW = 2, 6
 
@@ -87,7 +87,7 @@ def test_long_vote_survives_a_snapshot_and_older_clients_can_still_list_it() -> 
 
     restored = venue.restored()
 
-    short, long = (VenueReads(restored.venue).find(Subject.VOTES, n, 0, 0, 999) for n in (0, 1))
+    short, long = (reads_of(restored.venue).find(Subject.VOTES, n, 0, 0, 999) for n in (0, 1))
     assert short is not None
     assert long is not None
     assert [vote.body for vote in parse_votes(short.records)] == [command.body()[:128]]

@@ -16,9 +16,12 @@ from quorumbook.node.consensus.peers.peer_messages import (
     Vote,
 )
 from quorumbook.node.consensus.raft.leader_clock import LeaderClock
+from quorumbook.node.consensus.raft.member_history import MemberHistory
 from quorumbook.node.consensus.raft.raft_core import RaftCore
-from quorumbook.node.consensus.raft.raft_guard import RaftGuard
+from quorumbook.node.consensus.raft.raft_guard import RaftGuard, core_listener
 from quorumbook.node.consensus.raft.timing import Timing
+from quorumbook.node.membership.member_list import Address, Membership
+from tests.support.consensus.owners import FIRST_RULES_ONLY, QUIET_GUARD_OWNER, ignore
 
 Some = TypeVar("Some")
 GROUP = b"\x00group"
@@ -66,20 +69,26 @@ class GuardHarness:
         self.applied: list[tuple[int, int, bytes]] = []
         self.peers = list(range(2, nodes + 1))
         self.journal = Journal(Path("/journal"), files=self.disk)
-        self.core = RaftCore(1, self.peers, self.journal, lambda *entry: self.applied.append(entry))
+        listener = core_listener(
+            lambda: self.guard, lambda *entry: self.applied.append(entry), ignore
+        )
+        self.core = RaftCore(1, self.peers, self.journal, listener)
+        founders = Membership.founding(dict.fromkeys([1, *self.peers], Address("", 0, 0, 0)))
         clock = LeaderClock(lambda: int(self.now * 1e9), lambda: int(self.now * 1e9), nodes)
         clock.update_from_leader(
             int(self.now * 1e9)
         )  # A new process waits for the clocks of a quorum.
-        self.guard = RaftGuard(
+        self.guard: RaftGuard = RaftGuard(
             self.core,
-            self.peers,
+            MemberHistory(founders),
+            QUIET_GUARD_OWNER,
             send=lambda peer, message: self.sent.append((peer, message)),
             port=NoSnapshots(),
             timing=timing or Timing(),
             now=lambda: self.now,
             random=Random(2),
             clock=clock,
+            rules=FIRST_RULES_ONLY,
             recovering=recovering,
             is_only_truncated=is_only_truncated,
         )

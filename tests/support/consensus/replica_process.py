@@ -19,7 +19,8 @@ import uvloop
 from blake3 import blake3
 
 from quorumbook.node.consensus.raft.timing import Timing
-from quorumbook.node.consensus.replica import Replica
+from quorumbook.node.consensus.replica import Replica, ReplicaOwner
+from tests.support.consensus.owners import FIRST_RULES_ONLY, QUIET_REPLICA_OWNER
 
 DEADLINE = 20.0
 SNAPSHOT_EVERY = 100
@@ -126,6 +127,10 @@ class ListMachine:
         time.sleep(self.loading_seconds)  # Block the loop, as loading a real snapshot does.
         self.groups = self.snapshots.load()
 
+    def has_group(self) -> bool:
+        """Return whether a proposal is queued."""
+        return bool(self.waiting)
+
     def take_group(self, max_bytes: int) -> bytes | None:
         """Return the next queued proposal, if any."""
         del max_bytes
@@ -157,13 +162,17 @@ def make_replica(
     recovering: bool = False,
     **more: Any,
 ) -> Replica:
-    """Return a replica of a cluster on the loopback, not started."""
+    """Return a replica of a cluster on the loopback, not started.
+
+    `more` has arguments of the replica, and callbacks of its owner.
+    """
+    callbacks = {name: more.pop(name) for name in ReplicaOwner._fields if name in more}
+    owner = QUIET_REPLICA_OWNER._replace(snapshot_members=machine.snapshots.members)
     options: dict[str, Any] = {
         "genesis_hash": b"g" * 32,
         "cluster_keys": lambda: (b"k" * 32,),
         "timing": TIMING,
-        "doubts_peers": lambda: False,
-        "snapshot_members": machine.snapshots.members,
+        "rules": FIRST_RULES_ONLY,
         "members": {number: ("127.0.0.1", port) for number, port in enumerate(ports, 1)},
         **more,
     }
@@ -173,6 +182,7 @@ def make_replica(
         machine=machine,
         source=machine,
         snapshots=machine.snapshots,
+        owner=owner._replace(**callbacks),
         recovering=recovering,
         **options,
     )

@@ -22,7 +22,6 @@ from quorumbook.node.domain.replies import REPLY_CODE
 from quorumbook.node.domain.terms import Intent, Side, TimeInForce
 from quorumbook.node.domain.vault_records import BATCH_SIGNATURES, BATCH_SIZE, SIGNATURE_SIZE
 from quorumbook.node.engine.venue import Venue
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.member_frames import (
     MembersChange,
     encode_change,
@@ -42,6 +41,7 @@ from quorumbook.node.protocol.refusals import Refusal
 from quorumbook.node.telemetry.readings import ConfirmationReading
 from quorumbook.node.wallet.registration import SigningDomain
 from tests.support.commands.frames import split_frames
+from tests.support.node.parts import reads_of
 from tests.support.node.protocol_manual import DOCUMENT, Section, sections, size_of
 from tests.support.scenarios.rule_book import scenarios
 from tests.support.scenarios.transcript import Transcript
@@ -199,7 +199,7 @@ def commands_in(group: bytes) -> Iterator[tuple[str, bytes]]:
 def records(transcript: Transcript, full: set[str]) -> Iterator[tuple[str, bytes]]:
     """Yield records of state as queries answer them now."""
     driver = transcript.driver
-    reads = VenueReads(driver.venue)
+    reads = reads_of(driver.venue)
     for subject, name in RECORDS.items():
         numbers = range(1 if subject == Subject.VOTES else 4)  # With 1, they are LONG_VOTE records.
         for number in numbers if f"{name} record" not in full else ():

@@ -21,9 +21,9 @@ from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.gateway import Gateway
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.gateway.interfaces import BarrierLostError, GatewayIdentity, LeaderAddress
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.telemetry.admin_command_log import AdminCommandLog
 from quorumbook.node.telemetry.tracing import Tracer
+from tests.support.node.parts import reads_of
 
 CLUSTER_ID = bytes(range(16))
 OPERATOR = SigningKey(b"operator".ljust(32, b"."))
@@ -88,7 +88,7 @@ class SingleNode:
         self.gateway = Gateway(
             identity=GatewayIdentity(self.venue.genesis.cluster_id, node),
             limits=limits or GatewayLimits(),
-            view=VenueReads(self.venue),
+            view=reads_of(self.venue),
             leadership=self,
             history=self.history,
             random_bytes=urandom,

@@ -9,7 +9,7 @@ from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.engine.snapshot.checkpoint import Checkpoint
 from quorumbook.node.engine.venue import Venue
-from quorumbook.node.machine import Machine
+from quorumbook.node.machine import UNTOUCHED_COLLECTOR, Machine, MachineOwner, fail_stop
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_session_open
 from quorumbook.node.storage.checkpointer import Checkpointer
@@ -18,6 +18,8 @@ from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.storage.snapshot_store import SnapshotStore
 from quorumbook.node.telemetry.stages import StageClock
 from tests.support.commands.frames import records_of
+from tests.support.consensus.owners import ignore
+from tests.support.node.parts import eager_checkpointer
 
 OPERATOR = bytes(range(32))
 GENESIS = Genesis(b"the-test-cluster", 0, OPERATOR, default_limits(), NEWEST_RULES)
@@ -66,13 +68,37 @@ def machine_of(venue: Venue, store: SnapshotStore) -> tuple[Machine, list[Snapsh
     """Return a machine over `venue`, the snapshots made durable, and the sizes of replies."""
     durable: list[SnapshotMeta] = []
     published: list[int] = []
-    checkpointer = Checkpointer(store, lambda meta, _ns: durable.append(meta), _fail, monotonic_ns)
-    machine = Machine(
-        venue, EventJournal(0, 1 << 20, applied_index=2), checkpointer, StageClock(monotonic_ns)
-    )
+    checkpointer = eager_checkpointer(store, lambda meta, _ns: durable.append(meta), _fail)
+    events = EventJournal(0, 1 << 20, applied_index=2)
+    machine = lone_machine(venue, events, checkpointer, StageClock(monotonic_ns))
     machine.publish = lambda replies, _events: published.append(len(replies))
-    machine.describe = meta_of
     return machine, durable, published
+
+
+def lone_machine(
+    venue: Venue, events: EventJournal, checkpointer: Checkpointer, stages: StageClock
+) -> Machine:
+    """Return a machine that no gateway and no peer listens to."""
+    owner = MachineOwner(
+        before_entry=ignore,
+        publish=ignore,
+        confirm=ignore,
+        describe=meta_of,
+        reload=lambda: Venue(venue.genesis),
+        on_replaced=ignore,
+        audit=None,
+        trace=None,
+    )
+    return Machine(
+        venue,
+        events,
+        checkpointer,
+        stages,
+        owner,
+        stop=fail_stop,
+        collector=UNTOUCHED_COLLECTOR,
+        verifier_threads=None,
+    )
 
 
 def _fail(error: BaseException) -> None:

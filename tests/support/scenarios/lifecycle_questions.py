@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, Any
 from quorumbook.client.record_types.life_records import parse_terms
 from quorumbook.node.domain.terms import ResolutionStage
 from quorumbook.node.engine.queries import clearing_bytes
-from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol.messages import Subject
 from tests.support.engine.venue_driver import SECOND_NS
+from tests.support.node.parts import reads_of
 from tests.support.scenarios.amounts import TIME_DIGITS, price, shares, show
 from tests.support.scenarios.lifecycle_statements import LEVEL_NAMES, scope_of, subject_of
 
@@ -66,7 +66,7 @@ def resolution_of(transcript: Transcript, market: str) -> str:
 def terms_of(transcript: Transcript, market: str) -> str:
     """Describe the terms of a market, as a query answers them."""
     number = transcript.names.market(market)
-    answer = VenueReads(transcript.driver.venue).find(Subject.MARKET_TERMS, number, 0, 0, 1_000)
+    answer = reads_of(transcript.driver.venue).find(Subject.MARKET_TERMS, number, 0, 0, 1_000)
     assert answer is not None
     terms = parse_terms(answer.records)
     parts = [f"window {terms.challenge_seconds}", f"quorum {terms.quorum}"]
