@@ -96,11 +96,11 @@ def test_backups_keep_the_newest_wallets_and_no_links(board: Seasons, tmp_path: 
     database = board.store.database
     with database.transaction() as transaction:
         token = links.add_link(transaction, "recovery", ALICE)[0].partition("#")[2]
-        change_member(transaction, FOUNDER, "ban", Target(4, BOB))
+        change_member(transaction, FOUNDER, "ban", Target(4, BOB), set())
     copy_tables(database, tmp_path / "old")
     with database.transaction() as transaction:
         links.use_link(transaction, token, PHONE, has_account=False)
-        change_member(transaction, FOUNDER, "forget", Target(4, BOB))
+        change_member(transaction, FOUNDER, "forget", Target(4, BOB), set())
     copy_tables(database, tmp_path / "new")
 
     with closing(open_database(tmp_path / "restored")) as restored:
