@@ -73,7 +73,7 @@ class SettlerConfig(Struct, frozen=True, forbid_unknown_fields=True):
     """The file in which `rotate announce` lists the proposals of signers that raise no alarm."""
     batches: Name = BATCHES
     """With version 3 of the vault: the folder for batches, from which they are sent again."""
-    backup_wait_minutes: Annotated[int, Meta(ge=0, le=720)] = 0
+    backup_wait_minutes: Annotated[int, Meta(ge=0, le=720)] = BACKUP_WAIT_MINUTES
     """How long in a day batches may wait for the backups of this machine; 0 for no wait."""
     stopper: Name = STOPPER_KEY
     """The key with which it halts the exchange after a freeze or a removed deposit."""

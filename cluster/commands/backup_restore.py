@@ -312,9 +312,9 @@ def restore_database(
             database_restore.require_own(database, cluster_id)
             tables = database_restore.restore_tables(opened, database, point, folder, warn)
             history = "was not compared with the log" + ("" if point else f": {data} has no {FILE}")
+            if "://" in address and not no_history:
+                _load_dump(store, choice, address, folder)
             if point is not None and not no_history:
-                if "://" in address:
-                    _load_dump(store, choice, address, folder)
                 history = align_history(opened, database, point, folder, progress, warn)
     return Result(
         {

@@ -183,8 +183,6 @@ def _about_machines(folders: Folders, placement: Placement) -> Result:
         )
     if placement.signed_commands:
         lines.append("signed commands begin when the operators have run `quorumbook protect`")
-    if placement.signed_commands and len(folders.deployment.members) < max(_SIZES):
-        lines.append("warning: with three nodes, one outage stops withdrawals; use five")
     if not placement.backups:
         lines.append("warning: without --backups, nothing is backed up")
     record = {"url": placement.url, "machines": dict(folders.parts), "gas_addresses": gas}

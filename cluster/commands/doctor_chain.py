@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from quorumbook.cluster.markets.programs import remembered_file
 from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE, chain_urls
+from quorumbook.cluster.markets.source import is_test_money
 from quorumbook.cluster.monitoring.finding import Finding
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.settlement.bound_vault import bound_vault
@@ -28,8 +29,9 @@ class _User(NamedTuple):
 
 def check_chain(root: Path) -> Iterator[Finding]:
     """Yield the findings about the vault, its token and the providers."""
-    yield from _check_feed_providers(root)
     bound, users = bound_vault(root), list(_users(root))
+    is_real = not is_test_money(bound.chain_id if bound else None)
+    yield from _check_feed_providers(root, is_real=is_real)
     places = [(provider_urls(bound.url), bound.vault)] if bound else []
     places += [(one.urls, one.vault) for one in users if one.vault]
     if not users and not places:
@@ -53,11 +55,11 @@ def check_chain(root: Path) -> Iterator[Finding]:
         yield from chain_findings.check_payments(urls, vault, dict(_senders(users)))
 
 
-def _check_feed_providers(root: Path) -> Iterator[Finding]:
+def _check_feed_providers(root: Path, *, is_real: bool) -> Iterator[Finding]:
     for urls in dict.fromkeys(filter(None, map(provider_urls, _feed_providers(root)))):
         from quorumbook.cluster.settlement.procedures.chain_findings import check_feed_providers
 
-        yield from check_feed_providers(urls)
+        yield from check_feed_providers(urls, is_real=is_real)
 
 
 def _feed_providers(root: Path) -> list[str]:

@@ -36,7 +36,7 @@ from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError, Wait
 from quorumbook.cluster.local.secret_files import replace
 from quorumbook.cluster.machines.folders import DATABASE_CLIENT
 from quorumbook.cluster.machines.own_keys import new_secret, public_part
-from quorumbook.cluster.markets.resolvers.sources import check_readable
+from quorumbook.cluster.markets.resolvers.sources import check_readable, require_three_providers
 from quorumbook.cluster.markets.secret_addresses import VARIABLE
 
 _FILE: Final = "progress.json"
@@ -242,6 +242,7 @@ class Joining:
             names = {name for one in markets.file.matches for name in one.variables}
             if self._needs.runs("resolver"):
                 check_readable(markets.file)
+                require_three_providers(markets.file)
                 names.update(VARIABLE.findall(markets.file.path.read_text(errors="replace")))
         if missing := sorted(names - markets.variables.keys()):
             raise RefusedError(f"the markets' sources need these variables: {', '.join(missing)}")

@@ -83,6 +83,7 @@ poll = "1s"
 pause = "2s"
 spread = 0.02
 live_spread = 0.03
+in_play = true
 
 [parlays]
 cash = 1000000

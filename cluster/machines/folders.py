@@ -298,8 +298,11 @@ class Folders:
         name = name_on_machines(placement.markets.file) if placement.markets else ""
         text = compose_file(self._root, self._processes, f"{MARKETS_FOLDER}/{name}")
         self._write(self._root / "compose.yml", text)
-        port = urlsplit(placement.url).port or 443
-        self._write(self._root / ".env", program_settings.environment({"HTTPS_PORT": port}))
+        url = urlsplit(placement.url)
+        # Docker publishes a port past the firewall.
+        address = "127.0.0.1:" if url.hostname == "localhost" else ""
+        variables = {"HTTPS_ON": address, "HTTPS_PORT": url.port or 443}
+        self._write(self._root / ".env", program_settings.environment(variables))
         # Docker would create these folders for root, and the containers could not write there.
         for name in ("backups", "caddy", "nats", "postgresql", "prometheus"):
             self._make_folder(self._root / "volumes" / name)

@@ -11,7 +11,7 @@ from unicodedata import normalize
 from zoneinfo import ZoneInfo
 
 from quorumbook.cluster.markets import cells
-from quorumbook.cluster.markets.model import HOUR_NS, Place, Terms, Texts
+from quorumbook.cluster.markets.model import HOUR_NS, SHORT_DELAY_NS, Place, Terms, Texts
 from quorumbook.cluster.markets.second_source import check_second
 from quorumbook.cluster.markets.secret_addresses import without_keys
 from quorumbook.cluster.markets.source import check_source, parse_source
@@ -161,8 +161,8 @@ class Row:
             raise self.place.error("above", str(error)) from error
         return tuple(dict.fromkeys(Decimal(f"{one:f}") for one in numbers))
 
-    def terms(self) -> Terms:
-        """Return how the market trades and resolves."""
+    def terms(self, *, is_short: bool = False) -> Terms:
+        """Return how the market trades and resolves. A short one with a maker gets a delay."""
         usual, thousands = Terms(), self.customs.thousands
         price = self.measure("price", cells.read_price, None)
         liquidity = self.measure(
@@ -170,6 +170,7 @@ class Row:
         )
         # At 0.01 the usual tick has no lower price, so the market maker could quote only one side.
         is_extreme = liquidity and price and min(price, PRICE_SCALE - price) < 2 * usual.tick
+        delay_ns = SHORT_DELAY_NS if is_short and liquidity else 0
         return Terms(
             self.measure("tick", cells.read_tick, _FINE_TICK if is_extreme else usual.tick),
             *self.measure("fees", cells.read_fees, (0, 0)),
@@ -178,7 +179,7 @@ class Row:
             price=price,
             liquidity=liquidity,
             is_challenge_given=bool(self.text("challenge")),
-            taker_delay_ns=self.measure("taker_delay", cells.read_taker_delay, 0),
+            taker_delay_ns=self.measure("taker_delay", cells.read_taker_delay, delay_ns),
             min_lots=self.read("min_shares", lambda text: cells.read_shares(text, thousands), 0),
             min_value=self.measure(
                 "min_value", lambda text, unit: cells.read_money(text, thousands, unit), 0

@@ -16,6 +16,7 @@ from quorumbook.cluster.markets.matches.parlay_settings import NO_ODDS, ParlaySe
 from quorumbook.cluster.markets.matches.table import Matches, read_matches
 from quorumbook.cluster.markets.model import (
     HOUR_NS,
+    SHORT_NS,
     EventPlan,
     MarketPlan,
     MarketsFileError,
@@ -223,7 +224,7 @@ def _series(row: Row) -> Series:
         above=row.thresholds(),
         tie_price=row.read("ties", cells.read_tie, None),
         source=row.source(needs_start=not row.thresholds()),
-        terms=row.terms(),
+        terms=row.terms(is_short=period_ns <= SHORT_NS),
         texts=row.texts(),
         lead_ns=row.read("lead", _read_span, 0),
         ahead_ns=row.read("ahead", _read_span, usual_ahead),

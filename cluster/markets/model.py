@@ -11,6 +11,10 @@ from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 HOUR_NS: Final = 3_600 * NANOSECONDS_PER_SECOND
+SHORT_NS: Final = HOUR_NS
+"""In a market that lasts no longer, a trader who is a second ahead takes much of a subsidy."""
+SHORT_DELAY_NS: Final = 1_250_000_000
+"""The taker delay that prevents it."""
 
 
 class MarketsFileError(DeploymentError):

@@ -2,14 +2,11 @@
 
 import time
 from collections.abc import Iterable, Iterator
-from typing import Final
 
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.listing import RULES_WITH_DELAY
 from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.model import HOUR_NS, MarketPlan
-
-_SHORT_NS: Final = HOUR_NS
+from quorumbook.cluster.markets.model import SHORT_NS, MarketPlan
 
 
 def subsidy_warnings(file: MarketsFile, new: Iterable[MarketPlan], rules: int) -> Iterator[str]:
@@ -17,7 +14,7 @@ def subsidy_warnings(file: MarketsFile, new: Iterable[MarketPlan], rules: int) -
     now_ns = time.time_ns()
     markets = [(one, one.closes_ns - max(one.opens_ns, now_ns)) for one in new]
     lives = [(one.place, one.terms, life_ns) for one, life_ns in markets]
-    lives += [(one.place, one.terms, one.period_ns) for one in file.series]
+    lives += [(one.place, one.terms, 0) for one in file.series]
     lives += [(one.place, one.terms, 0) for one in file.matches]
     for place, terms, life_ns in lives:
         if terms.taker_delay_ns and rules < RULES_WITH_DELAY:
@@ -25,7 +22,7 @@ def subsidy_warnings(file: MarketsFile, new: Iterable[MarketPlan], rules: int) -
                 f"{place.of('taker_delay')}: markets get NO delay until you run `quorumbook config "
                 f"rules {RULES_WITH_DELAY}`"
             )
-        elif terms.liquidity and not terms.taker_delay_ns and 0 < life_ns <= _SHORT_NS:
+        elif terms.liquidity and not terms.taker_delay_ns and 0 < life_ns <= SHORT_NS:
             yield (
                 f"{place.of('liquidity')}: in so short a market, a trader who is a second ahead "
                 'takes much of the subsidy, whatever the fee. Add taker_delay = "1.25s"'

@@ -30,8 +30,7 @@ class _Output:
         """Write a line, or count it as lost."""
         with self._writing:
             try:
-                sys.stdout.write(f"{line}\n")
-                sys.stdout.flush()
+                structlog.WriteLogger(sys.stdout).msg(line)
             except OSError:
                 self.dropped += 1
                 return

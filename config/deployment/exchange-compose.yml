@@ -42,7 +42,7 @@ services:
     <<: *server
     command: caddy run --config /etc/caddy/Caddyfile
     sysctls: { net.ipv4.ip_unprivileged_port_start: 0 }
-    ports: ["${HTTPS_PORT}:${HTTPS_PORT}"]
+    ports: ["${HTTPS_ON}${HTTPS_PORT}:${HTTPS_PORT}"]
     networks: { default: { ipv4_address: 172.29.74.2 } } # The web process trusts this address.
     volumes: ["./machines/proxy/caddy:/etc/caddy:ro", "./volumes/caddy:/data"]
 

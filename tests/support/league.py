@@ -43,6 +43,7 @@ away_odds = "/odds/1"
 poll = "1s"
 max_age = "11s"
 pause = "5s"
+in_play = true
 """
 
 

@@ -71,7 +71,7 @@ def parse_odds_source(table: object) -> OddsSource:
     if max_age_ns < 2 * poll_ns:
         raise ValueError("`max_age` is at least twice `poll`, or quotes would end between polls")
     pays = parse_source_rules(table)
-    in_play = _read(table, "in_play", cells.read_flag, default=not pays.differ_in_play)
+    in_play = _read(table, "in_play", cells.read_flag, default=False)
     if in_play and pays.differ_in_play:
         raise ValueError(
             "by `pays`, a match that breaks off pays otherwise there, so write in_play = false"

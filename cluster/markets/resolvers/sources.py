@@ -28,6 +28,7 @@ from quorumbook.cluster.markets.source import (
 )
 from quorumbook.cluster.parsing.written_durations import written_duration
 from quorumbook.cluster.parsing.written_times import nanoseconds_of
+from quorumbook.config.chain_providers import ADVISED, company
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 if TYPE_CHECKING:
@@ -59,6 +60,16 @@ def check_readable(file: MarketsFile) -> None:
         )
     if (file.matches or not all(map(is_simulated, tables))) and find_spec("web3") is None:
         raise MarketsFileError("resolvers need more packages: pip install 'quorumbook[settlement]'")
+
+
+def require_three_providers(file: MarketsFile) -> None:
+    """Raise MarketsFileError if one company could decide the result of a Chainlink market."""
+    companies = {company(url) for url in chain_urls(file.resolvers)}
+    if len(companies) < ADVISED and any("chainlink" in one for one in source_tables(file)):
+        raise MarketsFileError(
+            "one provider could decide the results of Chainlink markets. Name providers of three "
+            f"companies in {CHAINS_VARIABLE}, or in `chains` under [resolvers]"
+        )
 
 
 def chain_urls(table: Mapping[str, object]) -> list[str]:

@@ -43,7 +43,7 @@ def check_count(who: str, urls: Sequence[str], *, agree: bool) -> Iterator[Findi
         yield Finding(_PROVIDERS, "warning", f"{who} counts one host as two providers", _NAME_THREE)
 
 
-def check_feed_providers(urls: Sequence[str]) -> Iterator[Finding]:
+def check_feed_providers(urls: Sequence[str], *, is_real: bool) -> Iterator[Finding]:
     """Ask each provider of Chainlink's feeds for its chain, and ask for three of each chain."""
     by_chain: dict[int, dict[str, str]] = {}
     for url in urls:
@@ -56,7 +56,7 @@ def check_feed_providers(urls: Sequence[str]) -> Iterator[Finding]:
     for chain, names in by_chain.items():
         if len(names) < ADVISED:
             text = f"Chainlink on chain {chain} is read only through {' and '.join(names.values())}"
-            yield Finding(_PROVIDERS, "warning", text, _NAME_THREE)
+            yield Finding(_PROVIDERS, "error" if is_real else "warning", text, _NAME_THREE)
 
 
 def check_each(urls: Sequence[str], vault: str) -> Iterator[Finding]:

@@ -4,11 +4,12 @@ import re
 import shutil
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
 
 import pytest
 
+from quorumbook.client.history.database import open_database
 from quorumbook.cluster.backups.store import open_store
 from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import Plan, create_deployment
@@ -208,6 +209,13 @@ def test_history_in_postgresql_is_dumped_and_a_restore_goes_on_from_the_dump(
             )
             wait_until(lambda: open_store(str(store)).backups())
         backup_command("verify", store, "--data", old.data)
+
+        # If only the database is lost, there is no restore point, and the dump is still loaded.
+        alone = {"QUORUMBOOK_HISTORY": server.create_database("alone")}
+        backup_command("restore-database", store, "--data", old.data, env=alone)
+        database = open_database(alone["QUORUMBOOK_HISTORY"])
+        with closing(database), database.transaction() as transaction:
+            assert transaction.row("SELECT count(*) FROM history_orders") == (1,)
 
         with restored(old.data, store, "--latest") as new:
             words = ("restore-database", store, "--data", new.data)

@@ -97,6 +97,12 @@ def test_backups_get_the_settings_of_s3_and_the_authority_without_its_key(
         assert (machine / folder / "backup-authorities.pem").read_text() == certificate
 
 
+def test_containers_publish_an_address_of_this_machine_only_to_it(tmp_path: Path) -> None:
+    assert "HTTPS_ON=127.0.0.1:\n" in (create(tmp_path / "a", "--compose") / ".env").read_text()
+    public = create(tmp_path / "b", "--compose --url https://play.example")
+    assert "HTTPS_ON=\n" in (public / ".env").read_text()
+
+
 def test_each_machine_has_only_its_own_keys_and_nobody_else_reads_them(tmp_path: Path) -> None:
     root = create(tmp_path / "new")
     found = {one.name: secrets_in(one / "data") for one in (root / "machines").iterdir()}

@@ -35,6 +35,23 @@ def test_unclear_or_long_delay_is_refused(text: str) -> None:
         read_taker_delay(text)
 
 
+@pytest.mark.parametrize(
+    ("keys", "delay_ms"),
+    [
+        ('period = "1h"\nliquidity = 50', 1_250),
+        ('period = "1h"\nliquidity = 50\ntaker_delay = "off"', 0),
+        ('period = "2h"\nliquidity = 50', 0),
+        ('period = "1h"', 0),
+    ],
+)
+def test_short_series_with_a_maker_has_a_delay_by_default(
+    tmp_path: Path, keys: str, delay_ms: int
+) -> None:
+    (tmp_path / "m.toml").write_text(f'[[series]]\nname = "btc"\ntitle = "Up?"\n{keys}\n')
+    (series,) = read_markets_file(tmp_path / "m.toml").series
+    assert series.terms.taker_delay_ns == delay_ms * 1_000_000
+
+
 def test_missing_odds_and_old_rules_are_named() -> None:
     old, odds = subsidy_warnings(read_markets_file(EXAMPLES / "esports.toml"), (), 4)
     assert ("config rules 5" in old, "no starting odds" in odds) == (True, True)

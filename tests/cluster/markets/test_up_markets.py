@@ -43,6 +43,7 @@ ahead = "{ahead}s"
 rule = "up or down"
 challenge = "1s"
 liquidity = 10
+taker_delay = "off"
 source = {{ simulated = "BTC", around = 100000 }}
 """
 VICTIMS: Final = ["leader", "scheduler", "resolver", "maker"]

@@ -122,7 +122,7 @@ def test_amendment_and_cancel_all_do_not_run_again_in_another_process(
 
 
 @pytest.mark.parametrize("is_elsewhere", [False, True])
-def test_equal_order_with_the_same_signature_is_told_to_sign_again_and_then_runs(
+def test_equal_order_with_the_same_signature_runs_once_it_is_signed_again(
     venue: Venue, second_url: str, is_elsewhere: bool
 ) -> None:
     client, order = program(venue), {**ORDER, "market": venue.market, "price": "0.01"}

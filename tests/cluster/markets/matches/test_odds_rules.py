@@ -14,7 +14,8 @@ from tests.cluster.markets.matches.test_outside_odds import Board
 from tests.support.league import ODDS, SOURCE, game
 from tests.support.sports import EXAMPLES
 
-CHANCES = ODDS.replace("decimal", "probability")
+BEFORE = ODDS.replace("in_play = true\n", "")
+CHANCES = BEFORE.replace("decimal", "probability")
 
 
 @pytest.mark.parametrize(
@@ -74,9 +75,15 @@ def test_odds_with_another_rule_for_ties_never_count(
     assert bool(board.at(0, [game(1, 100)], [game(1, 100, odds=[0.7, 0.3, 0.1])])) == is_quoted
 
 
+def test_maker_quotes_during_a_match_only_if_the_file_says_so() -> None:
+    odds = Board(SOURCE + BEFORE).table.odds
+    assert odds is not None
+    assert not odds.in_play
+
+
 @pytest.mark.parametrize("pays", ['retirement = "refund"', 'abandoned = "winner"'])
 def test_other_rule_for_a_match_that_breaks_off_allows_no_quotes_during_it(pays: str) -> None:
-    text = f"{SOURCE}{ODDS}pays = {{ {pays} }}\n"
+    text = f"{SOURCE}{BEFORE}pays = {{ {pays} }}\n"
     odds = Board(text).table.odds
     assert odds is not None
     assert not odds.in_play

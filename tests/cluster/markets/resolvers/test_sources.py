@@ -3,14 +3,20 @@
 import json
 from decimal import Decimal
 from itertools import pairwise
+from pathlib import Path
 
 import pytest
 
+from quorumbook.cluster.markets.file import read_markets_file
 from quorumbook.cluster.markets.model import MarketsFileError, Rule
 from quorumbook.cluster.markets.resolvers.findings import find_result
 from quorumbook.cluster.markets.resolvers.reading import Reading
 from quorumbook.cluster.markets.resolvers.simulated import simulated_price
-from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE, chain_urls
+from quorumbook.cluster.markets.resolvers.sources import (
+    CHAINS_VARIABLE,
+    chain_urls,
+    require_three_providers,
+)
 from quorumbook.cluster.markets.source import (
     Chainlink,
     Simulated,
@@ -73,6 +79,24 @@ def test_chain_nodes_of_the_environment_replace_those_of_the_file(
     with pytest.raises(MarketsFileError, match="begins with https") as refusal:
         chain_urls({})
     assert "secret" not in str(refusal.value)
+
+
+def test_launch_demands_three_companies_for_a_chainlink_feed(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    source = f'source = {{ chainlink = "0x{"12" * 20}", chain = 1, heartbeat = "1h" }}'
+    series = '[[series]]\nname = "btc"\ntitle = "Up?"\nperiod = "1d"\nrule = "up or down"'
+    (tmp_path / "m.toml").write_text(f"{series}\n{source}\n")
+    file = read_markets_file(tmp_path / "m.toml")
+    monkeypatch.setenv(
+        CHAINS_VARIABLE, "https://a.one.example https://b.one.example https://two.example"
+    )
+    with pytest.raises(MarketsFileError, match="providers of three companies"):
+        require_three_providers(file)
+    monkeypatch.setenv(
+        CHAINS_VARIABLE, "https://one.example https://two.example https://three.example"
+    )
+    require_three_providers(file)
 
 
 def test_simulated_price_is_refused_with_real_money() -> None:
