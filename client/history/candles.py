@@ -38,7 +38,7 @@ _MINUTES: Final = f"FROM history_candles WHERE market = ? AND width_ns = {MINUTE
 
 
 class Chart(NamedTuple):
-    """The intervals that are wanted of a market."""
+    """The intervals that are wanted of a market. The last one has nothing from `until_ns` on."""
 
     width_ns: int
     since_ns: int
@@ -112,7 +112,7 @@ def read_last_trade(
     if row is None and gone_ns:
         row = transaction.row(
             f"SELECT start_ns, close {_MINUTES} AND start_ns < ? ORDER BY start_ns DESC LIMIT 1",
-            (market, min(gone_ns, at_ns + 1)),
+            (market, min(gone_ns, at_ns + 2 - MINUTE_NS)),  # Only a minute that had ended.
         )
     return (row[0], row[1]) if row else None
 
@@ -229,12 +229,16 @@ def _look_up_closes(transaction: Transaction, market: int, chart: Chart, most: i
             (market, chart.first_ns, width_ns, *some),
         )
     }
+    if chart.until_ns <= _newest_ns(transaction):  # The last interval may have later trades.
+        traded[starts[-1]] = _price_before(transaction, market, chart.until_ns)
     before = _price_before(transaction, market, chart.first_ns)
     ((opening,),) = transaction.rows(
         f"SELECT {source.open} {source.within} ? ORDER BY {source.order} LIMIT 1",
         (market, chart.first_ns, FOREVER_NS),
     )
     closes = {one: price for one in starts if (price := traded[one] or before)}
+    if not closes:
+        return Closes(width_ns, 0, {})
     return Closes(width_ns, opening if traded[starts[0]] else before or opening, closes)
 
 
@@ -293,9 +297,16 @@ def read_volumes(transaction: Transaction, markets: Sequence[int], since_ns: int
 
 def _known_until(transaction: Transaction) -> int:
     """Return the time up to which no trade is missing: now, while a recorder keeps up."""
-    ((newest_ns,),) = transaction.rows("SELECT MAX(stamp_ns) FROM history_streams")
     source = read_source(transaction)
-    return max(int(newest_ns or 0), time.time_ns() if source.is_current else source.confirmed_ns)
+    return max(
+        _newest_ns(transaction), time.time_ns() if source.is_current else source.confirmed_ns
+    )
+
+
+def _newest_ns(transaction: Transaction) -> int:
+    """Return the time of the newest recorded event."""
+    ((newest_ns,),) = transaction.rows("SELECT MAX(stamp_ns) FROM history_streams")
+    return int(newest_ns or 0)
 
 
 def _fill_gap(candles: list[Candle], start: int, end: int, width_ns: int, price: int) -> None:
@@ -308,18 +319,30 @@ def _fill_gap(candles: list[Candle], start: int, end: int, width_ns: int, price:
 
 
 def _traded(transaction: Transaction, charts: Mapping[int, Chart]) -> dict[int, list[Candle]]:
-    """Return the intervals with trades."""
+    """Return the intervals with trades. Each part of a period comes from the widest rows in it."""
     rows: dict[int, list[Row]] = {market: [] for market in charts}
-    left = {market: (chart.first_ns, chart.end_ns) for market, chart in charts.items()}
+    newest_ns, local_ns = _newest_ns(transaction), local_since_ns(transaction)
+    left = {
+        # If nothing later is recorded, the unfinished stored candle has no later trade either.
+        market: (chart.first_ns, chart.end_ns if chart.until_ns > newest_ns else chart.until_ns)
+        for market, chart in charts.items()
+    }
     for unit_ns in (*PAST_WIDTHS, HOUR_NS, MINUTE_NS):
-        periods = {one: left.pop(one) for one in [*left] if charts[one].width_ns % unit_ns == 0}
+        periods = {
+            market: (since_ns, end_ns - end_ns % unit_ns)
+            for market, (since_ns, end_ns) in left.items()
+            if charts[market].width_ns % unit_ns == 0 and since_ns + unit_ns <= end_ns
+        }
         for market, found in _stored_of(transaction, unit_ns, periods).items():
             rows[market] += found
-            if unit_ns in PAST_WIDTHS:  # Narrower candles have the rest.
-                since_ns, end_ns = periods[market]
-                left[market] = found[-1][0] + unit_ns if found else since_ns, end_ns
-    for market, period in left.items():
-        rows[market] = _trades(transaction, market, *period)
+            since_ns, done_ns = periods[market]
+            if unit_ns in PAST_WIDTHS:  # Narrower candles have the days that are not stored yet.
+                done_ns = found[-1][0] + unit_ns if found else since_ns
+            left[market] = done_ns, left[market][1]
+    for market, (since_ns, end_ns) in left.items():
+        # A part of a minute is left out if it is in a moved month, whose server may be down.
+        if since_ns < end_ns and (charts[market].width_ns % MINUTE_NS or since_ns >= local_ns):
+            rows[market] += _trades(transaction, market, since_ns, end_ns)
     return {market: joined(rows[market], chart.width_ns) for market, chart in charts.items()}
 
 

@@ -32,6 +32,22 @@ _ENTRIES: Final = f"""
 _EARLIER: Final = """
     SELECT profit FROM history_entries WHERE account = ? AND market = ? AND stamp_ns >= ?
     AND stamp_ns < ? ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC, part DESC LIMIT 1"""
+_OF_MARKET: Final = (
+    "FROM history_entries WHERE account = ? AND market = m.market AND stamp_ns >= ? "
+    "AND stamp_ns < ? ORDER BY stamp_ns {0}, log_index {0}, ordinal {0}, part {0} LIMIT 1"
+)
+_IS_DISPOSAL: Final = (
+    f"kind IN ({', '.join(f'{kind:d}' for kind in sorted(_DISPOSALS))}) "
+    f"OR kind = {EntryType.FILL:d} AND intent IN ({SELL_YES:d}, {SELL_NO:d})"
+)
+_PROFITS_AT_ENDS: Final = f"""
+    SELECT (SELECT profit {_OF_MARKET.format("DESC")}), COALESCE(
+        (SELECT CASE WHEN NOT ({_IS_DISPOSAL}) THEN {PROFIT_BEFORE_FIRST} END
+            {_OF_MARKET.format("ASC")}),
+        (SELECT profit {_OF_MARKET.format("DESC")}))
+    FROM (SELECT DISTINCT market FROM history_entries
+        WHERE account = ? AND stamp_ns >= ? AND stamp_ns < ?) AS m"""  # noqa: S608
+"""The profit after and before a period, in each market in which an account has entries in it."""
 
 
 def read_profits(transaction: Transaction, account: int, since_ns: int) -> list[tuple[int, int]]:
@@ -53,11 +69,12 @@ def _by_entry(
     has_older = bool(local_ns) and opened_ns(transaction, account) < local_ns
     if has_older and since_ns < local_ns:
         return None
+    is_whole_life = False
     if not has_older:
         first = transaction.row(_ENTRIES, (account, local_ns, 1))
         if first is None:
             return []
-        since_ns = max(since_ns, first[0])
+        is_whole_life, since_ns = since_ns <= first[0], max(since_ns, first[0])
     has_days = is_summed(transaction)  # A recorder of an older version keeps none.
     rows = transaction.rows(
         _ENTRIES, (account, since_ns, ENTRIES_MOST + 1 if has_days else FOREVER_NS)
@@ -65,7 +82,9 @@ def _by_entry(
     firsts = {row[1]: row for row in reversed(rows)}
     sold = [market for market, row in firsts.items() if _is_disposal(row)]
     if has_days and (len(rows) > ENTRIES_MOST or len(sold) > EARLIER_MOST):
-        return read_daily_profits(transaction, account, since_ns)
+        if is_whole_life or since_ns % DAY_NS == 0:
+            return read_daily_profits(transaction, account, since_ns)
+        return _from_within_a_day(transaction, account, since_ns, local_ns if has_older else 0)
     # An entry has the profit of its market so far. Its gain is the change from the entry before.
     before = {market: row[3] for market, row in firsts.items()}
     for market in sold:
@@ -83,6 +102,25 @@ def _by_entry(
 def _is_disposal(row: Row) -> bool:
     *_, kind, intent = row
     return kind in _DISPOSALS or (kind == EntryType.FILL and intent in {SELL_YES, SELL_NO})
+
+
+def _from_within_a_day(
+    transaction: Transaction, account: int, since_ns: int, local_ns: int
+) -> Course | None:
+    """Return the course by days from exactly `since_ns` on; None if it needs moved entries.
+
+    The database passes over the account's entries of less than one day, however long the period is.
+    """
+    midnight_ns = since_ns + -since_ns % DAY_NS
+    rest = account, since_ns, midnight_ns
+    ends = transaction.rows(_PROFITS_AT_ENDS, (*rest, *rest, account, local_ns, since_ns, *rest))
+    if local_ns and any(before is None for _, before in ends):
+        return None
+    gain = sum(after - before for after, before in ends if before is not None)
+    (_, total), *later = read_daily_profits(transaction, account, midnight_ns)
+    ((newest_ns,),) = transaction.rows("SELECT MAX(stamp_ns) FROM history_streams")
+    first_day = [(min(midnight_ns - 1, newest_ns), total)] if gain else []
+    return [(since_ns, total - gain), *first_day, *later]
 
 
 def read_daily_profits(transaction: Transaction, account: int, since_ns: int) -> Course:

@@ -104,7 +104,8 @@ class AccountQueries(Reader):
         """Return times with the account's realized profit up to then, the oldest first.
 
         The first is where the period or the account begins. There are at most about 200. With over
-        4,000 entries in the period, they are the ends of days in UTC, from the midnight before it.
+        4,000 entries in the period, the others are the ends of days in UTC. While the server of a
+        moved month is down, a period that needs it begins at the midnight before.
         """
         with self._reading() as transaction:
             course = read_local_profits(transaction, account, since_ns)

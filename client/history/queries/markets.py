@@ -39,7 +39,8 @@ class MarketQueries(Reader):
         """Return the candles of a market, oldest first, from its first trade on.
 
         Intervals begin at multiples of `width_ns` since 1970. One without a trade has the last
-        price before it. They end now, or where the recorder has stopped.
+        price before it. They end now, or where the recorder has stopped. The last one has no trade
+        from `until_ns` on.
         """
         return self.many_candles({market: Chart(width_ns, since_ns, until_ns)})[market]
 

@@ -191,6 +191,6 @@ def _chart(start: int, end: int, step: int) -> Chart:
 def _points(token: Token, chart: Chart, line: Closes, last_price: int | None) -> _Prices:
     start, end, step = chart.since_ns // _NS, chart.until_ns // _NS - 1, line.width_ns // _NS
     prices = {max(start, at // _NS): one for at, one in line.by_start.items()}
-    if last_price is not None:  # The last candle may have trades from after the end.
+    if last_price is not None:  # The candles of a moved month lack the unfinished minute.
         prices[max(start, end - end % step)] = last_price
     return _Prices([Point(at, token.price(one) / PRICE_SCALE) for at, one in prices.items()], step)

@@ -83,15 +83,17 @@ def read_best_prices(
 ) -> Quoted:
     """Return the best prices of the intervals with these starts, from the market's creation on.
 
+    The last interval ends where the range does.
     Raises Problem if the caller has asked for a time whose events were removed.
     """
     width, born_ns = starts.step, created_ns(transaction, market)
-    wanted = [one for one in starts if born_ns is not None and (one + width) * MS > born_ns]
+    ends = {start: min(start + width, starts.stop) for start in starts}
+    wanted = [start for start in starts if born_ns is not None and ends[start] * MS > born_ns]
     if wanted and is_start_given:
-        _require_kept(transaction, wanted[0] + width, "from")
+        _require_kept(transaction, ends[wanted[0]], "from")
     kept_ns = first_kept_ns(transaction)
-    wanted = [one for one in wanted if (one + width) * MS >= kept_ns]
-    books = books_before(transaction, market, [(one + width) * MS for one in wanted])
+    wanted = [start for start in wanted if ends[start] * MS >= kept_ns]
+    books = books_before(transaction, market, [ends[start] * MS for start in wanted])
     prices = [
         BestPrices(
             start,

@@ -126,20 +126,45 @@ def test_purchases_say_when_they_count_only_the_first_entries(
 
 
 @pytest.mark.parametrize("limit", ["ENTRIES_MOST", "EARLIER_MOST"])
-def test_profit_of_a_busy_account_is_exact_at_the_ends_of_days(
+def test_profit_of_a_busy_account_is_exact_at_the_start_and_at_the_ends_of_days(
     database: Database, monkeypatch: pytest.MonkeyPatch, limit: str
 ) -> None:
     history = History(database)
     exact = history.profits(ME)
-    since_ns = exact[2][0] - 1  # Before a sale of shares that were bought earlier.
+    starts = [at_ns + shift for at_ns, _ in exact[1:] for shift in (-1, 0, 1)]
+    expected = {since_ns: history.profits(ME, since_ns=since_ns)[0] for since_ns in starts}
     monkeypatch.setattr(profits, limit, 0)
 
-    daily = history.profits(ME, since_ns=since_ns)
+    for since_ns in starts:
+        daily = history.profits(ME, since_ns=since_ns)
 
-    assert daily[0][0] == since_ns - since_ns % DAY_NS
-    assert daily[-1][1] == exact[-1][1]
-    for at_ns, total in daily[1:]:
-        assert total == [one for when, one in exact if when <= at_ns][-1]
+        assert daily[0] == expected[since_ns]
+        assert daily[-1][1] == exact[-1][1]
+        for at_ns, total in daily[1:]:
+            assert total == [one for when, one in exact if when <= at_ns][-1]
+
+
+@pytest.mark.parametrize("seconds", [10, 60, 600, 7_200, 86_400])
+def test_candles_and_closes_have_no_trade_from_their_end_on(
+    database: Database, monkeypatch: pytest.MonkeyPatch, seconds: int
+) -> None:
+    history, width_ns = History(database), seconds * 10**9
+    trades = history.trades(3, oldest_first=True).items
+    for until_ns in (trade.stamp_ns + shift for trade in trades for shift in (0, 1, 61 * 10**9)):
+        period = {"since_ns": max(0, until_ns - 50 * width_ns), "until_ns": until_ns}
+        first_ns = Chart(width_ns, **period).first_ns
+        known = [trade for trade in trades if trade.stamp_ns < until_ns]
+
+        found = history.candles(3, width_ns, **period)
+
+        assert [candle.close for candle in found[-1:]] == [trade.price for trade in known[-1:]]
+        lots = sum(trade.lots for trade in known if trade.stamp_ns >= first_ns)
+        assert sum(candle.lots for candle in found) == lots
+        for most in (0, 6_000):
+            monkeypatch.setattr(candles, "STORED_READ_MOST", most)
+            line = history.closes(3, width_ns, **period)
+            assert line.by_start == {candle.start_ns: candle.close for candle in found}
+            assert bool(line.open) == bool(known)
 
 
 @pytest.mark.parametrize("step", [60, 90, 600, 7_200])
