@@ -75,6 +75,7 @@ class SyncWebClient(LoopThread):
     parlay_offer = _blocking(WebClient.parlay_offer)
     balances = _blocking(WebClient.balances)
     positions = _blocking(WebClient.positions)
+    portfolio = _blocking(WebClient.portfolio)
     budget = _blocking(WebClient.budget)
     orders = _blocking(WebClient.orders)
     order = _blocking(WebClient.order)

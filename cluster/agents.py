@@ -25,7 +25,7 @@ from quorumbook.cluster.web.login.refusals import RefusedAttempt
 from quorumbook.cluster.web.processes import find_web
 from quorumbook.cluster.web.serving.operations import Access
 from quorumbook.cluster.web.trading.approvals import FIRST_RULES
-from quorumbook.cluster.web.venue.agent_worth import worth_of
+from quorumbook.cluster.web.venue.account_worth import worth_of
 from quorumbook.node.domain.commands import MAX_SLOT
 
 

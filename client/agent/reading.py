@@ -195,7 +195,7 @@ class ReadingTools:
     async def list_positions(self, limit: Count = 50, cursor: Cursor = "") -> str:
         """List the shares that you hold, and your latest payouts.
 
-        The value is what others bid for them now, before fees. Shares without a bid count as 0.
+        In your own subaccount, the value is what others bid now, before fees, and 0 without a bid.
         Parlays are in list_parlays.
         """
         if cursor and not cursor.isdecimal():
@@ -212,9 +212,13 @@ class ReadingTools:
         return page("positions", positions, next_cursor, notice=notice, **payouts)
 
     async def get_balance(self) -> str:
-        """Get your cash."""
-        found = await self._exchange.client.balances()
-        return answer(free_usdc=found.cash, in_orders_usdc=found.locked)
+        """Get your cash, your total with shares and parlays, your profit, and your best payout."""
+        client = self._exchange.client
+        found, portfolio = await asyncio.gather(client.balances(), client.portfolio())
+        to_win = "to_win_at_most_usdc" if portfolio.to_win_is_bound else "to_win_usdc"
+        figures = present(total_usdc=portfolio.total, profit_usdc=portfolio.profit)
+        figures[to_win] = portfolio.to_win
+        return answer(free_usdc=found.cash, in_orders_usdc=found.locked, **figures)
 
     async def get_budget(self) -> str:
         """Get what remains of your budget, your other limits, and whether the money is real."""

@@ -98,6 +98,10 @@ class WebClient(MarketData):
         """Return the shares that the account holds."""
         return read((await self._api.get("/v1/positions"))["data"], list[answers.Position])
 
+    async def portfolio(self) -> answers.Portfolio:
+        """Return what the account has in all, its profit, and the most that it can win."""
+        return read(await self._api.get("/v1/portfolio"), answers.Portfolio)
+
     async def budget(self) -> answers.Approval:
         """Return the approval under which this key trades, with what remains of its budget."""
         return read(await self._api.get("/v1/budget"), answers.Approval)

@@ -48,6 +48,7 @@ from quorumbook.cluster.web.routes import (
     past_operations,
     past_orders,
     play,
+    portfolio,
     privacy,
     public,
     queue_positions,
@@ -72,7 +73,7 @@ from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
     *(orders, quoting, order_checks, queue_positions, order_groups, shares),
-    *(public, past_operations, past_books, past_orders),
+    *(public, past_operations, past_books, past_orders, portfolio),
     *(statement, account, approvals, money, relays),
     *(privacy, session, series, scores, leaderboard, play, devices, rewards),
     *(settlements, parlays),

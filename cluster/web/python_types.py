@@ -20,7 +20,7 @@ _WANTED: Final = {
     "prices": ("Book", "BookUpdate", "PastBook", "Trade", "Candles"),
     "orders": ("Placed", "CancelledAll", "OpenOrder", "RecordedOrder", "OwnFill"),
     "parlays": ("LegsOnOffer", "Parlay", "ParlayPreview", "ParlayTrade"),
-    "account": ("Approval", "Activity", "AccountSnapshot", "AccountUpdate"),
+    "account": ("Approval", "Activity", "AccountSnapshot", "AccountUpdate", "Portfolio"),
 }
 """By module. Each also gets the classes that these use, unless an earlier module has them."""
 _AMOUNTS: Final = frozenset(
@@ -29,7 +29,7 @@ _AMOUNTS: Final = frozenset(
     max_payout min_price min_stake no no_locked no_max_payout no_price open_interest paid payout
     positions_value price profit remaining reserved rested result returned shares shares_without_bid
     spent stake tick total value volume withdrawing without_bid yes yes_locked yes_max_payout
-    yes_price""".split()  # noqa: SIM905 - shorter
+    yes_price agents_profit agents_value parlays_value realized to_win""".split()  # noqa: SIM905 - shorter
 )
 _TEXTS: Final = frozenset(
     """address away before category client_order_id clock currency description event_name

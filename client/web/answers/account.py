@@ -152,3 +152,34 @@ class AccountUpdate:
     balances: Balances
     positions: list[Position]
     changes_only: bool | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Holding:
+    """Shares of one side of a market. `stake` is their cost with fees, and needs the history."""
+
+    market: int
+    outcome: str
+    shares: Decimal
+    stake: Decimal | None
+    value: Decimal
+    profit: Decimal | None
+    to_win: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Portfolio:
+    """What the account has in all, in USDC."""
+
+    total: Decimal
+    cash: Decimal
+    positions_value: Decimal
+    parlays_value: Decimal
+    agents_value: Decimal
+    stake: Decimal | None
+    to_win: Decimal
+    to_win_is_bound: bool
+    profit: Decimal | None
+    realized: Decimal | None
+    agents_profit: Decimal | None
+    holdings: list[Holding]

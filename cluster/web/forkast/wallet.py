@@ -176,7 +176,7 @@ async def list_positions(call: Call, query: PositionsQuery) -> PositionRows:
         raise invalid("userId", "positions of other accounts are not public")
     await services.fresh()
     is_active = query.market_status == "ACTIVE"
-    found = await read_positions(services, call.account, linearizable=True) if is_active else []
+    found = await read_positions(call) if is_active else []
     rows = [
         row async for some in parts_of(found, 100) for one in some for row in _rows(services, one)
     ]

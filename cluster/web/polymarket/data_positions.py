@@ -20,6 +20,8 @@ from quorumbook.cluster.web.polymarket.markets import (
     outcome_name,
 )
 from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.web.venue.market_prices import read_prices
+from quorumbook.node.domain.units import PRICE_SCALE
 
 Json = dict[str, Any]
 
@@ -94,6 +96,7 @@ async def read_holdings(services: Services, account: int) -> list[Holding]:
         [],
         None if is_behind else 0.0,
     )
+    prices = await read_prices(services.markets, [record.market for record in records])
     for record in records:
         await next_turn()
         lots = (record.yes_free + record.yes_locked, record.no_free + record.no_locked)
@@ -103,7 +106,8 @@ async def read_holdings(services: Services, account: int) -> list[Holding]:
             if held:
                 token = Token(record.market, is_yes)
                 known = await known_market(services, record.market)
-                price, cost = outcome_price(services, known, token), _cost(before, token, held)
+                price = token.price(prices[record.market].price) / PRICE_SCALE
+                cost = _cost(before, token, held)
                 found.append(Holding(token, known, held / SHARE, price, cost, realized, all(lots)))
                 realized = nothing  # It is known for the market, and must count once.
     return found

@@ -1,7 +1,7 @@
 """Operations on the caller's account."""
 
 import asyncio
-from functools import partial
+from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
 import msgspec
@@ -9,15 +9,15 @@ import msgspec
 from quorumbook.client import ClientError
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.records import AccountRecord, PositionRecord
-from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.web.fairness.long_work import map_in_parts
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.venue.agent_worth import KeptPrices, worth_of
+from quorumbook.cluster.web.venue.account_worth import KeptPrices
+from quorumbook.cluster.web.venue.market_prices import read_prices
 from quorumbook.cluster.web.venue.position_costs import PositionCosts
-from quorumbook.cluster.web.views.amounts import money_text, share_price, shares_text
+from quorumbook.cluster.web.venue.valuation import Prices, lots_of, value_of
+from quorumbook.cluster.web.views.amounts import money_text, shares_text
 from quorumbook.cluster.web.views.order_views import average_text
-from quorumbook.node.domain.units import PRICE_SCALE
 
 operations: Final = Operations("Account")
 
@@ -37,11 +37,12 @@ class Balances(msgspec.Struct, frozen=True, omit_defaults=True):
 class Position(msgspec.Struct, frozen=True):
     """Shares in one market, including those set aside for sales.
 
-    `value` is what they are worth at the market's price, and `profit` that less their cost. The
-    average price and the profit need the history, and are null while it is missing or behind.
+    `value` is what a final or proposed result pays, or else what they are worth at the last price,
+    kept between the best bid and the best offer. `profit` is that less their cost. The average
+    price and the profit need the history, and are null while it is missing or behind.
 
-    For a key with a budget of its own, `value` is what other owners bid for the shares, or what a
-    proposed result pays. `without_bid` of its shares count as 0.
+    In an agent's subaccount, shares without a result count as what other owners bid for them.
+    `without_bid` of them count as 0.
     """
 
     market: int
@@ -68,6 +69,45 @@ class Holdings(NamedTuple):
     positions: list[Position]
 
 
+class Valuer:
+    """Values the positions of one account."""
+
+    def __init__(self, services: Services, account: int, agent_prices: KeptPrices | None) -> None:
+        """Use `of`."""
+        self._services = services
+        self._account = account
+        self._agent_prices = agent_prices
+
+    @classmethod
+    async def of(cls, services: Services, account: int, *, has_budget: bool) -> "Valuer":
+        """Return the one for an account, read with or without a key that has a budget."""
+        of_agent = await is_agent(services, account, has_budget=has_budget)
+        return cls(services, account, KeptPrices() if of_agent else None)
+
+    async def positions(
+        self, held: Sequence[tuple[PositionRecord, int | None]], *, linearizable: bool
+    ) -> list[Position]:
+        """Return positions with their values, given their costs. Raises ClientError."""
+        lots = {position.market: lots_of(position) for position, _ in held}
+        prices: Mapping[int, Prices]
+        if self._agent_prices is None:
+            prices = await read_prices(self._services.markets, lots)
+        else:
+            queries = self._services.exchange.client.queries
+            prices = await self._agent_prices.of(
+                queries, self._account, lots, linearizable=linearizable
+            )
+        return await map_in_parts(lambda pair: _position(*pair, prices[pair[0].market]), held)
+
+
+async def is_agent(services: Services, account: int, *, has_budget: bool) -> bool:
+    """Return whether a caller trades with a budget in a subaccount. Raises ClientError."""
+    if not has_budget:
+        return False
+    family = await services.exchange.client.queries.subaccounts(account, linearizable=False)
+    return bool(family) and family[0].owner > 0
+
+
 @operations.get("/v1/balances", Access.READ)
 async def get_balances(call: Call) -> Balances:
     """Get the cash of the account."""
@@ -79,8 +119,19 @@ async def get_balances(call: Call) -> Balances:
 @operations.get("/v1/positions", Access.READ)
 async def list_positions(call: Call) -> Positions:
     """List the shares that the account holds."""
-    read = read_agent_positions if call.caller.slot else read_positions
-    return Positions(await read(call.services, call.account, linearizable=True))
+    return Positions(await read_positions(call))
+
+
+async def read_positions(call: Call) -> list[Position]:
+    """Return the shares of the caller's account."""
+    services, account = call.services, call.account
+    found = await services.exchange.client.queries.positions(account)
+    held = [position for position in found if is_listed(position)]
+    feed = services.account_feeds.running(account)
+    costs = await PositionCosts(services.past, services.history_lag, account, feed).of(held)
+    valuer = await Valuer.of(services, account, has_budget=call.caller.slot > 0)
+    with_costs = [(position, costs[position.market]) for position in held]
+    return await valuer.positions(with_costs, linearizable=True)
 
 
 async def read_balances(services: Services, account: int, *, linearizable: bool) -> Balances:
@@ -93,43 +144,6 @@ async def read_balances(services: Services, account: int, *, linearizable: bool)
     if record is None:
         raise ClientError(f"a node does not know account {account} yet")
     return balances_of(record, sum(one.amount for one in withdrawals))
-
-
-async def read_positions(services: Services, account: int, *, linearizable: bool) -> list[Position]:
-    """Return the shares of an account."""
-    found = await services.exchange.client.queries.positions(account, linearizable=linearizable)
-    held = [one for one in found if is_listed(one)]
-    costs = await _costs(services, account, held)
-    return await map_in_parts(lambda one: valued_position(services, one, costs[one.market]), held)
-
-
-async def read_agent_positions(
-    services: Services, account: int, *, linearizable: bool, kept: KeptPrices | None = None
-) -> list[Position]:
-    """Return the same at prices that the account cannot move."""
-    queries = services.exchange.client.queries
-    worth = await worth_of(queries, [account], linearizable=linearizable, kept=kept)
-    held = [one for one in worth[account].positions if is_listed(one.position)]
-    costs = await _costs(services, account, [one.position for one in held])
-    return [
-        msgspec.structs.replace(
-            _position(one, value, costs[one.market]), without_bid=shares_text(without_bid)
-        )
-        for one, value, without_bid in held
-    ]
-
-
-async def read_holdings(
-    services: Services, account: int, agent_prices: KeptPrices | None = None
-) -> Holdings:
-    """Return cash and shares as any node has them now; with `agent_prices`, as an agent's."""
-    read = partial(read_agent_positions, kept=agent_prices) if agent_prices else read_positions
-    return Holdings(
-        *await asyncio.gather(
-            read_balances(services, account, linearizable=False),
-            read(services, account, linearizable=False),
-        )
-    )
 
 
 def balances_of(record: AccountRecord, withdrawing: int) -> Balances:
@@ -149,36 +163,17 @@ def is_listed(one: PositionRecord) -> bool:
     return has_shares(one) and not is_parlay(one.market)
 
 
-def valued_position(services: Services, one: PositionRecord, cost: int | None) -> Position:
-    """Return a position with its value at the market's price."""
-    return _position(one, _market_value(one, services.markets.tickers.get(one.market)), cost)
-
-
-def _position(one: PositionRecord, value: int | None, cost: int | None) -> Position:
-    yes, no = one.yes_free + one.yes_locked, one.no_free + one.no_locked
+def _position(held: PositionRecord, cost: int | None, prices: Prices) -> Position:
+    yes, no = lots_of(held)
+    value = value_of(yes, no, prices)
     return Position(
-        one.market,
+        held.market,
         shares_text(yes),
-        shares_text(one.yes_locked),
+        shares_text(held.yes_locked),
         shares_text(no),
-        shares_text(one.no_locked),
-        None if value is None else money_text(value),
+        shares_text(held.no_locked),
+        money_text(value.total),
         None if cost is None or (yes and no) else average_text(cost, yes or no),
-        None if cost is None or value is None else money_text(value - cost),
+        None if cost is None else money_text(value.total - cost),
+        None if value.lots_without_bid is None else shares_text(value.lots_without_bid),
     )
-
-
-async def _costs(
-    services: Services, account: int, held: list[PositionRecord]
-) -> dict[int, int | None]:
-    return await PositionCosts(
-        services.past, services.history_lag, account, services.account_feeds.running(account)
-    ).of(held)
-
-
-def _market_value(one: PositionRecord, ticker: Ticker | None) -> int | None:
-    price = None if ticker is None else share_price(ticker.bid, ticker.ask, ticker.last_price)
-    if price is None:
-        return None
-    yes, no = one.yes_free + one.yes_locked, one.no_free + one.no_locked
-    return yes * price + no * (PRICE_SCALE - price)

@@ -35,7 +35,7 @@ from quorumbook.cluster.web.trading.approvals import (
     has_approvals,
     require_approvals,
 )
-from quorumbook.cluster.web.venue.agent_worth import Worth, worth_of
+from quorumbook.cluster.web.venue.account_worth import Worth, worth_of
 from quorumbook.cluster.web.views.amounts import money_text, shares_text
 from quorumbook.cluster.web.views.approval_views import (
     Approval,

@@ -13,12 +13,11 @@ from quorumbook.client.event_types.private_events import OrderDelayed
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.cluster.venue.live_orders import live_orders
 from quorumbook.cluster.web.fairness.long_work import map_in_parts
-from quorumbook.cluster.web.routes.account import Holdings, read_holdings
+from quorumbook.cluster.web.routes.account import Holdings, Valuer
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.stream.kept_holdings import KeptHoldings
 from quorumbook.cluster.web.stream.messages import AccountSnapshot, AccountUpdate, encode
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.venue.agent_worth import KeptPrices
 from quorumbook.cluster.web.venue.order_states import read_states
 from quorumbook.cluster.web.venue.past_events import past_executions
 from quorumbook.cluster.web.views.account_events import describe
@@ -50,14 +49,14 @@ class AccountChannel:
         account: int,
         reader: Reader,
         *,
-        is_agent: bool = False,
+        has_budget: bool = False,
         changes_only: bool = False,
     ) -> None:
         """Prepare; `run` sends."""
         self._services = services
         self._account = account
         self._reader = reader
-        self._agent_prices = KeptPrices() if is_agent else None
+        self._has_budget = has_budget
         self._changes_only = changes_only
         self._kept: KeptHoldings | None = None
         self._news = asyncio.Event()
@@ -100,9 +99,8 @@ class AccountChannel:
         await self._news.wait()
 
     async def _read_all(self, feed: AccountFeed) -> Holdings:
-        if self._agent_prices is not None:  # Their values depend on other owners' orders.
-            return await read_holdings(self._services, self._account, self._agent_prices)
-        self._kept = KeptHoldings(self._services, feed)
+        valuer = await Valuer.of(self._services, self._account, has_budget=self._has_budget)
+        self._kept = KeptHoldings(self._services, feed, valuer)
         return await self._kept.read_all()
 
     async def _is_unknown(self, feed: AccountFeed, sequence: int) -> bool:

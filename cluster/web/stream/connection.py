@@ -394,7 +394,7 @@ class StreamConnection(WSListener):
             self._hub.services,
             caller.account,
             self,
-            is_agent=caller.slot > 0,
+            has_budget=caller.slot > 0,
             changes_only=request.changes_only,
         )
         self._run_account(channel, request.after)

@@ -13,13 +13,12 @@ from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.owner_records import parse_withdrawals
 from quorumbook.client.record_types.records import PositionRecord, parse_accounts, parse_positions
 from quorumbook.client.streams.reader import Answer
-from quorumbook.cluster.web.fairness.long_work import map_in_parts
 from quorumbook.cluster.web.routes.account import (
     Holdings,
     Position,
+    Valuer,
     balances_of,
     is_listed,
-    valued_position,
 )
 from quorumbook.cluster.web.services import Services
 from quorumbook.cluster.web.venue.account_feed import AccountFeed
@@ -47,10 +46,11 @@ _CHANGED_ORDER = (
 class KeptHoldings:
     """What one stream has last sent of its account."""
 
-    def __init__(self, services: Services, feed: AccountFeed) -> None:
+    def __init__(self, services: Services, feed: AccountFeed, valuer: Valuer) -> None:
         """Begin with nothing known. Call `read_all` first."""
         self._services = services
         self._feed = feed
+        self._valuer = valuer
         self._costs = PositionCosts(services.past, services.history_lag, feed.account, feed)
         self._held: dict[int, tuple[PositionRecord, int | None]] = {}
         """Each position with its cost, by market."""
@@ -109,7 +109,8 @@ class KeptHoldings:
             upto, later = answers[-1].log_index, self._feed.after(self._costs.sequence)
             self._costs.take(one for one in later if one.header.log_index <= upto)
         changed = await self._keep(found)
-        shown = await map_in_parts(self._shown, sorted(changed if changes_only else self._held))
+        wanted = [self._held[market] for market in sorted(changed if changes_only else self._held)]
+        shown = await self._valuer.positions(wanted, linearizable=False)
         if changes_only:
             shown += [Position(market, "0", "0", "0", "0", "0") for market in gone]
         return Holdings(balances_of(parse_accounts(account.records)[0], self._withdrawing), shown)
@@ -124,9 +125,6 @@ class KeptHoldings:
         changed = [market for market, one in new.items() if held.get(market) != one]
         held |= new
         return changed
-
-    def _shown(self, market: int) -> Position:
-        return valued_position(self._services, *self._held[market])
 
     async def _read_withdrawals(self) -> None:
         answer = await self._ask(WITHDRAWALS)

@@ -8,7 +8,7 @@ from typing import Final
 import structlog
 
 from quorumbook.client import Client, ClientError
-from quorumbook.client.record_types.life_records import TimesRecord
+from quorumbook.client.record_types.life_records import ResolutionRecord, TimesRecord
 from quorumbook.client.record_types.records import (
     EventRecord,
     MarketRecord,
@@ -26,6 +26,7 @@ _log = structlog.get_logger()
 LISTS_SECONDS: Final = 10.0
 """How old names and ticks may be. States and prices come by themselves."""
 DETAILS_SECONDS: Final = 10.0
+RESOLUTIONS_SECONDS: Final = 1.0
 LIVE_SECONDS: Final = 3.0
 """Nodes confirm every second that nothing is missing."""
 RECORDS_FOR_A_QUERY: Final = 50
@@ -72,6 +73,8 @@ class Markets:
         self._closings = ClosingTimes(past, clock)
         self._schedule = ClosingSchedule(client.queries, clock)
         self._details: dict[int, tuple[float, Details]] = {}
+        self._resolutions: dict[int, ResolutionRecord | None] = {}
+        self._resolutions_at = float("-inf")
 
     @property
     def is_live(self) -> bool:
@@ -258,6 +261,15 @@ class Markets:
         if state == self.state(market):
             self._details[market] = self._clock(), found
         return found
+
+    async def resolution(self, market: int) -> ResolutionRecord | None:
+        """Return the pending resolution of a closed market, as of a second ago at most."""
+        if self._clock() - self._resolutions_at >= RESOLUTIONS_SECONDS:
+            self._resolutions, self._resolutions_at = {}, self._clock()
+        kept = self._resolutions
+        if market not in kept:
+            kept[market] = await self._client.queries.resolution(market, linearizable=False)
+        return kept[market]
 
     def state(self, market: int) -> int:
         """Return the newest state of a market; 0 for an unknown market."""

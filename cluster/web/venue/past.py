@@ -111,13 +111,19 @@ class Past:
 
     async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
         """Do the same for a query that `History` does not have."""
+        return await self.ask(self._question(work))
 
+    async def try_read(self, work: Callable[[Transaction], _Found]) -> _Found | None:
+        """Do what `try_ask` does for such a query."""
+        return await self.try_ask(self._question(work))
+
+    def _question(self, work: Callable[[Transaction], _Found]) -> Callable[[History], _Found]:
         def question(_: History) -> _Found:
             with self._database.transaction(read_only=True) as transaction:
                 require_loaded(transaction)
                 return work(transaction)
 
-        return await self.ask(question)
+        return question
 
     async def ask_if_recorded(
         self, question: Callable[[History], _Found], seconds: float = WAIT_SECONDS

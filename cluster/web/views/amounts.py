@@ -65,10 +65,3 @@ def money_text(micro: int) -> str:
 
 _PRICES: Final = [write_amount(units, PRICE_PLACES) for units in range(PRICE_SCALE + 1)]
 """There are few, and each is written many times a second."""
-
-
-def share_price(bid: int, ask: int, last_price: int) -> int | None:
-    """Return what YES counts as: the middle of the book, or else the price of the last trade."""
-    if bid and ask:
-        return (bid + ask) // 2  # Rounds down, by half a unit of 0.0001 USDC.
-    return last_price or None

@@ -13,7 +13,8 @@ from mcp_types import ElicitResult
 from quorumbook.client import Client, SyncClient
 from quorumbook.client.agent.answers import utc
 from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
-from quorumbook.cluster.web.venue.agent_worth import KEPT_SECONDS, KeptPrices, worth_of
+from quorumbook.cluster.web.venue.account_worth import KEPT_SECONDS, KeptPrices
+from quorumbook.cluster.web.venue.valuation import lots_of, value_of
 from tests.cluster.web.conftest import Venue
 from tests.support.agents.conversation import Conversation, in_process
 from tests.support.waiting import wait_until
@@ -328,7 +329,10 @@ def test_stream_reads_bids_again_after_a_second_or_an_own_trade(desk: Desk) -> N
 
     async def read() -> int:
         async with Client.local(desk.venue.terminal.data) as client:
-            return (await worth_of(client.queries, [account], kept=kept))[account].value
+            (position,) = await client.queries.positions(account)
+            held = {desk.market: lots_of(position)}
+            prices = await kept.of(client.queries, account, held, linearizable=True)
+            return value_of(*lots_of(position), prices[desk.market]).total
 
     assert asyncio.run(read()) == 0
     desk.bid("yes", "0.4", "10")

@@ -174,7 +174,9 @@ def test_value_of_a_sale_counts_depth_and_fee_but_no_own_order(
     expect(page.get_by_role("heading", name="Your open orders")).to_have_count(0)
     wait_until(lambda: owner("GET", "/v1/orders").json["data"] == [])
     page.get_by_role("link", name="Portfolio").click()
-    expect(page.get_by_role("row", name="Sleet?").locator(".worth")).to_have_text("$97.50")
+    (position,) = owner("GET", "/v1/positions").json["data"]
+    worth = page.get_by_role("row", name="Sleet?").locator(".worth")
+    expect(worth).to_have_text(f"${float(position['value']):.2f}")
     sale = {"market": market, "side": "sell", "outcome": "yes", "price": "0.25", "shares": "300"}
     assert owner("POST", "/v1/orders", sale).json["total"] == "97.5"
     visitor.leave()

@@ -764,6 +764,23 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/portfolio': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get what the account has in all, its profit, and the most that it can win */
+    get: operations['get_portfolio'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/statement': {
     parameters: {
       query?: never;
@@ -3063,6 +3080,48 @@ export interface components {
       changed_at: number;
     };
     /**
+     * Portfolio
+     * @description What the account has in all, in USDC.
+     *
+     *     `total` is the sum of `cash`, `positions_value`, `parlays_value` and `agents_value`. `cash`
+     *     includes what is set aside for orders or on its way out.
+     *
+     *     `profit` is `realized` plus the gain on what is still held. Both include the account's agents,
+     *     whose part of `profit` is `agents_profit`. The leaderboard ranks by `realized`. These three and
+     *     `stake` need the history, and are null while it is missing or behind.
+     *
+     *     `to_win` is what the account's own shares and parlays, which have cost `stake`, pay at the best
+     *     possible results. With `to_win_is_bound`, parlays link too many matches to try all results, and
+     *     the best may pay less.
+     */
+    Portfolio: {
+      total: string;
+      cash: string;
+      positions_value: string;
+      parlays_value: string;
+      agents_value: string;
+      stake: string | null;
+      to_win: string;
+      to_win_is_bound: boolean;
+      profit: string | null;
+      realized: string | null;
+      agents_profit: string | null;
+      holdings: components['schemas']['Holding'][];
+    };
+    /**
+     * Holding
+     * @description Shares of one side of a market. `stake` is their cost with fees, and needs the history.
+     */
+    Holding: {
+      market: number;
+      outcome: components['schemas']['Outcome'];
+      shares: string;
+      stake: string | null;
+      value: string;
+      profit: string | null;
+      to_win: string;
+    };
+    /**
      * StatementLines
      * @description Lines of a CSV file. `next_cursor` asks for the next ones, and is null at the end.
      */
@@ -3093,11 +3152,12 @@ export interface components {
      * Position
      * @description Shares in one market, including those set aside for sales.
      *
-     *     `value` is what they are worth at the market's price, and `profit` that less their cost. The
-     *     average price and the profit need the history, and are null while it is missing or behind.
+     *     `value` is what a final or proposed result pays, or else what they are worth at the last price,
+     *     kept between the best bid and the best offer. `profit` is that less their cost. The average
+     *     price and the profit need the history, and are null while it is missing or behind.
      *
-     *     For a key with a budget of its own, `value` is what other owners bid for the shares, or what a
-     *     proposed result pays. `without_bid` of its shares count as 0.
+     *     In an agent's subaccount, shares without a result count as what other owners bid for them.
+     *     `without_bid` of them count as 0.
      */
     Position: {
       market: number;
@@ -6770,6 +6830,35 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['RecordedOrder'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_portfolio: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Portfolio'];
         };
       };
       /** @description Not done */

@@ -17,7 +17,9 @@ export interface StreamOptions {
 export type Topic =
   | { channel: 'book' | 'trades'; market: number }
   | { channel: 'tickers'; market?: number }
-  | { channel: 'account' | 'live_prices' | 'scores'; market?: never };
+  /** With `changes_only`, an update that has this field too names only the positions that changed. */
+  | { channel: 'account'; market?: never; changes_only?: boolean }
+  | { channel: 'live_prices' | 'scores'; market?: never };
 
 type Data = Channels[keyof Channels];
 type Message =
@@ -102,7 +104,7 @@ export class Stream {
     const problem = { status: 'rejected', code: 'unsubscribed', message: 'unsubscribed before the snapshot came' };
     this.#subscriptions.get(nameOf(topic))?.waiter?.reject(new ApiError(problem));
     this.#subscriptions.delete(nameOf(topic));
-    this.#send({ op: 'unsubscribe', ...topic });
+    this.#send({ op: 'unsubscribe', channel: topic.channel, market: topic.market });
   }
 
   /** Commands run in the order of the calls, also if you do not await them. None is sent again. */

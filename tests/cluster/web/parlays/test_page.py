@@ -90,7 +90,7 @@ def test_new_visitor_places_a_parlay_wins_and_withdraws(site: Bookmaker, open_ph
     expect(page.locator(".legs li", has_text=f"Owls {cancelled}")).to_contain_text("Dropped out")
     expect(page.locator(".legs li", has_text=f"Owls {home}")).to_contain_text("Won")
     assert [
-        one for one in asked if not re.search("max_age=|/assets/|/past-parlays|/profit", one)
+        one for one in asked if not re.search("max_age=|/assets/|/past-parlays|/portfolio", one)
     ] == []
     inspect(page, "parlay-won")
     assert loser("GET", "/v1/past-parlays").json["data"][0]["state"] == "lost"

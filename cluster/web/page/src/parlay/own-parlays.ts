@@ -18,13 +18,6 @@ import { odds } from '../text/odds';
 
 type Parlay = Schemas['Parlay'];
 
-/** Of all open parlays. Each counts as its cash-out, or as its stake while there is none. */
-export interface ParlayTotals {
-  stake: number;
-  payout: number;
-  worth: number;
-}
-
 const OFFERS_MS = 5_000;
 const ENDED_AT_ONCE = 5;
 const MOST = 500;
@@ -48,7 +41,6 @@ export class OwnParlays extends ActingView {
   readonly #ended = new Set<number>();
   #offersTimer?: ReturnType<typeof setInterval>;
   #pastTimer?: ReturnType<typeof setTimeout>;
-  #reported = '';
   #hasChanged = false;
 
   readonly #heard = (event: AccountEvent): void => {
@@ -101,19 +93,6 @@ export class OwnParlays extends ActingView {
 
   get #held(): Parlay[] {
     return this.#all.filter((one) => one.state === 'open' && !this.#ended.has(one.id));
-  }
-
-  protected override updated(): void {
-    const sum = (value: (one: Parlay) => string): number =>
-      this.#held.reduce((all, one) => all + Number(value(one)), 0);
-    const detail: ParlayTotals = {
-      stake: sum((one) => one.stake),
-      payout: sum((one) => one.payout),
-      worth: sum((one) => offerFor(one) ?? one.stake),
-    };
-    if (!this.#open.value || this.#reported === JSON.stringify(detail)) return;
-    this.#reported = JSON.stringify(detail);
-    this.dispatchEvent(new CustomEvent('totals', { detail }));
   }
 
   protected override render(): TemplateResult {

@@ -1,122 +1,65 @@
-// The account's bets: their stake, what they win, and what a sale would bring.
+// The account's bets: their stake, what they win, and what they are worth. The server values them.
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
-import { LOT } from '../ticket/order-draft';
-import type { Market, Outcome, Position } from '../state/contract';
-import { answerOf, bid, isOver, worthOf } from '../text/market-words';
-import { bare, gain, shares } from '../text/numbers';
+import type { Market, Outcome, Position, Schemas } from '../state/contract';
+import { answerOf, bid, isOver } from '../text/market-words';
+import { bare, gain } from '../text/numbers';
 import { bars } from '../parts/loading';
 import { exchange } from '../state/exchange';
 import { marketLink, sharesView } from './open-orders';
-import { saleOf } from '../ticket/estimate';
-import { grouped } from '../parts/grouped';
 import { averageOdds } from '../text/odds';
-
-/** Further positions are valued at their best bid. */
-const MOST_BOOKS = 100;
 
 export interface Holding {
   market: number;
   outcome: Outcome;
   held: number;
   paid: number | null;
-  /** Undefined until the prices have come. Shares without a buyer count as what they cost. */
-  worth?: number;
-  /** What the shares that have a buyer would bring. */
-  proceeds?: number;
-  /** How many of the shares have a buyer, if the order book was used. */
-  sold?: number;
+  /** Undefined until the server has valued this number of shares. */
+  figures?: Schemas['Holding'];
 }
-
-/** Keeps the order books of positions current. */
-export class HeldBooks {
-  readonly #ends = new Map<number, () => void>();
-
-  follow(positions: Position[]): void {
-    const wanted = positions.slice(0, MOST_BOOKS).map(({ market }) => market);
-    for (const market of wanted) if (!this.#ends.has(market)) this.#ends.set(market, exchange.followBook(market));
-    for (const [market, end] of this.#ends) if (!wanted.includes(market) && this.#ends.delete(market)) end();
-  }
-}
-
-export const gainOf = ({ held, paid, worth }: Holding): number | undefined =>
-  paid === null || worth === undefined ? undefined : worth - held * paid;
 
 function marketOf(id: number): Market | undefined {
   const known = exchange.markets.get(id);
   return known && exchange.fresh(known);
 }
 
-export function holdings(position: Position, place: number): Holding[] {
-  const market = marketOf(position.market);
-  const [yes, no] = [Number(position.yes), Number(position.no)];
-  const pairs = Math.min(yes, no); // YES and NO together are worth $1.00 without any buyer
-  const paid = pairs || !position.average_price ? null : Number(position.average_price);
-  const value = (outcome: Outcome, held: number): Pick<Holding, 'worth' | 'sold' | 'proceeds'> => {
-    if (!market) return {};
-    if (isOver(market)) return { worth: held * Number(worthOf(market, outcome) ?? paid ?? 0.5) };
-    // Without trading there is no price, and so no profit.
-    if (market.state !== 'open' && !(market.state === 'halted' && bid(market, outcome)))
-      return { worth: held * Number(paid ?? worthOf(market, outcome) ?? 0.5) };
-    const cost = Number(paid ?? worthOf(market, outcome) ?? 0.5);
-    if (place >= MOST_BOOKS) return { worth: held * Number(bid(market, outcome) ?? cost) };
-    if (!exchange.books.has(market.id)) return {};
-    const { sold, total } = saleOf(market, outcome, held - pairs);
-    const proceeds = total + pairs / 2;
-    return { worth: proceeds + (held - pairs - sold) * cost, proceeds, sold: sold + pairs };
-  };
-  return (['yes', 'no'] as const)
-    .map((outcome) => ({ market: position.market, outcome, held: Number(position[outcome]), paid }))
-    .filter(({ held }) => held)
-    .map((one) => ({ ...one, ...value(one.outcome, one.held) }));
+/** The stream has the newest shares, and the portfolio their figures. */
+export function holdings(positions: Position[], valued: Schemas['Holding'][]): Holding[] {
+  const figures = new Map(valued.map((side) => [`${side.market} ${side.outcome} ${side.shares}`, side]));
+  return positions.flatMap((position) =>
+    (['yes', 'no'] as const)
+      .filter((outcome) => Number(position[outcome]))
+      .map((outcome) => ({
+        market: position.market,
+        outcome,
+        held: Number(position[outcome]),
+        paid: position.average_price ? Number(position.average_price) : null,
+        figures: figures.get(`${position.market} ${outcome} ${position[outcome]}`),
+      })),
+  );
 }
 
-/** What the shares pay at best. Of the two sides of a market, and of the answers of an exclusive event, only one wins. */
-export function bestPayout(positions: Position[]): number {
-  const questionOf = ({ market: id }: Position): unknown => {
-    const market = exchange.markets.get(id);
-    return market && market.event_kind !== 'independent' ? `event ${market.event}` : id;
-  };
-  const decided = (position: Position): Position => {
-    const market = exchange.markets.get(position.market);
-    const price = market?.result ?? market?.proposal?.price;
-    if (!price) return position;
-    const [yes, no] = [Number(position.yes) * Number(price), Number(position.no) * (1 - Number(price))];
-    return { ...position, yes: String(yes + no), no: String(yes + no) };
-  };
-  return grouped(positions.map(decided), questionOf).reduce((sum, answers) => {
-    const ifNone = answers.reduce((all, { no }) => all + Number(no), 0);
-    return sum + ifNone + Math.max(0, ...answers.map(({ yes, no }) => Number(yes) - Number(no)));
-  }, 0);
-}
-
-function factsOf({ outcome, held, paid, sold }: Holding, market?: Market): string {
-  const price = market && worthOf(market, outcome);
-  const hasBuyers = market && !isOver(market) && bid(market, outcome) && sold !== 0;
+function factsOf({ outcome, paid }: Holding, market?: Market): string {
   const facts = [
     market && isOver(market) && answerOf(market),
     paid !== null && msg(str`bought at ${averageOdds(paid)}`),
-    price &&
-      !market.result &&
-      (isOver(market) || !bid(market, outcome)) &&
-      msg(str`last traded at ${averageOdds(price)}`),
-    market && !isOver(market) && !hasBuyers && msg('nobody buys at the moment'),
-    sold && held - sold > LOT / 2 && msg(str`only ${shares(sold)} can be sold now`),
+    market && !isOver(market) && !bid(market, outcome) && msg('nobody buys at the moment'),
   ];
   return facts.filter(Boolean).join(', ');
 }
 
+const shown = (amount?: string | null): string => (amount ? bare(amount) : '–');
+
 function rowOf(holding: Holding): TemplateResult {
-  const { outcome, held, paid, sold, proceeds = holding.worth } = holding;
-  const hasPrice = proceeds !== undefined && sold !== 0;
-  const [market, change] = [marketOf(holding.market), gainOf(holding)];
-  const profit = change === undefined || !hasPrice ? undefined : gain(change, bare);
+  const { outcome, held, figures } = holding;
+  const market = marketOf(holding.market);
+  const profit = figures?.profit ? gain(Number(figures.profit), bare) : undefined;
   return html`<tr>
     <td>${sharesView(market, outcome, held)} ${marketLink(market)}<small>${factsOf(holding, market)}</small></td>
-    <td><b>${paid === null ? '–' : bare(held * paid)}</b></td>
-    <td><b>${bare(held)}</b></td>
+    <td><b>${shown(figures?.stake)}</b></td>
+    <td><b>${shown(figures?.to_win)}</b></td>
     <td>
-      <span class="live worth">${hasPrice ? bare(proceeds) : '–'}</span
+      <span class="live worth">${shown(figures?.value)}</span
       >${profit && html`<small class=${profit.tone}>${profit.text}</small>`}
     </td>
     <td>

@@ -86,12 +86,6 @@ export const ask = ({ bid, ask: offer }: Pick<Ticker, 'bid' | 'ask'>, outcome: O
 export const bid = ({ bid: offer, ask: other }: Pick<Ticker, 'bid' | 'ask'>, outcome: Outcome): string | null =>
   outcome === 'yes' ? offer : other && complement(other);
 
-/** What a share is worth: its payout if that is final, else what buyers pay, else its last price. */
-export function worthOf(market: Market, outcome: Outcome): string | null {
-  const ofOutcome = (price: string | null): string | null => (price && outcome === 'no' ? complement(price) : price);
-  return ofOutcome(market.result) ?? (isOver(market) ? null : bid(market, outcome)) ?? ofOutcome(market.last_price);
-}
-
 /** The price at which an order would fill now. */
 export const offerText = (market: CardMarket, outcome: Outcome, side: Side = 'buy'): string => {
   const price = (side === 'buy' ? ask : bid)(market, outcome);

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-QD3XJQ5U.js";import"./chunk-M5UJJPDV.js";import"./chunk-6QI4RJLL.js";import"./chunk-YF72VYU4.js";import"./chunk-7TXQGNMD.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

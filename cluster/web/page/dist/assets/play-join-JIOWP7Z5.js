@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h,i}from"./chunk-ICVFND33.js";import"./chunk-YF72VYU4.js";import"./chunk-7TXQGNMD.js";export{b as CHAT_APP,h as JoinDialog,i as PlayPanel,a as STORED,e as getGrant,f as joinAtOnce,d as knownWallet,c as newWallet,g as openDialog};
