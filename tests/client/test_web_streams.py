@@ -80,7 +80,7 @@ async def test_slow_reader_gets_the_newest_book_with_its_time() -> None:
 
         book = await anext(books)
 
-    assert book.bids == [(Decimal("0.60"), 1), (Decimal("0.05"), 2)]
+    assert list(map(tuple, book.bids)) == [(Decimal("0.60"), 1), (Decimal("0.05"), 2)]
     assert (book.sequence, book.time.timestamp()) == (50, 50)
 
 

@@ -63,8 +63,8 @@ class Settled(Exchange):
         super().__init__(seed)
         self.execute(c.Configure(Limit.BATCH_GAS, 20_000))
 
-    def bind(self, fee_owner: bytes = b"", version: int = 3) -> int:
-        return super().bind(fee_owner, max(version, 3))
+    def bind(self, fee_owner: bytes = b"", version: int = 3, revision: int = 3) -> int:
+        return super().bind(fee_owner, max(version, 3), revision)
 
     def settle(self, sequence: int) -> None:
         super(Exchange, self).settle(sequence)
