@@ -55,7 +55,7 @@ def test_untouched_page_asks_only_for_shared_answers_while_its_orders_fill(
         expect(page.locator(".cash")).to_contain_text(f"${1_000 - 5 * step}.00")
         page.clock.run_for(2_000)
 
-    # The realized profit is in no update. It comes from the database.
+    # The portfolio's figures are in no update.
     allowed = ("max_age=", "/assets/", *(["/v1/portfolio"] if screen == "/portfolio" else []))
     assert [url for url in asked if not any(part in url for part in allowed)] == []
     visitor.leave()

@@ -221,7 +221,8 @@ class Table:
         if all(len(ends) == 1 for ends in self.possible):
             found["to win"].append(python.positions_value + python.parlays_value)
         return {
-            name: {Decimal("NaN" if n is None else n) for n in said} for name, said in found.items()
+            name: {Decimal("NaN" if n is None else n) for n in amounts}
+            for name, amounts in found.items()
         }
 
     async def _tool_and_stream(self) -> tuple[Any, Decimal]:
@@ -232,7 +233,7 @@ class Table:
             aclosing(web.watch_account()) as news,
         ):
             positions = (await anext(news)).positions
-        return answer, sum((position.value or 0 for position in positions), Decimal())
+        return answer, sum((position.value or Decimal() for position in positions), Decimal())
 
     def check(self) -> None:
         """Require agreement. Prices and proposals reach the web process a moment late."""
