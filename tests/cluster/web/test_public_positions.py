@@ -41,7 +41,7 @@ def test_only_positions_become_public_and_only_while_the_owner_wants(venue: Venu
     assert statuses("activity", "v2/activity", "trades") == statuses(*PUBLIC, user=bob) == {401}
     owner("PUT", "/v1/privacy", NO)
     assert statuses(*PUBLIC) == {401}
-    assert "Portfolio" in stranger("GET", path).json["error"]
+    assert "Your account" in stranger("GET", path).json["error"]
 
 
 def test_only_a_key_that_trades_for_the_whole_account_may_choose(venue: Venue) -> None:
