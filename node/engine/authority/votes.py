@@ -9,7 +9,7 @@ from librt.strings import read_i64_be
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import records
+from quorumbook.node.domain import records, since
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.engine.records.fields import i32_at, number_in
@@ -51,7 +51,7 @@ def cast(
     if number == 0:
         return Code.TOO_MANY_VOTES
     expiry_ns = state.stamp_ns + records.VOTE_SECONDS * NANOSECONDS_PER_SECOND
-    votes.add(Vote(number, kind, body, topic_of(kind, frame, offset), expiry_ns))
+    votes.add(Vote(number, kind, body, topic_of_vote(state, kind, frame, offset), expiry_ns))
     result.value = read_i64_be(blake3(command_bytes(kind, body)).digest(), 0) & 0x7FFFFFFFFFFFFFFF
     result.filled = missing
     return Code.VOTES_MISSING
@@ -76,6 +76,14 @@ def use_up(state: State, kind: i64, body: bytes, code: Code) -> None:
     if code is not Code.STOP_SWEEPING and code is not Code.MARKET_SWEEPING:
         for vote in state.protection.votes.of_command(kind, body):
             state.protection.votes.drop(vote)
+
+
+def topic_of_vote(state: State, kind: i64, frame: bytes, offset: i64) -> i64:
+    """Return the topic that is stored with a vote, so that later news can delete the vote."""
+    if kind == layout.DECIDE and state.rules_version >= since.DISPUTES_END_DECISION_VOTES:
+        market = state.market(i32_at(frame, offset + layout.PROPOSE_MARKET))
+        return 0 if market is None else result_topic(market.event.number)
+    return topic_of(kind, frame, offset)
 
 
 def topic_of(kind: i64, frame: bytes, offset: i64) -> i64:

@@ -110,9 +110,11 @@ def set_disputed(state: State, market: Market, key: i64, evidence: bytes) -> Non
     """Dispute the proposal; key 0 stands for the venue. A new round of attestations begins.
 
     The end of the window is kept, because no decision is final before it. Votes for the event's
-    result end: they were cast before this dispute, and completing one would decide it.
+    result end: they were cast before this dispute, and completing one would decide it. The
+    venue's own dispute brings no new evidence, so it leaves them.
     """
-    state.protection.votes.drop_topic(result_topic(market.event.number))
+    if key != 0:
+        state.protection.votes.drop_topic(result_topic(market.event.number))
     resolution = resolution_of(state, market)
     resolution.stage = terms.DISPUTED
     resolution.round += 1

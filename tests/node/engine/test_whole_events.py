@@ -4,12 +4,12 @@ import pytest
 
 from quorumbook.client.record_types.key_records import parse_long_votes, parse_votes
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.terms import EventKind, MarketState
+from quorumbook.node.domain.terms import EventKind, MarketState, ResolutionStage, Role
 from quorumbook.node.engine.settlement.pieces import WIDEST_EVENT
 from quorumbook.node.protocol.messages import Subject
 from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
-from tests.support.engine.protected_venue import ProtectedVenue, protected
+from tests.support.engine.protected_venue import KEYS, ProtectedVenue, protected
 from tests.support.engine.venue_driver import SECOND_NS, VenueDriver, genesis
 from tests.support.node.parts import reads_of
 
@@ -132,3 +132,44 @@ def test_vote_from_before_a_dispute_does_not_decide_it() -> None:
     assert restored.try_execute(result, venue.operators[1])[0].code == Code.VOTES_MISSING
     assert restored.state_of(markets[0]) == MarketState.CLOSED
     restored.execute(result)  # Two votes after the dispute do decide it.
+
+
+@pytest.mark.parametrize(("rules", "code"), [(8, Code.OK), (9, Code.VOTES_MISSING)])
+def test_vote_to_decide_ends_when_a_stopper_takes_over_the_dispute(rules: int, code: Code) -> None:
+    venue = protected(rules=rules, challenge_seconds=WINDOW)
+    assert venue.agree(c.MarketClose(1)) == Code.OK
+    assert venue.agree(life.Propose(1, 10_000)) == Code.OK
+    resolver, stopper = (venue.open_session(KEYS[role]) for role in (Role.RESOLVER, Role.STOPPER))
+    venue.execute(life.Dispute(1), resolver)
+    decision = life.Decide(1, 10_000)
+    assert venue.code_of(decision) == Code.VOTES_MISSING
+    restored = venue.restored()
+
+    restored.execute(life.Dispute(1), stopper)
+    restored.run_until(restored.venue.stamp_ns + 2 * WINDOW * SECOND_NS)
+
+    assert restored.try_execute(decision, venue.operators[1])[0].code == code
+    assert (restored.state_of(1) == MarketState.CLOSED) == (code == Code.VOTES_MISSING)
+
+
+@pytest.mark.parametrize("market", [0, 99, -1])
+def test_vote_to_decide_an_unknown_market_is_rejected_at_its_last_vote(market: int) -> None:
+    assert protected().agree(life.Decide(market, 0)) == Code.UNKNOWN_MARKET
+
+
+def test_waiting_correction_outlasts_the_dispute_that_the_venue_raises() -> None:
+    venue, markets = closed_event(3, EventKind.EXCLUSIVE)
+    for winner in (0, 1):
+        assert venue.agree(life.EventPropose(EVENT, markets[-1], 3, (winner,))) == Code.OK
+    venue.execute(life.Dispute(markets[1]))
+    correction = life.EventPropose(EVENT, markets[-1], 3, (2,))
+    assert venue.code_of(correction) == Code.VOTES_MISSING
+
+    venue.run_until(venue.venue.stamp_ns + 2 * WINDOW * SECOND_NS)
+
+    first = venue.venue.market(markets[0])
+    assert first is not None
+    assert first.resolution is not None
+    assert first.resolution.stage == ResolutionStage.DISPUTED
+    assert venue.code_of(correction, venue.operators[1]) == Code.OK
+    assert final_prices(venue, markets) == [0, 0, 10_000]
