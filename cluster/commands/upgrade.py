@@ -14,7 +14,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Seconds
 from quorumbook.cluster.commands.reporting.failures import failures_explained
 from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.upgrade_rules import switch_to_newest_rules
+from quorumbook.cluster.commands.upgrade_rules import has_services, switch_to_newest_rules
 from quorumbook.cluster.deploy.autostart import autostart_state, use_this_installation
 from quorumbook.cluster.deploy.markets import require_readable_file, require_unedited_file
 from quorumbook.cluster.deploy.play import keep_currency
@@ -121,18 +121,12 @@ def command(
             deployment.require_a_node_here()
         fields: dict[str, object] = {"restarted": [], "kept": []}
         lines = []
-        if deployment.members_here() and not (switches and _has_services(deployment)):
+        if deployment.members_here() and not (switches and has_services(deployment)):
             fields, done = _to_this_version(deployment, data, back=back, every=every)
             lines.append(done)
         if not back:
             lines.append(_last_step(deployment, switches=switches))
     return Result(fields, *lines)
-
-
-def _has_services(deployment: Deployment) -> bool:
-    """Return whether systemd runs this machine's nodes, so that only it can restart them."""
-    nodes = (running_program(deployment.lock_file(number)) for number in deployment.numbers_here())
-    return any(node is not None and node.is_service for node in nodes)
 
 
 def _last_step(deployment: Deployment, *, switches: bool) -> str:

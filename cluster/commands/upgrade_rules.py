@@ -11,6 +11,8 @@ from typing import Final
 from quorumbook.cluster.commands.options.questions import require_yes
 from quorumbook.cluster.deploy.starter import program_states
 from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.local.process_table import UnseenProcessError
+from quorumbook.cluster.local.programs import running_program
 from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
 from quorumbook.cluster.output.progress import Progress
@@ -31,11 +33,6 @@ def switch_to_newest_rules(deployment: Deployment) -> bool:
     if rules_in_force(poll_status(deployment).values()) >= NEWEST_RULES:
         return False
     await_readiness(deployment)
-    if deployment.members_elsewhere() and not _is_launched(deployment.root):
-        require_yes(
-            "This machine sees only the nodes. Does every other machine run this release, with all "
-            "its programs? After the switch of the trading rules, there is no way back"
-        )
     try:
         agree(deployment.root, lambda client: switch_rules(client, NEWEST_RULES))
     except VotesMissingError as error:
@@ -46,8 +43,11 @@ def switch_to_newest_rules(deployment: Deployment) -> bool:
     return True
 
 
-def await_readiness(deployment: Deployment) -> None:
-    """Wait until all nodes and programs are new and healthy. Raises DeploymentError."""
+def await_readiness(deployment: Deployment, *, yes: bool = False) -> None:
+    """Wait until all nodes and programs are new and healthy. Raises DeploymentError.
+
+    The operator must vouch for programs whose release is unknown here, or has done so with `yes`.
+    """
     deadline = time.monotonic() + PATIENCE_SECONDS
     with Progress() as progress:
         while obstacles := "; ".join([*_of_nodes(deployment), *_of_programs(deployment.root)]):
@@ -59,6 +59,28 @@ def await_readiness(deployment: Deployment) -> None:
                 )
             progress(f"waiting to switch the rules: {obstacles}")
             time.sleep(_LOOK_SECONDS)
+    if not yes and _has_unchecked_programs(deployment):
+        require_yes(
+            "Only the nodes report their release. Has every other program, on this machine and on "
+            "all others, been restarted with this release? After the switch of the trading rules, "
+            "there is no way back"
+        )
+
+
+def has_services(deployment: Deployment) -> bool:
+    """Return whether systemd runs this machine's nodes, so that only it can restart them."""
+    nodes = (running_program(deployment.lock_file(number)) for number in deployment.numbers_here())
+    return any(node is not None and node.is_service for node in nodes)
+
+
+def _has_unchecked_programs(deployment: Deployment) -> bool:
+    """Return whether programs may run that neither report their release nor get restarted here."""
+    if _is_launched(deployment.root):
+        return False
+    try:
+        return bool(deployment.members_elsewhere()) or has_services(deployment)
+    except UnseenProcessError:  # A node runs as another user, or in a container.
+        return True
 
 
 def _of_nodes(deployment: Deployment) -> Iterator[str]:

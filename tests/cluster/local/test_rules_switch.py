@@ -6,13 +6,18 @@ import signal
 import subprocess
 import sys
 from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
+from click.testing import CliRunner, Result
 
-from quorumbook.cluster.commands import upgrade_rules
+from quorumbook.cluster.app import app
+from quorumbook.cluster.commands import upgrade_rules, votes
 from quorumbook.cluster.local.programs import running_program
 from quorumbook.cluster.local.side_processes import running
+from quorumbook.cluster.local.status import poll_status
 from quorumbook.cluster.output.failure import VOTE_COUNTED
 from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.support.terminal import Terminal, running_cluster
@@ -21,6 +26,7 @@ from tests.support.waiting import wait_until
 pytestmark = pytest.mark.integration
 
 OLD_RULES = 7
+QUESTION = "been restarted with this release?"
 
 
 @pytest.fixture
@@ -70,7 +76,9 @@ def test_restart_of_all_nodes_keeps_the_rules(cluster: Terminal) -> None:
     assert cluster("config", "rules")["rules"] == OLD_RULES
 
 
-def test_operator_beside_a_service_of_systemd_takes_only_the_last_step(cluster: Terminal) -> None:
+@contextmanager
+def node_as_service(cluster: Terminal) -> Iterator[None]:
+    """Run node 3 with the variable by which systemd marks its services."""
     lock_file = cluster.deployment.lock_file(3)
     node = running_program(lock_file)
     assert node is not None
@@ -79,12 +87,48 @@ def test_operator_beside_a_service_of_systemd_takes_only_the_last_step(cluster: 
 
     with subprocess.Popen(as_service, cwd=node.folder, stdout=subprocess.DEVNULL) as service:
         try:
-            wait_until(lambda: running_program(lock_file) is not None)
-            assert "service of systemd" in cluster("upgrade", "--keep-rules", code=1)
-            assert cluster("upgrade")["restarted"] == []
-            wait_until(lambda: cluster("config", "rules")["rules"] == NEWEST_RULES)
+            wait_until(lambda: poll_status(cluster.deployment)[3] is not None)
+            yield
         finally:
             service.terminate()
+
+
+def answered(cluster: Terminal, answers: str, *words: str) -> Result:
+    """Run a command, and type these answers to its questions."""
+    return CliRunner().invoke(app, [*words, "--data", str(cluster.data), "--json"], input=answers)
+
+
+def test_operator_beside_a_service_of_systemd_takes_only_the_last_step(cluster: Terminal) -> None:
+    with node_as_service(cluster):
+        assert "service of systemd" in cluster("upgrade", "--keep-rules", code=1)
+
+        refused = answered(cluster, "n\n", "upgrade")
+
+        assert (refused.exit_code, QUESTION in refused.stderr) == (1, True)
+        assert cluster("config", "rules")["rules"] == OLD_RULES
+        assert '"restarted":[]' in "".join(answered(cluster, "y\n", "upgrade").stdout.split())
+        wait_until(lambda: cluster("config", "rules")["rules"] == NEWEST_RULES)
+
+
+def test_joining_operator_is_asked_about_the_other_programs_too(
+    cluster: Terminal, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cluster("up", "--protect", "--detach")
+    for name in ("operator-2.key", "operator-3.key"):
+        (cluster.data / "keys" / name).rename(tmp_path / name)
+    cluster("upgrade", code=VOTE_COUNTED)
+    (vote,) = cluster("votes", "list")["votes"]
+    join = ("--as", str(tmp_path / "operator-2.key"), "votes", "join", vote["id"])
+    # The join asks only in a terminal, and the runner's input is none.
+    monkeypatch.setattr(votes, "sys", SimpleNamespace(stdin=SimpleNamespace(isatty=lambda: True)))
+
+    with node_as_service(cluster):
+        refused = answered(cluster, "y\nn\n", *join)
+
+        assert (refused.exit_code, QUESTION in refused.stderr) == (1, True)
+        assert cluster("config", "rules")["rules"] == OLD_RULES
+        cluster(*join, "--yes")
+        wait_until(lambda: cluster("config", "rules")["rules"] == NEWEST_RULES)
 
 
 def test_each_operator_confirms_the_switch_with_their_own_key(
