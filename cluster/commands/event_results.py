@@ -221,8 +221,8 @@ async def _require_one_vote(client: Client, commands: int, by_market: str) -> No
     if commands > 1 and (await protection_of(client)).operators:
         raise DeploymentError(
             f"under these rules, this takes {commands} separate votes, so none was cast. After "
-            f"`quorumbook config rules {since.WHOLE_EVENTS}`, it is one vote. Until then, vote "
-            f"on each market with {by_market}"
+            f"`quorumbook upgrade` has switched to rules {since.WHOLE_EVENTS}, it is one vote. "
+            f"Until then, vote on each market with {by_market}"
         )
 
 

@@ -104,7 +104,7 @@ class VoteReader:
         about = [market] if market else [market.number for market in question.unsettled]
         summary = [f"question: {question.title!r} (event {event})"]
         summary += _answer(question, vote.command, prices, market)
-        summary += await self._effects(question, vote.command, prices)
+        summary += await self._effects(question, vote.command, prices, market)
         if "evidence" in fields:
             summary.append(_evidence(question, fields["evidence"]))
         summary += _differences(question, about)
@@ -126,20 +126,32 @@ class VoteReader:
         return self._questions.get(number)
 
     async def _effects(
-        self, question: _Question, kind: int, prices: Mapping[int, int]
+        self, question: _Question, kind: int, prices: Mapping[int, int], subject: int
     ) -> list[str]:
         """Return what a result does to those that are proposed, and whether it pays at once."""
         lines = []
+        changed = dict(prices)
+        hindrance = "gets this vote rejected" if kind == commands.DECIDE else "holds up this result"
         for market, price in prices.items():
             found = await self._client.queries.resolution(market)
             if found is None or (old := proposed_price(found)) is None:
+                continue
+            # A proposed winner replaces only results that were never disputed, a decided one none.
+            is_spared = kind == commands.DECIDE or (kind == commands.PROPOSE and found.round > 0)
+            if market != subject and is_spared:
+                del changed[market]
+                if old > 0 or found.stage == ResolutionStage.DISPUTED:
+                    lines.append(
+                        f"{question.name(market)} stays as it is, and {hindrance} until "
+                        "it is decided as NO"
+                    )
                 continue
             if old != price:
                 lines.append(f"it replaces {outcome_text(old)} for {question.name(market)}")
             if found.stage == ResolutionStage.DISPUTED:
                 lines.append(f"it decides the dispute about {question.name(market)}")
         has_winner = bool(question.event.exclusive) and PRICE_SCALE in prices.values()
-        steps = await steps_for(self._client, prices, exclusive=has_winner)
+        steps = await steps_for(self._client, changed, exclusive=has_winner)
         if kind in _WITHOUT_WINDOW or any(step.is_final for step in steps):
             lines.append("IT PAYS AT ONCE, or so soon that nobody can object")
         return lines

@@ -93,7 +93,8 @@ def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
     Questions, answers, evidence and rules are checked against the log, and any difference is shown.
     A thief can cast votes too. Join only what you have agreed on with the other operator. A
     restored exchange is compared with its vault before a vote to end its halt. A switch to this
-    release's rules waits until all nodes and programs run it, as in `upgrade`.
+    release's rules has the checks of `upgrade`, and its question about the other programs, which
+    --yes answers too.
 
     Example: quorumbook votes join 3f2a9c0d5e7b1846
     """
@@ -112,14 +113,20 @@ def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
     kind, fields = found.votes[0].command, fields_of(found.votes[0].command, found.votes[0].body)
     if kind == commands.RULES_SET and number_in(fields["version"]) == NEWEST_RULES:
         with failures_explained():  # A server may have gone back since the first vote.
-            await_readiness(open_deployment(data))
+            await_readiness(open_deployment(data), yes=yes)
     agrees = ends_halt(found.votes[0]) and require_agreement(data, rpc)
     index = trade(data, lambda client: client.admin.join_vote(found.votes[0])).log_index
     if agrees:
         note_resumed(data)
     if kind == commands.MARKET_TERMS:
         market, digest = number_in(fields["market"]), fields["rules_hash"]
-        trade(data, lambda client: publish_voted_rules(data, client, market, digest))
+        if not trade(data, lambda client: publish_voted_rules(data, client, market, digest)):
+            print_lines(
+                f"warning: the log has the hash of market {market}'s rules, but their text is not "
+                f"published. Before the market opens, run `quorumbook market terms {market} "
+                "--rules TEXT` with the text that was voted for. That may need another vote",
+                err=True,
+            )
     protects = kind in {commands.PROTECT, commands.SIGNATURES_REQUIRE}
     next_steps = read(data, partial(_finish_protection, data)) if protects else []
     return Result(

@@ -17,11 +17,12 @@ from quorumbook.cluster.parsing.titles import log_name
 from quorumbook.config import ConfigError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.catalogue.tables import Entry, Key
+    from quorumbook.cluster.catalogue.tables import Entry, Key, Subjects
     from quorumbook.cluster.markets.texts import CatalogueAccess
 
 _SINGLY_MAX: Final = 100
 """More events than this are read as one list."""
+_CATALOGUE_FAILURES: Final = (ClientError, ConfigError, DeploymentError, OSError)
 
 
 class Titles(NamedTuple):
@@ -57,7 +58,7 @@ def read_texts(
     try:
         with catalogue_of(data, writes=False) as catalogue:
             return catalogue.entries(subjects)
-    except (ClientError, ConfigError, DeploymentError, OSError) as error:
+    except _CATALOGUE_FAILURES as error:
         print_lines(f"warning: titles are missing: {error}", err=True)
         return {}
 
@@ -119,16 +120,9 @@ async def keep_texts(
     """
     if not texts:
         return
-    from quorumbook.cluster.catalogue.tables import Kind, Subjects, write_entry
+    from quorumbook.cluster.catalogue.tables import Kind, write_entry
 
-    found = await client.queries.market(market) if market else None
-    if found and name:
-        found = found._replace(name=name)
-    parent = await client.queries.event(found.event if found else event)
-    assert parent is not None
-    subjects = Subjects(
-        client.cluster_id, {parent.number: parent}, {market: found} if found else {}
-    )
+    subjects = await _subjects_of(client, event=event, market=market, name=name)
     kind = Kind.MARKET if market else Kind.EVENT
     with catalogue_of(data) as catalogue, catalogue.writing() as transaction:
         write_entry(transaction, kind, market or event, texts, subjects, is_original=True)
@@ -136,23 +130,46 @@ async def keep_texts(
 
 async def keep_rules(data: Path, client: Client, market: int, text: str) -> None:
     """Publish a market's rules if the log has their hash. Otherwise keep them for their vote."""
+    from quorumbook.cluster.catalogue.tables import Kind, own_entry, write_entry
+
     terms = await client.queries.market_terms(market)
     if terms is not None and terms.rules_hash == rules_hash(text):
         await keep_texts(data, client, {"rules": text}, market=market)
-    else:
-        changes = with_waiting_rules(await _entry_of(data, client, market), text)
-        await keep_texts(data, client, changes, market=market)
+        return
+    subjects = await _subjects_of(client, market=market)
+    with catalogue_of(data) as catalogue, catalogue.writing() as transaction:
+        transaction.lock("web_catalogue")  # The column also has other people's texts.
+        changes = with_waiting_rules(own_entry(transaction, Kind.MARKET, market, subjects), text)
+        write_entry(transaction, Kind.MARKET, market, changes, subjects, is_original=True)
 
 
-async def publish_voted_rules(data: Path, client: Client, market: int, digest: bytes) -> None:
-    """Publish the rules that have waited for a vote, now that it is complete."""
-    if text := waiting_rules(await _entry_of(data, client, market), digest):
-        await keep_rules(data, client, market, text)
-
-
-async def _entry_of(data: Path, client: Client, market: int) -> "Entry":
+async def publish_voted_rules(data: Path, client: Client, market: int, digest: bytes) -> bool:
+    """Publish the rules that have waited for a vote. Return whether traders can read them now."""
     found = await client.queries.market(market)
     event = await client.queries.event(found.event) if found else None
-    if found is None or event is None:
-        return {}
-    return read_texts(data, [event], [found]).get(("market", market), {})
+    assert found is not None
+    assert event is not None
+    entries = read_texts(data, [event], [found])
+    entry = entries.get(("market", market), {})
+    if text := waiting_rules(entry, digest):
+        try:
+            await keep_texts(data, client, {"rules": text}, market=market)
+        except _CATALOGUE_FAILURES as error:
+            print_lines(f"warning: the catalogue cannot be written: {error}", err=True)
+            return False
+        return True
+    published = entry.get("rules") or entries.get(("event", event.number), {}).get("rules", "")
+    return not any(digest) or rules_hash(published) == digest
+
+
+async def _subjects_of(
+    client: Client, *, event: int = 0, market: int = 0, name: str = ""
+) -> "Subjects":
+    from quorumbook.cluster.catalogue.tables import Subjects
+
+    found = await client.queries.market(market) if market else None
+    if found and name:
+        found = found._replace(name=name)
+    parent = await client.queries.event(found.event if found else event)
+    assert parent is not None
+    return Subjects(client.cluster_id, {parent.number: parent}, {market: found} if found else {})

@@ -11,6 +11,7 @@ import pytest
 from quorumbook.cluster.catalogue.tables import Kind, own_entry
 from quorumbook.cluster.catalogue.team_names import names_digest
 from quorumbook.cluster.commands import event_results
+from quorumbook.cluster.commands.options import titles
 from quorumbook.cluster.commands.options.titles import catalogue_of, keep_texts
 from quorumbook.cluster.commands.venue_access import read, trade
 from quorumbook.cluster.load.demonstration import free_base_port
@@ -79,6 +80,7 @@ def test_older_rules_refuse_several_markets_before_the_first_vote(
 ) -> None:
     message, votes = refusal_and_exchange[0]
     assert "3 separate votes" in message
+    assert "`quorumbook upgrade`" in " ".join(message.split())
     assert votes == []
 
 
@@ -210,6 +212,55 @@ def test_rules_are_published_only_when_their_vote_is_complete(qb: Terminal) -> N
     assert "'Snow counts too.'" in qb("votes", "list")["votes"][0]["about"][-1]
     qb(*SECOND, "votes", "join", vote, "--yes")
     assert published() == "Snow counts too."
+
+
+def test_failed_read_of_the_catalogue_loses_no_rules_and_is_reported_by_the_join(
+    qb: Terminal, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    _, (market,) = new_markets(qb, "Will it hail?", "Hail")
+    joined(qb, "config", "limit", "challenge_seconds", "1")
+    terms = ("market", "terms", market, "--rules")
+    vote = id_in(qb(*terms, "Any hail counts.", "--challenge", "0", code=VOTED))
+
+    with monkeypatch.context() as patch:
+        patch.setattr(titles, "read_texts", lambda *_: {})  # This is its result after a failure.
+        qb(*terms, "Sleet counts too.", "--challenge", "0", code=VOTED)
+        join = qb.invoke([*SECOND, "votes", "join", vote, "--yes", "--data", str(qb.data)])
+    qb("votes", "withdraw")
+
+    assert f"`quorumbook market terms {market} --rules TEXT`" in " ".join(join.stderr.split())
+    joined(qb, *terms, "Any hail counts.")
+    with catalogue_of(qb.data) as catalogue, catalogue.writing() as transaction:
+        entry = own_entry(transaction, Kind.MARKET, int(market), None)
+    assert entry["rules"] == "Any hail counts."
+    kept = {waiting["text"] for waiting in orjson.loads(entry["evidence"]).values()}
+    assert kept == {"Any hail counts.", "Sleet counts too."}
+
+
+def test_joining_operator_is_told_which_rival_holds_up_a_winner(qb: Terminal) -> None:
+    event = str(qb("event", "create", "Who wins the final?")["event"])
+    wrong, right = (str(qb("market", "create", event, name)["market"]) for name in ("Ants", "Bees"))
+    qb("market", "terms", wrong, "--challenge", "2h")
+    joined(qb, "event", "close", event)
+    joined(qb, "event", "propose", event, "Ants")
+    qb("resolution", "dispute", wrong)
+    stays = f"'Ants' (market {wrong}) stays as it is, and"
+
+    def effects_of(*words: str, code: int) -> list[str]:
+        vote = id_in(qb("resolution", *words, code=VOTED))
+        about: list[str] = qb("votes", "list")["votes"][0]["about"]
+        qb(*SECOND, "votes", "join", vote, "--yes", code=code)
+        return about[3:-1]
+
+    assert effects_of("propose", right, "1", code=0) == [
+        f"{stays} holds up this result until it is decided as NO"
+    ]
+    assert results(qb, int(wrong), int(right)) == [("disputed", 10_000), ("proposed", 10_000)]
+    qb("resolution", "dispute", right)
+    assert effects_of("decide", right, "1", code=1) == [
+        f"{stays} gets this vote rejected until it is decided as NO",
+        f"it decides the dispute about 'Bees' (market {right})",
+    ]
 
 
 def test_late_market_does_not_keep_the_others_from_being_disputed(
