@@ -26,11 +26,11 @@ ANSWERED: Final = {
     "naming-convention": 1,
     "reentrancy-benign": 4,
     "reentrancy-no-eth": 4,
-    "timestamp": 36,
+    "timestamp": 34,
     "uninitialized-local": 1,
     "uninitialized-state": 17,
-    "unused-return": 5,
-    "unused-state": 7,
+    "unused-return": 4,
+    "unused-state": 9,
 }
 """How often each kind is found, and answered in docs/auditors/vault-tests.md."""
 

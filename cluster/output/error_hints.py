@@ -66,7 +66,7 @@ ADVICE: Final = {
 VAULT_ADVICE: Final = {
     "AlreadyVetoed": "prices can be vetoed once for each set of keys: install other keys",
     "CapReached": "the daily limit for payments is used up; it refills evenly over the day",
-    "Expired": "the signatures have a deadline, which has passed: prepare them again",
+    "Expired": "the deadline of the signatures has passed or is too near: prepare them again",
     "GuardianProposed": "the guardian has consented to keys, and nobody else can replace them",
     "IsFrozen": "it is frozen: `quorumbook settlement redeem`, then `quorumbook settlement escape`",
     "IsLeaving": "the owner has requested an exit; deposits are accepted again afterwards, by "

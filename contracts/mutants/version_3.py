@@ -15,7 +15,7 @@ VERSION_3: Final = (
     ),
     Mutant(
         "v3-unpublished", "a batch settles without its data", "v3/BatchesV3.sol",
-        "if (publishedIn[hash] == 0) revert NotPublished(hash);", "", "v3/BatchesV3",
+        "if (_publishedIn[hash] == 0) revert NotPublished(hash);", "", "v3/BatchesV3",
     ),
     Mutant(
         "v3-no-chunks", "a batch names no data at all", "v3/BatchesV3.sol",
@@ -23,7 +23,7 @@ VERSION_3: Final = (
     ),
     Mutant(
         "v3-republished", "a second call moves a chunk's block", "v3/BatchesV3.sol",
-        "if (publishedIn[hash] != 0) return;", "", "v3/BatchesV3",
+        "if (_publishedIn[hash] != 0) return;", "", "v3/BatchesV3",
     ),
     Mutant(
         "v3-overdrawn", "withdrawals whose sum overflows are queued", "v3/BatchesV3.sol",
@@ -199,15 +199,28 @@ VERSION_3: Final = (
     ),
     Mutant(
         "v3-split-first", "a market is split while its price waits", "v3/LatePricesV3.sol",
-        "if (block.timestamp <= _priceWaitsUntil[marketIds[i]]) revert TooEarly();", "", "v3/LatePricesV3",
+        "if (block.timestamp < proposedAt + PRICES_DELAY) revert TooEarly();",
+        "if (block.timestamp < proposedAt + PRICES_DELAY) return false;", "v3/LatePricesV3",
     ),
     Mutant(
-        "v3-wait-shortened", "a second proposal shortens the wait of the first", "v3/LatePricesV3.sol",
-        "if (_priceWaitsUntil[market] < until) ", "", "v3/LatePricesV3",
+        "v3-result-overruled", "a loser takes the fallback price despite a result", "v3/LatePricesV3.sol",
+        "market.price = signed.price;", "", "v3/LatePricesV3",
     ),
     Mutant(
-        "v3-wait-for-ever", "a proposal stops a split for ever", "v3/LatePricesV3.sol",
-        "if (deadline < until) until", "until", "v3/LatePricesV3",
+        "v3-result-scaled", "a signed price is scaled like a fallback price", "v3/LatePricesV3.sol",
+        "pool.count - pool.settled > 1", "pool.count == 0", "v3/FallbackPricesV3",
+    ),
+    Mutant(
+        "v3-correction-lost", "a split takes the first price, not its correction", "v3/LatePricesV3.sol",
+        "_latestPrices[market] = ", "if (_latestPrices[market].proposedAt == 0) _latestPrices[market] = ", "v3/LatePricesV3",
+    ),
+    Mutant(
+        "v3-wait-for-ever", "a price that does not fit stops a split for ever", "v3/LatePricesV3.sol",
+        "signed.price <= PRICE_SCALE - pool.priceSum", "signed.price <= PRICE_SCALE", "v3/FallbackPricesV3",
+    ),
+    Mutant(
+        "v3-old-keys-price", "the prices of replaced keys count", "v3/LatePricesV3.sol",
+        "signedBy != keySet", "signedBy > keySet", "v3/LatePricesV3",
     ),
     Mutant(
         "v3-list-spoiled", "one settled market spoils a list of prices", "v3/LatePricesV3.sol",
@@ -215,7 +228,7 @@ VERSION_3: Final = (
     ),
     Mutant(
         "v3-veto-ignored", "vetoed prices become final", "v3/LatePricesV3.sol",
-        "proposal.proposedAt <= pricesVetoedAt", "proposal.proposedAt == 0", "v3/LatePricesV3",
+        "proposedAt <= pricesVetoedAt", "proposedAt == 0", "v3/LatePricesV3",
     ),
     Mutant(
         "v3-unloaded-spoils", "a pool that is not loaded spoils a list", "v3/LatePricesV3.sol",
@@ -223,7 +236,7 @@ VERSION_3: Final = (
     ),
     Mutant(
         "v3-result-expires", "an owner who comes late loses a result", "v3/LatePricesV3.sol",
-        "if (readyAt > deadline)", "if (block.timestamp > deadline)", "v3/LatePricesV3",
+        "revert NoPrices();", "revert NoPrices(); if (block.timestamp > deadline) revert Expired();", "v3/LatePricesV3",
     ),
     Mutant(
         "v3-no-deadline", "prices count that were proposed too late", "v3/LatePricesV3.sol",

@@ -136,15 +136,15 @@ def settle(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result
     with failures_explained(MessageFileError), access.opened() as own, rebuilding() as show:
         found = read_message(file, final_prices.Prices)
         ready_at = final_prices.settle(own, found, signatures, show)
+        can_expire = not own.has_fallback_prices
         kept = {} if ready_at else final_prices.overruled(own, found)
     if ready_at:
         when = chain_time(ready_at)
         record = {"settled": [], "ready_at": ready_at}
-        return Result(
-            record,
-            f"proposed; run this command again from {when} on, to make them final",
-            "do not leave that to owners: after their deadline, a loser may overrule them",
-        )
+        advice = f"proposed; run this command again from {when} on, to make them final"
+        if not can_expire:
+            return Result(record, advice)
+        return Result(record, advice, "in this older vault, they are lost after their deadline")
     settled = [market for market, _ in found.prices if market not in kept]
     return Result(
         {"settled": settled} | ({"settled_before": list(kept)} if kept else {}),

@@ -59,6 +59,11 @@ abstract contract BatchesV3 is WithdrawalsV3 {
     error NotPublished(bytes32 hash);
     error Overdrawn();
 
+    /// @notice Return the block whose event has a chunk; 0: it was not published.
+    function publishedIn(bytes32 hash) external view returns (uint64 blockNumber) {
+        return _publishedIn[hash];
+    }
+
     /// @notice Publish a part of a batch's changes as an event. Anybody may; a second call does nothing.
     function publish(bytes calldata chunk) external {
         if (chunk.length == 0 || chunk.length > _CHUNK_MAX) revert BadChunk();
@@ -74,8 +79,8 @@ abstract contract BatchesV3 is WithdrawalsV3 {
             mstore(0x40, add(add(data, 0x40), and(add(chunk.length, 63), not(31))))
             hash := keccak256(add(data, 0x40), chunk.length)
         }
-        if (publishedIn[hash] != 0) return;
-        publishedIn[hash] = _block();
+        if (_publishedIn[hash] != 0) return;
+        _publishedIn[hash] = _block();
         bytes32 topic = Published.selector;
         assembly ("memory-safe") {
             log2(data, add(0x40, and(add(chunk.length, 31), not(31))), topic, hash)
@@ -172,7 +177,7 @@ abstract contract BatchesV3 is WithdrawalsV3 {
         if (count == 0) revert BadPayload();
         for (; count != 0; --count) {
             bytes32 hash = _wordAt(offset);
-            if (publishedIn[hash] == 0) revert NotPublished(hash);
+            if (_publishedIn[hash] == 0) revert NotPublished(hash);
             offset += 32;
         }
         return offset;

@@ -46,7 +46,7 @@ abstract contract KeyRotationV3 is VaultStateV3 {
         bool isGuardians = msg.sender == guardian;
         if (!isGuardians && _waiting.isApproved && !_hasExpired()) revert GuardianProposed();
         address proposer = isGuardians ? guardian : address(0);
-        uint64 number = ++rotations[proposer];
+        uint64 number = ++_rotations[proposer];
         bytes32 digest = rotationDigest(proposer, number, threshold_, signers, deadline);
         _checkQuorum(digest, signatures);
         uint40 readyAt = uint40(block.timestamp + ROTATION_DELAY);
@@ -68,7 +68,7 @@ abstract contract KeyRotationV3 is VaultStateV3 {
         address proposer = _waiting.proposer;
         if (proposer != address(0)) recovering = false;
         _endWaiting();
-        emit RotationVetoed(proposer, rotations[proposer]);
+        emit RotationVetoed(proposer, _rotations[proposer]);
     }
 
     /// @notice Install the keys that were proposed, once their time has come.
@@ -93,6 +93,12 @@ abstract contract KeyRotationV3 is VaultStateV3 {
         return _hashTypedDataV4(
             keccak256(abi.encode(ROTATION_TYPEHASH, proposer, number, threshold_, signersHash, deadline))
         );
+    }
+
+    /// @notice Return how many rotations somebody has proposed: the guardian, or zero for everybody else. A proposal is
+    /// signed with its number, so it cannot be made again, and nobody can use up the guardian's numbers.
+    function rotations(address proposer) external view returns (uint64) {
+        return _rotations[proposer];
     }
 
     /// @notice Return the proposal that waits; `readyAt` is 0 if there is none.

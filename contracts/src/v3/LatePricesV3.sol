@@ -15,6 +15,13 @@ abstract contract LatePricesV3 is Loading {
         uint32 keySet;
     }
 
+    /// @notice The price that was proposed last for a market, when, and by which set of keys.
+    struct LatestPrice {
+        uint16 price;
+        uint40 proposedAt;
+        uint32 keySet;
+    }
+
     /// @notice A list of prices, as a quorum has signed it.
     struct SignedPrices {
         bytes prices;
@@ -38,8 +45,8 @@ abstract contract LatePricesV3 is Loading {
     /// @notice The set of keys whose prices the guardian has vetoed last.
     uint32 public pricesVetoedSet;
 
-    /// @dev Until when a proposed price keeps a market from being settled at its fallback price.
-    mapping(uint256 market => uint256 time) private _priceWaitsUntil;
+    /// @dev A veto and new keys void all earlier proposals. So if a market's latest price is void, it has no valid one.
+    mapping(uint256 market => LatestPrice) private _latestPrices;
 
     /// @notice How many lists of prices were proposed.
     uint256 public proposalCount;
@@ -57,14 +64,14 @@ abstract contract LatePricesV3 is Loading {
     error BadPrices();
 
     /// @notice Once frozen, propose prices that a quorum has signed: u16 markets { u32 market, u16 price }, ascending.
-    /// These markets do not get their fallback prices until the deadline, for 30 days at most: a list that can never
-    /// become final must not lock their collateral for ever.
+    /// They never expire, and come before the fallback prices of these markets.
     /// @param deadline By when their delay must have ended, in seconds.
     function proposePrices(bytes calldata prices, uint40 deadline, bytes calldata signatures)
         external
         whenFrozen
     {
-        if (block.timestamp > deadline) revert Expired();
+        uint256 readyAt = block.timestamp + PRICES_DELAY;
+        if (readyAt > deadline) revert Expired();
         bytes32 digest = pricesDigest(prices, deadline);
         _checkQuorum(digest, signatures);
         if (pricesProposed[digest].proposedAt != 0) revert AlreadyProposed();
@@ -75,13 +82,17 @@ abstract contract LatePricesV3 is Loading {
         }
         stored.prices = prices;
         stored.deadline = deadline;
-        uint256 until = block.timestamp + EVEN_DELAY;
-        if (deadline < until) until = deadline;
-        for ((uint256 offset, uint256 end) = _entries(prices); offset != end; offset += _PRICE_SIZE) {
-            (uint256 market,) = BatchReader.u32(offset);
-            if (_priceWaitsUntil[market] < until) _priceWaitsUntil[market] = until;
+        uint256 last = 0;
+        for ((uint256 offset, uint256 end) = _entries(prices); offset != end;) {
+            uint256 market;
+            uint256 price;
+            (market, offset) = BatchReader.u32(offset);
+            (price, offset) = BatchReader.u16(offset);
+            if (market <= last) revert BadMarket(market);
+            last = market;
+            _latestPrices[market] = LatestPrice(uint16(price), uint40(block.timestamp), keySet);
         }
-        emit PricesProposed(digest, prices, deadline, uint40(block.timestamp + PRICES_DELAY));
+        emit PricesProposed(digest, prices, deadline, uint40(readyAt));
     }
 
     /// @notice Refuse all prices that wait. The guardian may do so once for each set of keys: that is time enough to
@@ -97,27 +108,21 @@ abstract contract LatePricesV3 is Loading {
     /// owner who comes late does not lose a result. A market that is settled already keeps its price. One whose pool is
     /// not loaded is left for a later call, so that owners need only their own proofs.
     function settlePrices(bytes calldata prices, uint40 deadline) external whenFrozen {
-        _checkKeysNotChanging();
-        Proposal memory proposal = pricesProposed[pricesDigest(prices, deadline)];
-        if (proposal.proposedAt <= pricesVetoedAt || proposal.keySet != keySet) revert NoPrices();
-        uint256 readyAt = proposal.proposedAt + PRICES_DELAY;
-        if (block.timestamp < readyAt) revert TooEarly();
-        if (readyAt > deadline) revert Expired();
-        uint256 last = 0;
+        Proposal storage proposal = pricesProposed[pricesDigest(prices, deadline)];
+        if (!_counts(proposal.proposedAt, proposal.keySet)) revert NoPrices();
         for ((uint256 offset, uint256 end) = _entries(prices); offset != end;) {
             uint256 market;
             uint256 price;
             (market, offset) = BatchReader.u32(offset);
             (price, offset) = BatchReader.u16(offset);
-            if (market <= last) revert BadMarket(market);
-            last = market;
             if (_markets[market].pool != 0 && !_markets[market].settled) _settle(market, price);
         }
     }
 
-    /// @notice Once frozen and long after its date, settle what is open of a pool at its fallback prices. Not while a
-    /// proposed price waits for one of its open markets. A single market without a fallback price gets one half. The open
-    /// markets of an exclusive event divide what is left of 1 USDC by their weights, with remaining units to the first.
+    /// @notice Once frozen and long after its date, settle what is open of a pool. Signed prices come first, also if nobody
+    /// has made them final, and the call is refused during their delay. The other markets get their fallback prices. A
+    /// single market without one gets one half. The open markets of an exclusive event divide what is left of 1 USDC by
+    /// their weights, with remaining units to the first.
     /// @dev The name is that of earlier revisions, whose leaves have no fallback prices.
     /// @param poolId The pool.
     /// @param marketIds All its markets in order.
@@ -126,15 +131,14 @@ abstract contract LatePricesV3 is Loading {
         uint256 since = pool.resolveBy > frozenAt ? pool.resolveBy : frozenAt;
         if (pricesVetoedAt > since) since = pricesVetoedAt;
         if (block.timestamp < since + EVEN_DELAY) revert TooEarly();
-        if (pool.count == 0 || marketIds.length != pool.count || pool.settled == pool.count) {
-            revert BadMarkets();
-        }
-        uint256 left = PRICE_SCALE - pool.priceSum;
-        (uint256 known, uint256 unknown) = _sumFallbacks(poolId, marketIds);
+        // A pool that is not loaded has no markets, so none is open.
+        if (marketIds.length != pool.count || pool.settled == pool.count) revert BadMarkets();
+        (uint256 known, uint256 unknown) = _takeSignedPrices(pool, poolId, marketIds);
         if (pool.count == 1) return _settle(poolId, unknown == 0 ? known : PRICE_SCALE / 2);
         // Prices and counts have 16 bits, so nothing overflows. No price is more than is left, and no weight more than
         // the sum of the remaining ones.
         unchecked {
+            uint256 left = PRICE_SCALE - pool.priceSum;
             // Markets without a fallback price take nothing from the others. They share only what those leave, because one
             // outcome that has traded at 0.10 would otherwise be paid as the winner.
             uint256 spare = left > known ? left - known : 0;
@@ -160,23 +164,45 @@ abstract contract LatePricesV3 is Loading {
         return _hashTypedDataV4(keccak256(abi.encode(PRICES_TYPEHASH, keccak256(prices), deadline)));
     }
 
-    /// @dev Check that these are a pool's markets, and that no price waits for an open one. Returns the sum of the open
-    /// ones' fallback prices, and how many of them have none.
-    function _sumFallbacks(uint32 poolId, uint32[] calldata marketIds)
+    /// @dev Check that these are a pool's markets, and give the open ones their latest signed prices. A price that is more
+    /// than the pool has left is passed over, so that a wrong list locks no collateral. One market always stays open for
+    /// the caller to settle, because an event's last outcome must get exactly what is left.
+    /// Returns the sum of the prices of the markets that stay open, and how many of them have none.
+    function _takeSignedPrices(Pool storage pool, uint32 poolId, uint32[] calldata marketIds)
         private
-        view
         returns (uint256 known, uint256 unknown)
     {
-        for (uint256 i = 0; i < marketIds.length; ++i) {
-            Market storage market = _markets[marketIds[i]];
-            if (market.pool != poolId || market.ordinal != i) revert BadMarkets();
-            if (market.settled) continue;
-            if (block.timestamp <= _priceWaitsUntil[marketIds[i]]) revert TooEarly();
-            unchecked {
+        // Prices and counts have 16 bits, so nothing overflows.
+        unchecked {
+            for (uint256 i = 0; i < marketIds.length; ++i) {
+                uint256 id = marketIds[i];
+                Market storage market = _markets[id];
+                if (market.pool != poolId || market.ordinal != i) revert BadMarkets();
+                if (market.settled) continue;
+                LatestPrice storage signed = _latestPrices[id];
+                if (_counts(signed.proposedAt, signed.keySet) && signed.price <= PRICE_SCALE - pool.priceSum)
+                {
+                    if (pool.count - pool.settled > 1) {
+                        _settle(id, signed.price);
+                        continue;
+                    }
+                    market.price = signed.price;
+                }
                 if (market.price == _NO_FALLBACK) ++unknown;
                 else known += market.price;
             }
         }
+    }
+
+    /// @dev Whether a proposal exists and is not void. Reverts while that is still undecided: during its delay, and
+    /// while the guardian replaces stolen keys.
+    function _counts(uint256 proposedAt, uint256 signedBy) private view returns (bool) {
+        if (proposedAt <= pricesVetoedAt || signedBy != keySet) return false;
+        _checkKeysNotChanging();
+        unchecked {
+            if (block.timestamp < proposedAt + PRICES_DELAY) revert TooEarly();
+        }
+        return true;
     }
 
     /// @dev Where the entries of a list of prices begin and end in the calldata.

@@ -100,8 +100,8 @@ abstract contract VaultStateV3 is Quorum, Guardian, Ledger, Inbox, ReentrancyGua
     /// @dev One range for each undo.
     Range[] internal _voided;
 
-    /// @notice The block whose event has a chunk; 0: it was not published.
-    mapping(bytes32 hash => uint64 blockNumber) public publishedIn;
+    /// @dev Only the vault has its getter, as for `_withdrawals`.
+    mapping(bytes32 hash => uint64 blockNumber) internal _publishedIn;
 
     /// @notice The block whose events have a batch. After an undo, numbers above the last batch's are out of date.
     mapping(uint64 sequence => uint64 blockNumber) public settledIn;
@@ -111,9 +111,8 @@ abstract contract VaultStateV3 is Quorum, Guardian, Ledger, Inbox, ReentrancyGua
 
     mapping(uint32 account => bool) internal _isCashLoaded;
 
-    /// @notice How many rotations somebody has proposed: the guardian, or zero for everybody else. A proposal is signed
-    /// with its number, so it cannot be made again, and nobody can use up the guardian's numbers.
-    mapping(address proposer => uint64) public rotations;
+    /// @dev Only the vault has its getter, as for `_withdrawals`.
+    mapping(address proposer => uint64) internal _rotations;
 
     Waiting internal _waiting;
 

@@ -21,16 +21,53 @@ contract FallbackPricesV3Test is FixtureV3 {
         same("Alice", more.escape(A), DEPOSIT);
     }
 
+    /// The signers propose a result on the first day, and leave. The loser comes before the winner does.
     function test_a_signed_result_comes_before_the_fallback_price() external {
-        PoolLeaf memory pool = _frozen(abi.encode(FALLBACK + 9_800));
+        PoolLeaf memory pool = poolOf(FIRST, 1, 1e6);
+        pool.prices[0] = FALLBACK + 9_800;
+        add(pool);
+        batch("");
+        freeze();
+        _propose(abi.encodePacked(uint16(1), FIRST, uint16(0)));
+        load(pool);
+        _pays(pool, abi.encode(0));
+    }
+
+    function test_the_other_outcomes_share_what_a_signed_result_leaves() external {
+        PoolLeaf memory pool = _frozen(abi.encode(FALLBACK + 1_000, FALLBACK + 6_000, FALLBACK + 3_000));
+        _propose(abi.encodePacked(uint16(1), FIRST + 1, uint16(0)));
+        _pays(pool, abi.encode(2_500, 0, 7_500));
+    }
+
+    function test_a_signed_winner_takes_all() external {
+        PoolLeaf memory pool = _frozen(abi.encode(FALLBACK + 9_000, OPEN, FALLBACK));
+        _propose(abi.encodePacked(uint16(1), FIRST + 2, uint16(10_000)));
+        _pays(pool, abi.encode(0, 0, 10_000));
+    }
+
+    /// Whatever a quorum signs, the pool is not locked, and pays exactly its collateral.
+    function test_any_signed_prices_of_an_event_settle_at_one_usdc(uint16[4] memory numbers) external {
+        PoolLeaf memory pool = _frozen(abi.encode(FALLBACK + 5_000, OPEN, 1_000, FALLBACK));
+        for (uint32 i = 0; i < numbers.length; ++i) {
+            if (numbers[i] % 4 == 0) continue;
+            _propose(abi.encodePacked(uint16(1), FIRST + i, numbers[i] % 11_000));
+        }
         vm.warp(RESOLVE_BY + 30 days);
-        (bytes memory no, uint40 deadline) = (abi.encodePacked(uint16(1), FIRST, uint16(0)), type(uint40).max);
-        more.proposePrices(no, deadline, quorum(more.pricesDigest(no, deadline)));
-        wait(3 days);
-        refused(VaultStateV3.TooEarly.selector);
         more.settleEvenly(FIRST, pool.markets);
-        more.settlePrices(no, deadline);
-        same("price", uint256(more.markets(FIRST).price), 0);
+        same("settled", uint256(more.pools(FIRST).settled), numbers.length);
+        same("sum", uint256(more.pools(FIRST).priceSum), 10_000);
+    }
+
+    function test_a_list_that_does_not_add_up_counts_as_far_as_it_fits() external {
+        PoolLeaf memory pool = _frozen(abi.encode(FALLBACK, FALLBACK + 1_000, FALLBACK + 3_000));
+        _propose(abi.encodePacked(uint16(2), FIRST, uint16(6_000), FIRST + 1, uint16(6_000)));
+        _pays(pool, abi.encode(6_000, 1_000, 3_000));
+    }
+
+    function test_the_last_outcome_gets_what_a_list_leaves() external {
+        PoolLeaf memory pool = _frozen(abi.encode(OPEN, OPEN));
+        _propose(abi.encodePacked(uint16(2), FIRST, uint16(1_000), FIRST + 1, uint16(0)));
+        _pays(pool, abi.encode(1_000, 9_000));
     }
 
     function test_a_fallback_price_may_be_zero() external {
@@ -81,7 +118,15 @@ contract FallbackPricesV3Test is FixtureV3 {
     }
 
     function _settles(bytes memory inLeaf, bytes memory paid) private {
-        PoolLeaf memory pool = _frozen(inLeaf);
+        _pays(_frozen(inLeaf), paid);
+    }
+
+    function _propose(bytes memory prices) private {
+        uint40 deadline = uint40(block.timestamp + 14 days);
+        more.proposePrices(prices, deadline, quorum(more.pricesDigest(prices, deadline)));
+    }
+
+    function _pays(PoolLeaf memory pool, bytes memory paid) private {
         vm.warp(RESOLVE_BY + 30 days);
         more.settleEvenly(FIRST, pool.markets);
         uint16[] memory prices = _list(paid);

@@ -81,6 +81,21 @@ contract GasV3Test is FixtureV3 {
         so("fits", _note("loadPool: 1,024 markets") * 6 / 5 <= 32_000_000);
     }
 
+    function test_1024_signed_prices_are_taken_in_one_transaction() external {
+        PoolLeaf memory pool = add(poolOf(100, 1_024, 1e6));
+        bytes memory prices = abi.encodePacked(uint16(1_024));
+        for (uint32 i = 0; i < 1_024; ++i) {
+            prices = abi.encodePacked(prices, 100 + i, uint16(9));
+        }
+        batch("");
+        freeze();
+        load(pool);
+        more.proposePrices(prices, RESOLVE_BY, quorum(more.pricesDigest(prices, RESOLVE_BY)));
+        vm.warp(RESOLVE_BY + 30 days);
+        more.settleEvenly(100, pool.markets);
+        so("fits", _note("settleEvenly: 1,024 signed prices") * 6 / 5 <= 32_000_000);
+    }
+
     /// `prices prepare` puts so many into one file.
     function test_500_prices_fit_into_half_a_transaction() external {
         PoolLeaf memory pool = add(poolOf(100, 500, 1e6));

@@ -49,7 +49,8 @@ contract InvariantsV3Test is AdversaryV3 {
         so("a fifth at most", available <= LEAST_CAP || available <= usdc.balanceOf(address(main)) / 5);
     }
 
-    /// The exchange is gone. In about half of the runs, its signers still give the market a result.
+    /// The exchange is gone. In about half of the runs, its signers still give the market a result, which
+    /// counts whether or not somebody makes it final.
     function afterInvariant() external {
         if (!main.isLeaving(C)) exit(CAROL);
         wait(3 days);
@@ -74,10 +75,11 @@ contract InvariantsV3Test is AdversaryV3 {
 
     function _signResult() private returns (int256) {
         (bytes memory prices, uint40 deadline) =
-            (abi.encodePacked(uint16(1), uint32(7), uint16(2_500)), type(uint40).max);
+            (abi.encodePacked(uint16(1), uint32(7), uint16(2_500)), uint40(block.timestamp + 14 days));
         more.proposePrices(prices, deadline, quorum(more.pricesDigest(prices, deadline)));
         wait(11 days);
-        more.settlePrices(prices, deadline);
+        if (fallbackPrice % 4 == 0) more.settlePrices(prices, deadline);
+        else _awaitFallback();
         return 2_500;
     }
 

@@ -34,8 +34,9 @@ contract LatePricesV3Test is FixtureV3 {
         uint40 deadline = _propose(BOTH_YES, _in(14 days));
         wait(2 days);
         so("waits", _split(7) == VaultStateV3.TooEarly.selector);
-        wait(12 days);
-        so("waits until the deadline", _split(7) == VaultStateV3.TooEarly.selector);
+        wait(1 days - 1);
+        so("waits for the whole delay", _split(7) == VaultStateV3.TooEarly.selector);
+        wait(1);
         more.settlePrices(BOTH_YES, deadline);
         same("price of market 7", uint256(more.markets(7).price), 10_000);
     }
@@ -56,21 +57,47 @@ contract LatePricesV3Test is FixtureV3 {
         so("split", _split(9) == 0);
     }
 
-    function test_a_market_is_split_after_the_last_deadline_of_its_prices() external {
-        _propose(BOTH_YES, _in(14 days));
-        _propose(SEVEN_NO, _in(1 days));
-        wait(14 days);
-        so("waits", _split(7) == VaultStateV3.TooEarly.selector);
-        wait(1);
-        so("split", _split(7) == 0);
+    function test_a_loser_cannot_overrule_a_result_that_nobody_has_made_final(uint32 late) external {
+        _propose(SEVEN_NO, _in(14 days));
+        wait(3 days + uint256(late));
+        _splitsAt(7, 0);
     }
 
-    function test_prices_that_nobody_makes_final_delay_a_split_by_30_days_at_most() external {
+    function test_a_split_waits_for_a_correction_and_takes_it() external {
+        _propose(SEVEN_NO, NEVER);
+        wait(3 days);
         _propose(BOTH_YES, NEVER);
-        wait(30 days);
         so("waits", _split(7) == VaultStateV3.TooEarly.selector);
-        wait(1);
-        so("split", _split(7) == 0);
+        wait(3 days);
+        _splitsAt(7, 10_000);
+    }
+
+    function test_a_price_that_can_never_be_paid_locks_no_market_and_spoils_no_other() external {
+        bytes memory prices = abi.encodePacked(uint16(2), uint32(7), uint16(10_001), uint32(9), uint16(0));
+        _propose(prices, NEVER);
+        wait(3 days);
+        refused(Pools.BadPrice.selector);
+        more.settlePrices(prices, NEVER);
+        _splitsAt(7, 5_000);
+        _splitsAt(9, 0);
+    }
+
+    function test_a_split_takes_no_vetoed_price() external {
+        _propose(SEVEN_NO, NEVER);
+        vm.prank(GUARDIAN);
+        more.vetoPrices();
+        wait(30 days);
+        _splitsAt(7, 5_000);
+    }
+
+    function test_a_split_takes_no_price_of_stolen_keys() external {
+        _propose(SEVEN_NO, NEVER);
+        wait(3 days - 1);
+        propose(GUARDIAN, 1);
+        wait(1 days);
+        so("waits", _split(7) == VaultStateV3.KeysChanging.selector);
+        main.rotate();
+        _splitsAt(7, 5_000);
     }
 
     function test_a_veto_voids_all_prices_that_wait_and_no_later_ones() external {
@@ -97,11 +124,11 @@ contract LatePricesV3Test is FixtureV3 {
         so("settled", more.markets(7).settled);
     }
 
-    function test_prices_that_were_proposed_too_late_never_become_final() external {
-        uint40 deadline = _propose(SEVEN_NO, _in(3 days - 1));
-        wait(3 days);
+    function test_prices_whose_delay_would_end_after_their_deadline_are_refused() external {
+        uint40 deadline = _in(3 days - 1);
+        bytes memory signatures = quorum(more.pricesDigest(SEVEN_NO, deadline));
         refused(VaultStateV3.Expired.selector);
-        more.settlePrices(SEVEN_NO, deadline);
+        more.proposePrices(SEVEN_NO, deadline, signatures);
     }
 
     function test_a_market_that_is_not_loaded_does_not_spoil_the_other_prices() external {
@@ -130,10 +157,9 @@ contract LatePricesV3Test is FixtureV3 {
             more.proposePrices(lists[i], NEVER, signatures);
         }
         bytes memory twice = abi.encodePacked(uint16(2), uint32(7), uint16(0), uint32(7), uint16(1));
-        _propose(twice, NEVER);
-        wait(3 days);
+        bytes memory signed = quorum(more.pricesDigest(twice, NEVER));
         refused(Pools.BadMarket.selector);
-        more.settlePrices(twice, NEVER);
+        more.proposePrices(twice, NEVER, signed);
     }
 
     function _in(uint256 time) private view returns (uint40) {
@@ -143,6 +169,11 @@ contract LatePricesV3Test is FixtureV3 {
     function _propose(bytes memory prices, uint40 deadline) private returns (uint40) {
         more.proposePrices(prices, deadline, quorum(more.pricesDigest(prices, deadline)));
         return deadline;
+    }
+
+    function _splitsAt(uint32 market, uint256 price) private {
+        so("split", _split(market) == 0);
+        same("price", uint256(more.markets(market).price), price);
     }
 
     function _split(uint32 market) private returns (bytes4) {

@@ -11,6 +11,7 @@ from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.protection import result_topic
 from quorumbook.node.engine.records.resolution import Attestation, Resolution
 from quorumbook.node.engine.records.timer import FINALITY
+from quorumbook.node.engine.settlement.fallback_prices import establish_before_result
 from quorumbook.node.engine.settlement.position_changes import note_new_fallbacks
 from quorumbook.node.engine.state.state import State
 
@@ -87,6 +88,7 @@ def set_proposal(state: State, market: Market, price: i64, evidence: bytes) -> N
     """Propose a price that is final when the market's window ends."""
     resolution = resolution_of(state, market)
     if resolution.stage != terms.PROPOSED or resolution.price != price:
+        establish_before_result(state, market)
         note_new_fallbacks(state, market)
     resolution.stage = terms.PROPOSED
     resolution.price = price

@@ -7,6 +7,7 @@ period began. A period does not end while only the same two owners trade.
 
 So neither two owners, nor all trades within `PERIOD_NS`, move an established price by more than
 three steps: from one edge of the present period's range to the other, and one step in the next.
+That holds between results. When an outcome loses, the others' earlier moves are scaled up, too.
 """
 
 from __future__ import annotations
@@ -42,7 +43,6 @@ def count_trade(
         period.pair = pair
     elif pair != period.pair and state.stamp_ns >= period.ends_at:
         restart_averages(state, vault, market)
-        period.is_established = True
         period.ends_at = state.stamp_ns + PERIOD_NS
         period.pair = pair
     elif pair != period.pair:
@@ -52,23 +52,43 @@ def count_trade(
     own.add_trade(value, lots)
 
 
-def restart_averages(state: State, vault: Vault, market: Market) -> None:
-    """Start the averages of a market's pool again, at what they have come to.
+def establish_before_result(state: State, market: Market) -> None:
+    """End an event's first period when an outcome that has traded gets a proposal or a result.
 
-    An outcome with a proposal keeps its start, because a dispute would bring that back.
+    Later trades reflect that result, so they must not be scaled up with the earlier ones.
+    """
+    vault = state.vault
+    if vault is None or not vault.has_fallbacks or market.pooled is None:
+        return
+    if not market.event.is_exclusive or vault.fallback_of(market.first_of_pool()).is_established:
+        return
+    if vault.fallback_of(market).lots != 0:
+        restart_averages(state, vault, market)
+
+
+def restart_averages(state: State, vault: Vault, market: Market) -> None:
+    """Start the averages of a market's pool again, at what they have come to, as established.
+
+    An outcome with a proposal keeps its start, because a dispute would bring that back. The others
+    keep theirs if the proposals leave them less than these: a move would be scaled up otherwise.
     """
     markets = open_markets(market)
     starts = base_prices(vault, markets)
     trading = without_proposal(markets)
     prices = averages(vault, markets, starts)
     if market.event.is_exclusive:
-        prices = divide(sum(starts[place] for place in trading), prices)
+        before = [starts[place] for place in trading]
+        is_scaled_down = left_by_results(markets) >= sum(before)
+        prices = divide(sum(before), prices) if is_scaled_down else before
     for index in range(len(trading)):
         starts[trading[index]] = prices[index]
     for place in range(len(markets)):
         own = vault.fallback_of(markets[place])
         state.touch(own.page)
         own.restart(starts[place])
+    period = vault.fallback_of(market.first_of_pool())
+    state.touch(period.page)
+    period.is_established = True
 
 
 def open_markets(market: Market) -> list[Market]:
@@ -104,7 +124,7 @@ def fallback_prices(vault: Vault, markets: list[Market]) -> list[int]:
     others = averages(vault, markets, base_prices(vault, markets))
     if len(trading) < len(markets):
         # The vault scales all prices of an event alike, so the others must make room here.
-        others = divide(left_by_results(markets), others)
+        others = scale_to(left_by_results(markets), [markets[place] for place in trading], others)
     for index in range(len(trading)):
         prices[trading[index]] = others[index]
     return prices
@@ -113,8 +133,8 @@ def fallback_prices(vault: Vault, markets: list[Market]) -> list[int]:
 def base_prices(vault: Vault, markets: list[Market]) -> list[int]:
     """Return the period's starting price of each open market, or in the first period its average.
 
-    Named outcomes that have not traded share what the others left before any was settled. So they
-    do not inherit the price of a favourite that has lost.
+    Named outcomes that have not traded share what the others leave, unless they have lost. So they
+    do not inherit the price of a favourite that loses later.
     """
     first = markets[0].first_of_pool()
     is_exclusive = first.event.is_exclusive
@@ -127,12 +147,18 @@ def base_prices(vault: Vault, markets: list[Market]) -> list[int]:
             own = vault.fallback_of(market)
             if own.lots != 0:
                 prices.append(own.average())
+            elif market.is_settled:
+                prices.append(market.price)
+            elif is_exclusive and (not market.is_named or proposed_price(market) == 0):
+                prices.append(0)
             else:
-                prices.append(0 if is_exclusive and not market.is_named else NO_FALLBACK)
+                prices.append(NO_FALLBACK)
         if is_exclusive:
             shares = divide(PRICE_SCALE, prices)
             prices = [shares[place] for place in range(len(pool)) if not pool[place].is_settled]
-    return divide(PRICE_SCALE - first.event.price_sum, prices) if is_exclusive else prices
+    if not is_exclusive:
+        return prices
+    return scale_to(PRICE_SCALE - first.event.price_sum, markets, prices)
 
 
 def averages(vault: Vault, markets: list[Market], base: list[int]) -> list[int]:
@@ -144,7 +170,7 @@ def averages(vault: Vault, markets: list[Market], base: list[int]) -> list[int]:
     trading = without_proposal(markets)
     starts = [base[place] for place in trading]
     if markets[0].event.is_exclusive:
-        starts = divide(left_by_results(markets), starts)
+        starts = scale_to(left_by_results(markets), [markets[place] for place in trading], starts)
     if not vault.fallback_of(markets[0].first_of_pool()).is_established:
         return starts
     prices: list[int] = []
@@ -160,6 +186,13 @@ def averages(vault: Vault, markets: list[Market], base: list[int]) -> list[int]:
             step = distance(prices[index], start) * STEP // moved  # Rounds down.
             prices[index] = start + step if prices[index] > start else start - step
     return prices
+
+
+def scale_to(left: i64, markets: list[Market], prices: list[int]) -> list[int]:
+    """Divide what is left among outcomes by their prices, or among the named ones if all are 0."""
+    if any(price != 0 for price in prices):
+        return divide(left, prices)
+    return divide(left, [1 if market.is_named else 0 for market in markets])
 
 
 def divide(left: i64, prices: list[int]) -> list[int]:

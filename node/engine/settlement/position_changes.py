@@ -28,7 +28,7 @@ from quorumbook.node.engine.records.vault_account import (
     vault_account_of,
 )
 from quorumbook.node.engine.settlement.batch_payload import BYTES_OF_DATE
-from quorumbook.node.engine.settlement.fallback_prices import count_trade
+from quorumbook.node.engine.settlement.fallback_prices import count_trade, establish_before_result
 from quorumbook.node.engine.settlement.gas_budget import (
     DATE_GAS,
     ENTRY_GAS,
@@ -288,6 +288,7 @@ def record_final_price(state: State, market: Market) -> None:
         gas: i64 = FINAL_PRICE_GAS if state.rules_version >= since.FULL_GAS_ESTIMATE else PRICE_GAS
         add_cost(state, vault, gas, BYTES_OF_PRICE)
         if market.event.is_exclusive:
+            establish_before_result(state, market)
             note_new_fallbacks(state, market)
 
 

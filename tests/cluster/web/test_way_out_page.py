@@ -193,6 +193,32 @@ def test_result_of_another_outcome_comes_before_the_fallback_price(
 
 
 @pytest.mark.slow
+def test_page_shows_what_the_vault_takes_of_a_list_that_does_not_add_up(
+    chromium: Chromium, anvil_url: str, tmp_path: Path
+) -> None:
+    def prepare() -> Exchange:
+        vault, prices = Exchange(anvil_url, tmp_path), ((1, 2_000), (2, 6_000), (3, 2_000))
+        vault.settle(replace(trade(1), begun=(PoolBegun(0, (1, 2, 3)),), fallbacks=prices))
+        vault.freeze()
+        vault.propose({2: "0.5", 3: "0.6"})
+        pass_time(vault.web3, 31 * DAY)
+        vault.owner(BOB)("escape")  # It loads the pool, and the vault refuses the list.
+        vault.owner(BOB)("rescue", str(tmp_path / "out"))
+        return vault
+
+    vault = in_thread(prepare)
+    phone, _ = visit(chromium, vault, ALICE)
+    with hosted(tmp_path / "out") as url:
+        phone.connect(url)
+        phone.tap("Take it out")
+        phone.sees("Redeem open positions for 0.25")
+        for button in ("Redeem at these prices", "Take it out"):
+            phone.tap(button)
+        phone.sees("Nothing is left in the vault")
+    assert balance(vault, ALICE) == 100 * USDC - 400_000 + 250_000
+
+
+@pytest.mark.slow
 def test_safe_takes_its_cash_out_of_a_vault_that_has_ended_for_a_move(
     chromium: Chromium, anvil_url: str, tmp_path: Path
 ) -> None:

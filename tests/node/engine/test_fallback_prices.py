@@ -234,6 +234,75 @@ def test_dispute_brings_back_the_favourite_after_later_periods() -> None:
     assert exchange.published() == {1: 9_600, 2: 200 + STEP, 3: 200}
 
 
+@given(attack=TRADES, proposed=st.sampled_from((0, 3_000, 6_100, 9_900, 10_000)))
+def test_two_wallets_stay_within_the_bound_during_a_proposal_that_is_disputed(
+    attack: list[Any], proposed: int
+) -> None:
+    exchange = established(6_000, 3_900, 100, untraded=1)
+    start = exchange.paid()
+    exchange.apply_commands([c.MarketClose(1), life.Propose(1, proposed)])
+    for market, price, lots in attack:
+        exchange.trade(WASHERS, price, lots, 2 + market % 3)
+        exchange.wait()
+    exchange.execute(life.Dispute(1))
+
+    assert all(abs(now - then) <= BOUND for now, then in zip(exchange.paid(), start, strict=True))
+
+
+@pytest.mark.parametrize("proposed", [9_900, 10_000])
+def test_dust_trades_during_a_proposed_win_rewrite_no_price(proposed: int) -> None:
+    exchange = established(6_000, 3_900, 100)
+    exchange.trade(OTHERS, 6_000)
+    exchange.apply_commands([c.MarketClose(1), life.Propose(1, proposed)])
+    exchange.trade(WASHERS, 9_000, 10**4, market=3)
+    exchange.wait()
+    exchange.trade(WASHERS, 100, 1, market=3)
+    exchange.execute(life.Dispute(1))
+
+    assert exchange.paid() == [6_000, 3_900, 100]
+
+
+@pytest.mark.parametrize("is_final", [False, True])
+def test_outcomes_that_have_lost_before_the_first_trade_inflate_no_price(*, is_final: bool) -> None:
+    exchange = Exchange(4, EXCLUSIVE)
+    lose(exchange, 1, 2, is_final=is_final)
+    exchange.trade(HONEST, 5_000, market=3)
+
+    assert exchange.paid()[-2:] == [5_000, 5_000]
+
+
+@pytest.mark.parametrize("is_final", [False, True])
+def test_trades_after_a_loss_in_the_first_period_are_not_scaled_up(*, is_final: bool) -> None:
+    exchange = Exchange(3, EXCLUSIVE)
+    exchange.trade(HONEST, 9_000)
+    exchange.trade(HONEST, 500, market=2)
+    lose(exchange, 1, is_final=is_final)
+    exchange.trade(HONEST, 5_000, 10**5, market=2)
+
+    assert exchange.paid()[-2:] == [5_000, 5_000]
+    assert exchange.restored().checkpoint() == exchange.checkpoint()
+
+
+@pytest.mark.parametrize("is_final", [False, True])
+def test_unnamed_outcomes_weigh_nothing_when_all_traded_ones_have_lost(*, is_final: bool) -> None:
+    exchange = Exchange(3, AUGMENTED, unnamed=3)
+    exchange.trade(HONEST, 9_000)
+    exchange.trade(HONEST, 1_000, market=2)
+    lose(exchange, 1, 2, is_final=is_final)
+
+    assert exchange.paid()[-4:] == [10_000, 0, 0, 0]
+
+
+def lose(exchange: Exchange, *markets: int, is_final: bool) -> None:
+    """Propose that outcomes have lost, and let that become final or not."""
+    for market in markets:
+        if is_final:
+            exchange.published()  # The model of the vault sees no batch during a challenge window.
+            eliminate(exchange, market)
+        else:
+            exchange.apply_commands([c.MarketClose(market), life.Propose(market, 0)])
+
+
 def test_eliminations_give_two_wallets_no_further_steps() -> None:
     exchange = established(6_000, 4_000, untraded=4)
     for market in (3, 4, 5, 6):

@@ -6,6 +6,19 @@ const FALLBACK_BASE = 20_000n;
 
 export const sum = (amounts: bigint[]): bigint => amounts.reduce((total, amount) => total + amount, 0n);
 
+/** Returns a pool's numbers once `settleEvenly` has taken the signed prices that fit. Revision 3 does that first. */
+export function withSignedPrices(inLeaf: bigint[], signed: (bigint | undefined)[]): bigint[] {
+  const final = inLeaf.filter((number) => number <= PRICE_SCALE);
+  let [left, open] = [PRICE_SCALE - sum(final), inLeaf.length - final.length];
+  return inLeaf.map((number, at) => {
+    const price = signed[at];
+    if (number <= PRICE_SCALE || price === undefined || price > left) return number;
+    if (open === 1) return FALLBACK_BASE + price; // An event's last outcome gets what is left.
+    [left, open] = [left - price, open - 1];
+    return price;
+  });
+}
+
 /** Takes a pool's numbers as its leaf has them, and returns a price for each market. */
 export function fallbackPrices(inLeaf: bigint[], hasFallbackPrices: boolean): bigint[] {
   const isFinal = (number: bigint): boolean => number <= PRICE_SCALE;

@@ -1,5 +1,5 @@
 // What the vault says about itself and about one account. The page remembers no progress: it reads this again.
-import { fallbackPrices, PRICE_SCALE } from './fallback';
+import { fallbackPrices, PRICE_SCALE, withSignedPrices } from './fallback';
 import type { Leaf, Pool, Proofs } from './proofs';
 import { findProposals, type Proposal } from './results';
 import type { Vault } from './vault';
@@ -135,6 +135,7 @@ async function readPrice(
   vault: Vault,
   market: bigint,
   pool: Pool,
+  signed = new Map<bigint, bigint>(),
 ): Promise<{ isPoolLoaded: boolean; price: bigint; isFinal: boolean }> {
   const stored = (one: bigint): Promise<[bigint, bigint, bigint, boolean]> => vault.read('markets', one);
   const [number, , late, isSettled] = await stored(market);
@@ -144,7 +145,11 @@ async function readPrice(
   const numbers = isPoolLoaded
     ? (await mapSome(pool.markets, stored)).map(([, , price, isFinal], at) => (isFinal ? price : pool.prices[at]!))
     : pool.prices;
-  return { isPoolLoaded, price: fallbackPrices(numbers, vault.hasFallbackPrices)[place]!, isFinal: false };
+  const taken = withSignedPrices(
+    numbers,
+    pool.markets.map((member) => signed.get(member)),
+  );
+  return { isPoolLoaded, price: fallbackPrices(taken, vault.hasFallbackPrices)[place]!, isFinal: false };
 }
 
 /** Finds the signed results for the pools of open positions. One for another outcome changes what these pay, too. */
@@ -179,4 +184,14 @@ async function addSignedResults(vault: Vault, held: Holdings): Promise<void> {
         Object.assign(position, { payout: payoutOf(position.lots, price), splitAt: undefined, signed: proposal });
     }
   }
+  if (!vault.hasFallbackPrices || !proposals?.length) return;
+  // Also of a list that cannot be made final, `settleEvenly` takes each market's latest price if that fits.
+  const latest = new Map([...proposals].reverse().flatMap(({ prices }) => [...prices]));
+  await mapSome(
+    open.filter(({ splitAt }) => splitAt),
+    async (position) => {
+      const { price } = await readPrice(vault, position.market, position.pool, latest);
+      position.payout = payoutOf(position.lots, price);
+    },
+  );
 }
