@@ -86,8 +86,8 @@ class SimulatedDisk(FileSystem):
 
     def create(self, path: Path) -> int:
         self._count()
-        if self.full and path.stem == saved.FILE:
-            # This is no failure that must end the node: it trades on, and states nothing new.
+        if self.full and (path.stem == saved.FILE or path.stem.startswith("copy-")):
+            # Without room for its confirmations, or for a snapshot to send, a node trades on.
             raise OSError(errno.ENOSPC, "no space left on the simulated disk")
         if self.full:
             raise self.failure(errno.ENOSPC, "no space left on the simulated disk")

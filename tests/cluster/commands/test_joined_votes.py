@@ -237,7 +237,7 @@ def test_failed_read_of_the_catalogue_loses_no_rules_and_is_reported_by_the_join
     assert kept == {"Any hail counts.", "Sleet counts too."}
 
 
-def test_joining_operator_is_told_which_rival_holds_up_a_winner(qb: Terminal) -> None:
+def test_joining_operator_reads_which_rival_holds_up_a_winner(qb: Terminal) -> None:
     event = str(qb("event", "create", "Who wins the final?")["event"])
     wrong, right = (str(qb("market", "create", event, name)["market"]) for name in ("Ants", "Bees"))
     qb("market", "terms", wrong, "--challenge", "2h")
@@ -284,7 +284,7 @@ def test_late_market_does_not_keep_the_others_from_being_disputed(
     assert results(qb, int(late)) == [("disputed", 0)]
 
 
-def test_joining_operator_is_told_that_a_result_pays_at_once(qb: Terminal) -> None:
+def test_joining_operator_reads_that_a_result_pays_at_once(qb: Terminal) -> None:
     event, (market,) = new_markets(qb, "Is it disputed?", "Disputed")
     qb("market", "terms", market, "--challenge", "50s")
     joined(qb, "event", "close", event)

@@ -17,7 +17,7 @@ from quorumbook.cluster.public_file.exchange_file import (
 )
 from quorumbook.cluster.rehearsal.local_file import local_file
 from quorumbook.cluster.rehearsal.rehearsing import rehearsal_of
-from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC
+from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC, REFUSALS
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal
 
@@ -36,7 +36,7 @@ def test_nothing_real_stays_in_its_file(tmp_path: Path) -> None:
 
 
 def test_folder_with_files_is_left_alone(tmp_path: Path) -> None:
-    (file := tmp_path / "exchange.toml").write_text(EXAMPLE)
+    (file := tmp_path / "exchange.toml").write_text(EXAMPLE + REFUSALS)
     done = CliRunner().invoke(app, ["rehearse", str(file), "--folder", str(tmp_path)])
     assert "is not empty" in done.output
     assert list(tmp_path.iterdir()) == [file]
