@@ -1,7 +1,6 @@
 """The files of one release: a folder beside this module, named after its commit.
 
     api.json.xz          names that programs use: see `surface`
-    all-names.json.xz    only in 0.4.0: what each of its modules defines without an underscore
     expected.json.xz     what the data below contains
     corrections.json     promises that were mistakes, each with the reason for its change
     programs.tar.xz      programs of users of this release, and its cookbook
