@@ -162,8 +162,10 @@ class Idempotency:
             if _UNKNOWN not in outcome and _REFUSED not in outcome:
                 outcomes.add(name, (fingerprint, outcome), len(outcome))
         elif isinstance(outcome, Problem) and outcome.status == REJECTED:
-            # The traceback of the original holds the whole request.
-            outcomes.add(name, (fingerprint, outcome.copy()), len(outcome.message))
+            # The misuse of a key must not hide the answer that its first request has got.
+            if outcome.code != key_reused().code:
+                # The traceback of the original holds the whole request.
+                outcomes.add(name, (fingerprint, outcome.copy()), len(outcome.message))
         elif not isinstance(outcome, Exception):
             outcome = ConnectionAbortedError()
         for one in repeats:

@@ -10,6 +10,7 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.cluster.app import app
+from quorumbook.cluster.deploy import settlement
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.arbitrum.chain import Arbitrum, Safe, running_arbitrum
@@ -55,4 +56,6 @@ def running_site(folder: Path, block_ms: int = 500) -> Iterator[Site]:
         pytest.MonkeyPatch.context() as patch,
     ):
         patch.setenv("QUORUMBOOK_RPC", " ".join(one.url for one in providers))
+        # Up to 0.8.0, `up` made exchanges on public chains, and those go on running.
+        patch.setattr(settlement, "require_development_chain", lambda _: None)
         yield Site(chain, providers, folder)
