@@ -6,7 +6,6 @@ import ssl
 import subprocess
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
 from contextlib import aclosing, asynccontextmanager
-from decimal import Decimal
 from functools import wraps
 from pathlib import Path
 from typing import Any
@@ -80,7 +79,7 @@ async def test_slow_reader_gets_the_newest_book_with_its_time() -> None:
 
         book = await anext(books)
 
-    assert list(map(tuple, book.bids)) == [(Decimal("0.60"), 1), (Decimal("0.05"), 2)]
+    assert [(str(price), int(size)) for price, size in book.bids] == [("0.60", 1), ("0.05", 2)]
     assert (book.sequence, book.time.timestamp()) == (50, 50)
 
 
