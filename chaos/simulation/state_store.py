@@ -47,6 +47,10 @@ class SimulatedStore:
         """Yield all pages in key order."""
         return iter(sorted(self._stored.pages.items()))
 
+    def defer(self, changes: Iterable[tuple[bytes, bytes]]) -> None:
+        """Keep changed pages for the next commit."""
+        self._owed.update(changes)
+
     def commit(self, changes: Iterable[tuple[bytes, bytes]], meta: SnapshotMeta) -> None:
         """Replace the snapshot. Raises SnapshotFullError, SnapshotContradictionError."""
         latest = self._stored.meta
@@ -54,7 +58,7 @@ class SimulatedStore:
             if self.installs:
                 return  # An install has overtaken it.
             raise SnapshotContradictionError(f"{meta.index} cannot follow {latest.index}")
-        self._owed.update(changes)
+        self.defer(changes)
         if self._disk.full:
             raise SnapshotFullError(self._directory, 0, 0, "the simulated disk is full")
         pages = dict(self._stored.pages)

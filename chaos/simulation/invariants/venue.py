@@ -231,8 +231,10 @@ class SnapshotsRestore(Invariant):
         ]
         for host in cluster.hosts.values():
             if host.node is not None and not host.node.checkpointer.busy:
-                found = StateDigests.of(whole_checkpoint(host.node.machine.venue))
-                self._compare(f"node {host.number}", found, wanted)
+                checkpoint = whole_checkpoint(host.node.machine.venue)
+                # These pages now count as saved, and the node may run on into a disaster.
+                host.store.defer(checkpoint.changes)
+                self._compare(f"node {host.number}", StateDigests.of(checkpoint), wanted)
             if host.store.latest() is not None:
                 restored = Replay(cluster.setting.genesis, host.store.pages())
                 self._follow(host, restored, entries)
