@@ -139,6 +139,7 @@ async def cancel(injection: Injection, operator: MemberOperator) -> None:
     if not starts_early:
         _start_new(injection, listed)
     await operator.wait_for_end(kind)
+    injection.cluster.move_settlers()  # One may be beside the node that has not joined.
 
 
 @_member_change
