@@ -71,6 +71,9 @@ class UnsentOrders:
 
         A WebSocket keeps the order of its own commands, so a cancel on `socket` skips those.
         """
+        # The kernel reports ready connections in any order. So an order that came first may have
+        # been read after this cancel, in the same round of the event loop.
+        await asyncio.sleep(0)
         sockets = self._of_account.get(account, {})
         others = (some for name, some in sockets.items() if socket is None or name is not socket)
         earlier = [one for some in others for one in some]

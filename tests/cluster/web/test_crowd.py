@@ -181,7 +181,10 @@ async def connections(ending: ExitStack, site: Site, users: list[Browser]) -> li
     return links
 
 
-def test_cancel_does_not_overtake_orders_that_came_on_other_connections(site: Site) -> None:
+@pytest.mark.parametrize("cancel_is_read_first", [False, True])
+def test_cancel_does_not_overtake_orders_that_came_on_other_connections(
+    site: Site, *, cancel_is_read_first: bool
+) -> None:
     user, (market,) = site.user(), site.markets(1)
     # With `last_edit`, an order waits for the database, and a cancel does not.
     bid = order(market, "buy", "yes", "0.2", "10") | {"last_edit": 0}
@@ -190,8 +193,13 @@ def test_cancel_does_not_overtake_orders_that_came_on_other_connections(site: Si
     async def send() -> list[Answer]:
         with ExitStack() as ending:
             *links, last = await connections(ending, site, [user] * 21)
-            placing = [one.ask("POST", "/v1/orders", bid) for one in links]
-            return await asyncio.gather(*placing, last.ask("DELETE", "/v1/orders"))
+            placing = [link.ask("POST", "/v1/orders", bid) for link in links]
+            cancel = last.ask("DELETE", "/v1/orders")
+            requests = [cancel, *placing] if cancel_is_read_first else [*placing, cancel]
+            with site.stopped("web"):  # It then finds all requests at once, as a busy process does.
+                tasks = {request: asyncio.create_task(request) for request in requests}
+                await asyncio.sleep(0.1)
+            return [await tasks[request] for request in (*placing, cancel)]
 
     *placed, cancelled = uvloop.run(send())
     assert {one.json.get("code") for one in placed} <= {None, "overloaded"}

@@ -102,6 +102,7 @@ async def test_cancel_waits_for_earlier_orders_and_refuses_those_that_take_too_l
     orders = UnsentOrders(overloaded)
     quick, stuck, of_another = orders.add(1), orders.add(1, "socket"), orders.add(2)
     (cancel,) = await started(orders.wait(1))
+    await asyncio.sleep(0)  # Requests of the cancel's own round count as earlier ones.
     later = orders.add(1)
     assert not cancel.done()
     orders.remove(quick)
