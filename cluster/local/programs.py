@@ -92,10 +92,14 @@ def running_program(lock_file: Path) -> Running | None:
 
     Raises UnseenProcessError if it cannot be seen from here.
     """
-    process = lock_owner(lock_file)
+    # In this order, a process that takes the lock in between does not look like an unseen one.
+    holder = lock_holder(lock_file)
+    if holder is None:
+        return None
+    process = lock_owner(lock_file, holder)
     if process is None:
         if lock_holder(lock_file) is None:
-            return None
+            return None  # It has just ended.
         raise UnseenProcessError(_unseen(lock_file))
     folder = _PROCESSES / str(process)
     try:
