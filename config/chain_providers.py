@@ -7,6 +7,7 @@ from typing import Final
 from urllib.parse import urlsplit
 
 from quorumbook.config.loading import ConfigError
+from quorumbook.config.outgoing.proxies import is_local
 from quorumbook.config.settler import is_http_address
 
 ADVISED: Final = 3
@@ -32,6 +33,13 @@ def are_providers(text: str) -> bool:
 def provider_name(url: str) -> str:
     """Return host and port. The rest of a URL often has a key, and is never shown."""
     return urlsplit(url).netloc.rpartition("@")[2]
+
+
+def exposes_key(url: str) -> bool:
+    """Return whether a URL may send a key to another machine that does not prove its identity."""
+    parts = urlsplit(url)
+    may_have_key = bool(parts.username or parts.path.strip("/") or parts.query)
+    return parts.scheme == "http" and may_have_key and not is_local(parts.hostname or "")
 
 
 def _host(url: str) -> str:

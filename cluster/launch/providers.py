@@ -11,6 +11,7 @@ from quorumbook.config import fast_deposits
 from quorumbook.config.chain_providers import (
     are_providers,
     company,
+    exposes_key,
     opinions,
     provider_name,
     provider_urls,
@@ -34,6 +35,8 @@ def checked_providers(file: ExchangeFile, person: Person) -> tuple[str, ...]:
             f"set {VARIABLE} to the https:// addresses of {vault.providers} different providers of "
             f"chain {vault.chain_id}, with spaces between them. Choose them yourself"
         )
+    for url in filter(exposes_key, urls):
+        raise RefusedError(f"{provider_name(url)} would get its key without TLS: use https://")
     if vault.deposits and (obstacle := fast_deposits.obstacle(vault.chain_id, opinions(urls))):
         raise RefusedError(f"{VARIABLE}: {obstacle}")
     environment({VARIABLE: " ".join(urls)})  # Units must be able to read it.

@@ -19,6 +19,7 @@ from quorumbook.cluster.settlement.procedures.lasting_terms import (
 from quorumbook.config.chain_providers import (
     ADVISED,
     company,
+    exposes_key,
     independent,
     must_agree,
     provider_name,
@@ -34,6 +35,7 @@ _DAYS_LEAST: Final = 3
 
 def check_count(who: str, urls: Sequence[str], *, agree: bool) -> Iterator[Finding]:
     """Ask for three providers of different hosts. This makes no call."""
+    yield from _exposed_keys(who, urls)
     urls = independent(urls)
     if not must_agree(len(urls), is_wanted=agree):
         yield Finding(_PROVIDERS, "warning", f"{who} believes one chain provider", _NAME_THREE)
@@ -45,6 +47,7 @@ def check_count(who: str, urls: Sequence[str], *, agree: bool) -> Iterator[Findi
 
 def check_feed_providers(urls: Sequence[str], *, is_real: bool) -> Iterator[Finding]:
     """Ask each provider of Chainlink's feeds for its chain, and ask for three of each chain."""
+    yield from _exposed_keys("a reader of Chainlink", urls)
     by_chain: dict[int, dict[str, str]] = {}
     for url in urls:
         try:
@@ -57,6 +60,12 @@ def check_feed_providers(urls: Sequence[str], *, is_real: bool) -> Iterator[Find
         if len(names) < ADVISED:
             text = f"Chainlink on chain {chain} is read only through {' and '.join(names.values())}"
             yield Finding(_PROVIDERS, "error" if is_real else "warning", text, _NAME_THREE)
+
+
+def _exposed_keys(who: str, urls: Sequence[str]) -> Iterator[Finding]:
+    for url in filter(exposes_key, urls):
+        text = f"{who} sends its key to {provider_name(url)} without TLS"
+        yield Finding(_PROVIDERS, "error", text, f"get a new key, and use https://: {_PAGE}")
 
 
 def check_each(urls: Sequence[str], vault: str) -> Iterator[Finding]:

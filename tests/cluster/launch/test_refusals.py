@@ -21,6 +21,7 @@ from quorumbook.cluster.launch.settings import bucket_variables
 from quorumbook.cluster.launch.waiting import RefusedError
 from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.public_file.exchange_file import read_exchange
+from quorumbook.cluster.settlement.procedures.chain_findings import check_count
 from quorumbook.contracts import deploy
 from tests.cluster.launch.founders import HOSTS, NODES, FolderMachine, Founders
 from tests.support.series_file import SERIES
@@ -204,6 +205,12 @@ def test_providers_must_be_three_companies_on_the_right_chain(founders: Founders
         checked_providers(replace(file, vault=replace(file.vault, providers=3)), person)
     with pytest.raises(RefusedError, match="not 42161"):
         checked_providers(replace(file, vault=replace(file.vault, chain_id=42_161)), person)
+    plain = f"{url} http://rpc.invalid/v2/SECRET"  # It is refused before any request.
+    with pytest.raises(RefusedError, match=r"^rpc\.invalid would get its key without TLS"):
+        checked_providers(file, dataclasses.replace(person, environment={"QUORUMBOOK_RPC": plain}))
+    findings = list(check_count("settler 1", plain.split(), agree=True))
+    assert [finding.status for finding in findings if "without TLS" in finding.found] == ["error"]
+    assert "SECRET" not in str(findings)
 
 
 def test_mistakes_with_invitations_are_named(founders: Founders) -> None:
