@@ -21,6 +21,7 @@ from quorumbook.cluster.catalogue.waiting_rules import waiting_rules
 from quorumbook.cluster.commands.options.final_steps import outcome_text
 from quorumbook.cluster.commands.options.titles import read_texts
 from quorumbook.cluster.markets.model import evidence_hash
+from quorumbook.cluster.markets.series import is_period
 from quorumbook.cluster.output.market_table import RESOLVED
 from quorumbook.cluster.parsing.titles import log_name
 from quorumbook.cluster.venue.results import proposed_price, steps_for, void_prices_of
@@ -253,6 +254,8 @@ def _differences(question: _Question, markets: list[int]) -> Iterator[str]:
             continue
         if log_name(title) == name:  # Its hash has only 32 bits, which a thief could match.
             yield f"full title of {kind} {number}, beyond its beginning {_NOT_CONFIRMED}: {title!r}"
+        elif is_period(question.event.name):  # The log has its series, time and threshold instead.
+            yield f"traders see {kind} {number} as {title!r}; only its name and rules count"
         else:
             yield f"{_NOT_CONFIRMED}: the catalogue calls {kind} {number} {title!r}, not {name!r}"
 

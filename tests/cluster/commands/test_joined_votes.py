@@ -18,6 +18,7 @@ from quorumbook.cluster.load.demonstration import free_base_port
 from quorumbook.cluster.local.deployment import holds_cluster
 from quorumbook.cluster.local.processes import stop_all
 from quorumbook.cluster.markets.model import evidence_hash
+from quorumbook.node.confirmation.replica_keys import FILE, read_replica_keys
 from tests.cluster.commands.test_protection import SECOND, VOTED, id_in
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
@@ -194,6 +195,29 @@ def test_joining_operator_sees_which_team_wins_a_match(qb: Terminal) -> None:
     assert with_swapped_title == [*honest, f"{mark}, not 'Owls v Foxes'"]
     assert mark in with_swapped_teams
     assert "YES is" not in with_swapped_teams
+
+
+def test_title_of_a_period_is_shown_without_a_false_alarm(qb: Terminal) -> None:
+    name = "btc 2037-01-08T14:00:00Z/1h"
+    event, (market,) = new_markets(qb, name, f"{name} up")
+    rewrite(qb, market, title="Will Bitcoin rise?")
+    qb("event", "close", event, code=VOTED)
+
+    about = qb("votes", "list")["votes"][0]["about"]
+    qb("votes", "withdraw")
+
+    assert about[0] == f"question: {name!r} (event {event})"
+    assert about[-1].startswith(f"traders see market {market} as 'Will Bitcoin rise?'")
+
+
+def test_joined_protection_requires_signatures_and_saves_the_keys_of_the_nodes(
+    tmp_path: Path,
+) -> None:
+    with exchange(tmp_path) as qb:
+        joined(qb, "protect", "--signed-commands")
+
+        assert read(qb.data, lambda client: client.queries.signing()).required
+        assert len(read_replica_keys(qb.data / FILE)) == 3
 
 
 def test_rules_are_published_only_when_their_vote_is_complete(qb: Terminal) -> None:
