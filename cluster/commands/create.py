@@ -183,8 +183,6 @@ def _about_machines(folders: Folders, placement: Placement) -> Result:
         )
     if placement.signed_commands:
         lines.append("signed commands begin when the operators have run `quorumbook protect`")
-    if not placement.backups:
-        lines.append("warning: without --backups, nothing is backed up")
     record = {"url": placement.url, "machines": dict(folders.parts), "gas_addresses": gas}
     return Result({**_record(folders.deployment), **record, "wallets": folders.wallets}, *lines)
 

@@ -1,5 +1,6 @@
 """`quorumbook market`: creates markets, changes their state and shows them."""
 
+import time
 from collections.abc import Awaitable, Callable
 from functools import partial
 from pathlib import Path
@@ -14,7 +15,7 @@ from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.final_steps import confirm_market, yes_option
 from quorumbook.cluster.commands.options.market_names import EVENT, EVENT_OR_ALL, MARKET
 from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
-from quorumbook.cluster.commands.options.timestamps import TIME
+from quorumbook.cluster.commands.options.timestamps import TIME, TIME_OR_NEVER
 from quorumbook.cluster.commands.options.titles import Titles, first_texts, keep_texts, titles_of
 from quorumbook.cluster.commands.options.values import FEE_BPS, PRICE, TITLE
 from quorumbook.cluster.commands.reporting.currency import currency
@@ -40,9 +41,9 @@ from quorumbook.cluster.output.market_table import (
 )
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.parsing.titles import log_name, name_key
-from quorumbook.cluster.venue.closing_warnings import LOCKED, has_real_vault
 from quorumbook.cluster.venue.created import require_created_market
 from quorumbook.cluster.venue.market_rules import MarketTemplate, give_rules, model_of
+from quorumbook.cluster.venue.real_markets import MIN_LOTS, NEEDS_CLOSING, has_real_money
 from quorumbook.cluster.venue.results import require_no_window
 from quorumbook.cluster.venue.roles import protection_of
 from quorumbook.cluster.venue.settled_markets import for_market
@@ -97,6 +98,12 @@ for _one in (*COMMANDS, import_markets):
     "of using the options above.",
 )
 @click.option(
+    "--closes",
+    "closes_at_ns",
+    type=TIME_OR_NEVER,
+    help="When the market closes automatically. Real money needs a time, or `never`.",
+)
+@click.option(
     "--open",
     "at_once",
     is_flag=True,
@@ -112,6 +119,7 @@ def create(
     maker_fee_bps: int,
     *,
     like: int | None,
+    closes_at_ns: int | None,
     at_once: bool,
     data: Path,
 ) -> Result:
@@ -126,7 +134,11 @@ def create(
     texts = first_texts(data, title or "")
 
     async def work(client: Client) -> int:
-        is_real = await has_real_vault(client)
+        is_real = await has_real_money(client)
+        if is_real and closes_at_ns is None:
+            raise DeploymentError(f"--closes is missing: {NEEDS_CLOSING}")
+        if closes_at_ns and closes_at_ns <= time.time_ns():
+            raise DeploymentError(f"--closes: {at_text(closes_at_ns)} has passed")
         model = await model_of(client, like) if like else None
         if model and model.limits is None:
             raise DeploymentError(
@@ -149,9 +161,10 @@ def create(
         ).result
         await require_created_market(client, number, event, name or "")
         await keep_texts(data, client, texts, market=number)
-        if is_real:
-            advice = f"Set one with `quorumbook market times {number} --closes TIME`"
-            print_lines(f"warning: the market has no closing time: {LOCKED}. {advice}", err=True)
+        if closes_at_ns:
+            await client.admin.set_market_times(number, closes_at_ns=closes_at_ns)
+        if is_real and not model:
+            await client.admin.set_grid(number, tick, min_lots=MIN_LOTS)
         if needs_vote:
             print_lines(f"market {number} is created. Only its limits wait for a vote", err=True)
         if model:

@@ -155,7 +155,7 @@ def _as_dict(event: "EventPlan", market: "MarketPlan") -> dict[str, object]:
         "taker_fee_bps": terms.taker_fee_bps,
         "maker_fee_bps": terms.maker_fee_bps,
         "challenge_ns": terms.challenge_ns,
-        "taker_delay_ns": terms.taker_delay_ns,
+        "taker_delay_ns": market.taker_delay_ns(time.time_ns()),
         "price": terms.price,
         "liquidity_micro_usdc": terms.liquidity,
     }
@@ -164,7 +164,7 @@ def _as_dict(event: "EventPlan", market: "MarketPlan") -> dict[str, object]:
 def _row(event: "EventPlan", market: "MarketPlan") -> tuple[object, ...]:
     from quorumbook.cluster.parsing.written_durations import duration_text
 
-    terms = market.terms
+    terms, delay_ns = market.terms, market.taker_delay_ns(time.time_ns())
     return (
         market.place.line,
         event.title,
@@ -177,7 +177,7 @@ def _row(event: "EventPlan", market: "MarketPlan") -> tuple[object, ...]:
         duration_text(terms.challenge_ns),
         f"{terms.taker_fee_bps} / {terms.maker_fee_bps}",
         price(terms.tick),
-        f"{terms.taker_delay_ns / 1e9:g}s" if terms.taker_delay_ns else "-",
+        f"{delay_ns / 1e9:g}s" if delay_ns else "-",
     )
 
 

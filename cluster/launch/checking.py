@@ -10,6 +10,7 @@ from quorumbook.cluster.launch.settings import markets_of
 from quorumbook.cluster.markets.matches.parlay_settings import NO_ODDS
 from quorumbook.cluster.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.public_file.exchange_file import (
+    DEVELOPMENT_CHAINS,
     ExchangeFile,
     Mistake,
     located,
@@ -18,8 +19,8 @@ from quorumbook.cluster.public_file.exchange_file import (
 )
 from quorumbook.cluster.public_file.file_checks import errors_of, warnings_of
 from quorumbook.cluster.public_file.named_files import mistakes_in_files, read_named_files
-from quorumbook.cluster.venue.closing_warnings import closing_warnings
-from quorumbook.config.text_files import TextFileError
+from quorumbook.cluster.venue.real_markets import NEEDS_CLOSING
+from quorumbook.config.text_files import TextFileError, parse_toml
 
 
 def check_new_file(path: Path, text: str) -> list[str]:
@@ -27,9 +28,12 @@ def check_new_file(path: Path, text: str) -> list[str]:
     file = parse_exchange(text, str(path))
     files = read_named_files(path.parent, file, {})
     mistakes = [*errors_of(file), *mistakes_in_files(file, files), *of_markets(path, text, file)]
+    if not file.vault.address and file.vault.chain_id not in DEVELOPMENT_CHAINS:
+        mistakes += _omitted_delay(text)
+        mistakes = mistakes or _omitted_closing(path, text, file)
     if mistakes:
         raise mistakes_error(text, str(path), mistakes)
-    return located(text, str(path), [*warnings_of(file), *_without_closing(path, text, file)])
+    return located(text, str(path), list(warnings_of(file)))
 
 
 def check_running_file(path: Path, text: str, files: Mapping[str, bytes]) -> list[str]:
@@ -54,16 +58,29 @@ def of_markets(path: Path, text: str, file: ExchangeFile) -> list[Mistake]:
     )
 
 
-def _without_closing(path: Path, text: str, file: ExchangeFile) -> list[Mistake]:
-    """Return the warning about markets without a closing time, for a file that has no mistakes."""
-    if file.vault.address:
+def _omitted_delay(text: str) -> list[Mistake]:
+    """Return the mistake of leaving a permanent term to the default, which old files rely on."""
+    if "withdrawal_delay" in parse_toml(text)["vault"]:
         return []
+    reason = (
+        "it is permanent, and the guardian is sure of only half of it to stop a theft. "
+        'Write "20m", or more if your guardian needs over ten minutes'
+    )
+    return [("vault.withdrawal_delay", reason)]
+
+
+def _omitted_closing(path: Path, text: str, file: ExchangeFile) -> list[Mistake]:
+    """Return the first market without a closing time, for a file that has no other mistakes."""
     proposal = Proposal("", "", text, markets_beside(path, file, None), b"", b"", "", "")
     with TemporaryDirectory() as scratch:
         markets = markets_of(proposal, Path(scratch))
-    rows = [one for event in markets.file.events for one in event.markets] if markets else []
-    undated = [one.title for one in rows if not one.closes_ns]
-    return [("markets", warning) for warning in closing_warnings(undated)]
+    events = markets.file.events if markets else ()
+    return [
+        ("markets", f"{market.title!r}: {NEEDS_CLOSING}")
+        for event in events
+        for market in event.markets
+        if "closes" in market.omitted
+    ][:1]
 
 
 def offers_legs(proposal: Proposal) -> bool:

@@ -150,6 +150,11 @@ class Row:
         """Return the times that count from now, as they are written."""
         return {name: self.text(name) for name in TIMES if _LATER.fullmatch(self.text(name))}
 
+    def omits(self, column: str) -> bool:
+        """Return whether a cell is empty. Unlike a dash, `never` is a choice."""
+        is_never = str(self.values.get(column, "")).strip().casefold() == "never"
+        return not (is_never or self.text(column))
+
     def thresholds(self) -> tuple[Decimal, ...]:
         """Return the numbers of `above`."""
         given = self.values.get("above")
@@ -184,6 +189,7 @@ class Row:
             min_value=self.measure(
                 "min_value", lambda text, unit: cells.read_money(text, thousands, unit), 0
             ),
+            is_minimum_given=bool(self.text("min_shares")),
         )
 
     def source(self, *, needs_start: bool = False) -> Mapping[str, object] | None:

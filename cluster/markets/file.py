@@ -157,7 +157,8 @@ def _market(row: Row) -> MarketPlan:
         row.customs.notes.append("`ties` is not used without a `source` that resolvers can read")
     name = log_name(plain_name(row.first_title("market")))
     plan = MarketPlan(name, title, row.terms(), opens, closes, starts, row.texts(), rule, row.place)
-    return replace(plan, spans=row.spans())
+    omitted = frozenset(filter(row.omits, ("closes", "taker_delay")))
+    return replace(plan, spans=row.spans(), omitted=omitted)
 
 
 def _event(rows: Sequence[tuple[Row, MarketPlan]]) -> EventPlan:

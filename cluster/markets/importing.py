@@ -26,7 +26,7 @@ from quorumbook.cluster.output.console import usdc
 from quorumbook.cluster.output.market_table import RESOLVED
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.parsing.titles import name_key
-from quorumbook.cluster.venue.closing_warnings import closing_warnings, has_real_vault
+from quorumbook.cluster.venue.real_markets import NEEDS_CLOSING, has_real_money
 from quorumbook.cluster.venue.roles import require_rules
 from quorumbook.node.domain import since
 from quorumbook.node.domain.limits import Limit
@@ -74,6 +74,9 @@ async def plan_import(
     for one in listings:
         _check_event(one, status)
     new = [market for one in listings for market in one.missing]
+    undated = [market for market in new if "closes" in market.omitted]
+    if undated and await has_real_money(client):
+        raise undated[0].place.error("closes", NEEDS_CLOSING)
     samples = [market for one in file.series for market in one.event(0).markets]
     samples += [
         MarketPlan("", "", one.terms, texts=one.texts, place=one.place) for one in file.matches
@@ -83,9 +86,6 @@ async def plan_import(
     selling = {one.event.period.series for one in running if one.event.period}
     planned.notes += await try_new_sources(file, new, selling)
     planned.notes += subsidy_warnings(file, new, status.rules_version)
-    undated = [one.title for one in new if not one.closes_ns]
-    if (warnings := closing_warnings(undated)) and await has_real_vault(client):
-        planned.notes += warnings
     planned.notes += await _other_delays(client, listings)
     planned.notes += await _other_minimums(client, listings)
     planned.notes += [*_differences(listings, entries), *planned.unserved]
@@ -272,11 +272,12 @@ async def _other_minimums(client: Client, listings: list[Listing]) -> list[str]:
         "has; `quorumbook market grid` changes them"
         for one in listings
         for plan in one.plan.markets
-        if any(wanted := (plan.terms.min_lots, plan.terms.min_value))
+        if plan.terms.min_lots or plan.terms.min_value
         if plan.name not in one.unfinished
         if (found := one.markets.get(plan.name)) and found.state not in RESOLVED
         if (rules := await client.queries.rules(found.number))
-        if (rules.min_lots, rules.min_value) != wanted
+        if rules.min_value != plan.terms.min_value
+        or (plan.terms.is_minimum_given and rules.min_lots != plan.terms.min_lots)
     ]
 
 

@@ -18,6 +18,7 @@ from quorumbook.cluster.markets.safeguards import is_sold_with, key_with_rule, w
 from quorumbook.cluster.markets.texts import add_texts, planned_entry, show_repair
 from quorumbook.cluster.parsing.titles import name_key
 from quorumbook.cluster.venue.market_rules import give_grid, market_with_rules
+from quorumbook.cluster.venue.real_markets import MIN_LOTS, has_real_money
 from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
@@ -175,15 +176,18 @@ async def withdraw(client: Client, number: int) -> bool:
 
 async def _set_minimums(client: Client, number: int, market: MarketPlan) -> None:
     terms = market.terms
-    if terms.min_lots or terms.min_value:
+    is_usual = not terms.is_minimum_given and await has_real_money(client)
+    min_lots = MIN_LOTS if is_usual else terms.min_lots
+    if min_lots or terms.min_value:
         known, rules = await market_with_rules(client, number)
-        wanted = rules._replace(min_lots=terms.min_lots, min_value=terms.min_value)
+        wanted = rules._replace(min_lots=min_lots, min_value=terms.min_value)
         if wanted != rules:
             await give_grid(client, number, known.tick, wanted)
 
 
 async def _finish(client: Client, number: int, market: MarketPlan) -> None:
-    status, delay_ns = await client.queries.status(), market.terms.taker_delay_ns
+    status = await client.queries.status(linearizable=True)
+    delay_ns = market.taker_delay_ns(status.stamp_ns)
     least_seconds = status.limits[Limit.CHALLENGE_SECONDS]
     # An upgraded exchange that runs a shipped file must go on listing under its old rules.
     has_delays = status.rules_version >= RULES_WITH_DELAY

@@ -73,6 +73,8 @@ class Terms:
     """The smallest order; 0 for no minimum."""
     min_value: int = 0
     """The smallest value of an order that trades at once; 0 for no minimum."""
+    is_minimum_given: bool = field(default=False, compare=False)
+    """If not, a market with real money gets the usual smallest order."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -154,6 +156,15 @@ class MarketPlan:
     match: Match | None = None
     spans: Mapping[str, str] = field(default_factory=dict, compare=False)
     """The times that count from the reading of the file, such as "in 30d", by column."""
+    omitted: frozenset[str] = field(default=frozenset(), compare=False)
+    """The columns that its row leaves open, of those whose default is chosen at the listing."""
+
+    def taker_delay_ns(self, now_ns: int) -> int:
+        """Return the delay with which it is listed now. A short market with a maker needs one."""
+        is_short = 0 < self.closes_ns - max(self.opens_ns, now_ns) <= SHORT_NS
+        if "taker_delay" in self.omitted and self.terms.liquidity and is_short:
+            return SHORT_DELAY_NS
+        return self.terms.taker_delay_ns
 
 
 @dataclass(frozen=True, slots=True)

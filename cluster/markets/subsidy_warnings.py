@@ -6,26 +6,19 @@ from collections.abc import Iterable, Iterator
 from quorumbook.cluster.markets.file import MarketsFile
 from quorumbook.cluster.markets.listing import RULES_WITH_DELAY
 from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.model import SHORT_NS, MarketPlan
+from quorumbook.cluster.markets.model import MarketPlan
 
 
 def subsidy_warnings(file: MarketsFile, new: Iterable[MarketPlan], rules: int) -> Iterator[str]:
     """Yield warnings for a file's templates and its new rows, on an exchange with these rules."""
     now_ns = time.time_ns()
-    markets = [(one, one.closes_ns - max(one.opens_ns, now_ns)) for one in new]
-    lives = [(one.place, one.terms, life_ns) for one, life_ns in markets]
-    lives += [(one.place, one.terms, 0) for one in file.series]
-    lives += [(one.place, one.terms, 0) for one in file.matches]
-    for place, terms, life_ns in lives:
-        if terms.taker_delay_ns and rules < RULES_WITH_DELAY:
+    delays = [(market.place, market.taker_delay_ns(now_ns)) for market in new]
+    delays += [(table.place, table.terms.taker_delay_ns) for table in (*file.series, *file.matches)]
+    for place, delay_ns in delays:
+        if delay_ns and rules < RULES_WITH_DELAY:
             yield (
                 f"{place.of('taker_delay')}: markets get NO delay until you run `quorumbook config "
                 f"rules {RULES_WITH_DELAY}`"
-            )
-        elif terms.liquidity and not terms.taker_delay_ns and 0 < life_ns <= SHORT_NS:
-            yield (
-                f"{place.of('liquidity')}: in so short a market, a trader who is a second ahead "
-                'takes much of the subsidy, whatever the fee. Add taker_delay = "1.25s"'
             )
     for table in file.matches:
         if table.terms.liquidity and (warning := _of_matches(table)):

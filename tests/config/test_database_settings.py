@@ -39,7 +39,7 @@ def test_buffers_follow_the_memory_and_the_log_fits_the_disk(
 
 def test_postgresql_takes_the_connections_of_nine_busy_web_processes(tmp_path: Path) -> None:
     options = "--host a --host b --host c --url trade.example" + 9 * " --web 127.0.0.1"
-    Terminal(tmp_path / "new")("create", *options.split())
+    Terminal(tmp_path / "new")("create", *options.split(), "--backups=none")
     (written,) = (tmp_path / "new/machines").glob("*/postgresql/quorumbook.conf")
     assert THREADS + 4 < CONNECTIONS_OF_A_WEB_PROCESS  # The store has four threads.
     server = PostgresqlServer()

@@ -44,6 +44,7 @@ def test_database_answers_after_a_reboot_with_a_late_address_and_after_a_crash(
         Terminal(tmp_path / "exchange")(
             *("create", *(f"--host=10.0.0.{number}" for number in (111, 112, 113))),
             *("--web", "10.0.0.104", "--proxy", "10.0.0.104", "--database", ADDRESS),
+            *("--backups", "none"),
             *("--url", "https://trade.example", "--certificate", str(outside / "trade.pem")),
         )
         machine = start_machine(network, DATABASE, outside, has_systemd=True)

@@ -14,7 +14,7 @@ from quorumbook.cluster.commands.options.deposits_option import deposits_option
 from quorumbook.cluster.deploy.description import Description
 from quorumbook.cluster.deploy.kinds import Kind
 from quorumbook.cluster.deploy.programs import PROGRAMS, ProgramKind
-from quorumbook.cluster.deploy.settlement import SettlementOptions
+from quorumbook.cluster.deploy.settlement import NONE, SettlementOptions
 from quorumbook.cluster.machines.markets import place_markets
 from quorumbook.cluster.machines.placement import (
     MarketsPlacement,
@@ -50,8 +50,16 @@ _OPTIONS: Final = (
         type=click.Path(exists=True, dir_okay=False, path_type=Path),
         help="PEM file with the proxy's key and certificates. Default: the proxy obtains its own.",
     ),
-    click.option("--backups", help="Where backups go: s3://BUCKET/PREFIX, with AWS_* set."),
-    click.option("--encrypt-backups", is_flag=True, help="Only backup.key can then read them."),
+    click.option(
+        "--backups",
+        help="Where backups go: s3://BUCKET/PREFIX, with AWS_* set. --url needs it; `none` goes "
+        "without.",
+    ),
+    click.option(
+        "--encrypt-backups/--plain-backups",
+        default=None,
+        help="Whether only backup.key can read them. Default: yes, in a bucket.",
+    ),
     click.option("--publish", is_flag=True, help="Publish events to NATS at QUORUMBOOK_NATS."),
     click.option("--vault", help="Address of the vault, for settlers. Set QUORUMBOOK_RPC, too."),
     click.option("--chain-id", type=click.IntRange(1, 2**63 - 1), help="ID of the vault's chain."),
@@ -115,7 +123,7 @@ class PlacementOptions:
     maker: str | None = None
     resolver: tuple[str, ...] = ()
     others: Mapping[ProgramKind, str] = field(default_factory=dict)
-    encrypt_backups: bool = False
+    encrypt_backups: bool | None = None
     own_keys: bool = False
     deposits: str | None = None
 
@@ -140,7 +148,13 @@ class PlacementOptions:
         if self.url is None:
             self._refuse(self.__slots__, "needs --url, the address that traders open")
             return None
-        return self._with_backups(self._on_machines(description, self.url))
+        placement = self._on_machines(description, self.url)
+        if self.backups is None:
+            raise DeploymentError(
+                f"--url needs --backups s3://BUCKET/PREFIX. With `--backups {NONE}`, losing the "
+                "nodes' disks ends the exchange"
+            )
+        return self._with_backups(placement)
 
     def _check_programs(self, asked: Description) -> None:
         """Raise DeploymentError for what needs the machines of a whole exchange, or a vault."""
@@ -156,7 +170,7 @@ class PlacementOptions:
                 raise DeploymentError(f"{option} {reason}")
         if self.vault is None:
             self._refuse(("deposits",), "needs --vault")
-        if self.deposits == "fast" and not self.backups:
+        if self.deposits == "fast" and self.backups in {None, NONE}:
             raise DeploymentError("--deposits fast needs --backups, to undo a removed deposit")
         for kind in self.others:
             if "{vault}" in kind.variables and self.vault is None:
@@ -247,11 +261,11 @@ class PlacementOptions:
 
     def _with_backups(self, placement: Placement) -> Placement:
         """Add all that lets this shell reach the bucket."""
-        if self.backups is None and not placement.backups:
-            self._refuse(("encrypt_backups",), "needs --backups")
-        placement = replace(placement, encrypts_backups=self.encrypt_backups)
-        if self.backups is None:
-            return placement
+        if self.backups is None or self.backups == NONE:
+            if not placement.backups:
+                self._refuse(("encrypt_backups",), "needs --backups")
+            return replace(placement, encrypts_backups=bool(self.encrypt_backups))
+        placement = replace(placement, encrypts_backups=self.encrypt_backups is not False)
         if not self.backups.startswith("s3://"):
             raise DeploymentError("--backups must be like s3://BUCKET/PREFIX")
         if os.environ.get("AWS_SESSION_TOKEN"):

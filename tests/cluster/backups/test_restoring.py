@@ -199,7 +199,7 @@ def test_machines_that_were_created_without_the_old_secrets_are_refused(
     options = "--host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3 --url trade.example --web 10.0.0.4"
     safe = tmp_path / "safe"
     for name, more in (("safe", []), ("wrong", []), ("right", ["--secrets", str(safe)])):
-        Terminal(tmp_path / name)("create", *options.split(), *more)
+        Terminal(tmp_path / name)("create", *options.split(), "--backups=none", *more)
     point = ("--latest", "--secrets", safe)
 
     assert "new server.key" in backup_command("restore", source, tmp_path / "wrong", *point, code=1)

@@ -78,6 +78,7 @@ def test_exchange_is_named_by_its_nearest_kind(traits: Traits, words: str, warni
 def create(data: Path, options: str) -> Result:
     hosts = [f"--host=127.0.0.{number}" for number in (11, 12, 13)]
     words = ["create", *hosts, "--web=127.0.0.4", "--url=trade.example", f"--data={data}"]
+    words.append("--backups=none")
     providers = " ".join(f"http://127.0.0.{number}:9" for number in (1, 2, 3))
     return CliRunner().invoke(app, words + options.split(), env={"QUORUMBOOK_RPC": providers})
 

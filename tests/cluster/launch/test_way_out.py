@@ -7,12 +7,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from click.testing import CliRunner
 from playwright.sync_api import sync_playwright
 
 from quorumbook.client import Client
 from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
-from quorumbook.cluster.app import app
 from quorumbook.cluster.chain.wallet import pass_time
 from quorumbook.cluster.local.deployment import read_key
 from quorumbook.cluster.settlement.bound_vault import await_settled
@@ -77,8 +75,7 @@ def trade_and_die(exchange: ReferenceExchange, wallets: list[ChainWallet]) -> by
     exchange.add_trader("bookmaker", 100 * USDC)
     event = qb("event", "create", "Weather", "--independent")["event"]
     for name in ("Rain", "Wind"):
-        words = ["market", "create", str(event), name, "--open", "--data", str(exchange.data)]
-        assert "locked for 395 days" in CliRunner().invoke(app, words).stderr
+        qb("market", "create", event, name, "--open")
     race = qb("event", "create", "Race")["event"]
     for name in ("Hare", "Fox", "Snail"):
         qb("market", "create", race, name)

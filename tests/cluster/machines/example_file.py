@@ -25,5 +25,5 @@ web = ["192.0.2.4"]
 guardian = "{GUARDIAN}"
 fee_owner = "0x{"cd" * 20}"
 """
-REFUSALS = '[limits]\nresume_seconds = 0\n[alerts]\npager = "none"\n'
+REFUSALS = 'withdrawal_delay = "10m"\n[limits]\nresume_seconds = 0\n[alerts]\npager = "none"\n'
 """What a launch on a public chain needs at the end of the example."""

@@ -34,7 +34,7 @@ from tests.support.sports import EXAMPLES
 from tests.support.terminal import Terminal
 
 NODES: Final = "--host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3"
-SMALLEST: Final = f"{NODES} --url trade.example --web 10.0.0.4"
+SMALLEST: Final = f"{NODES} --url trade.example --web 10.0.0.4 --backups none"
 VAULT: Final = "0x" + "11" * 20
 EVERYTHING: Final = (
     f"{SMALLEST} --web 10.0.0.5 --proxy 10.0.0.6 --database db.example --prometheus 10.0.0.8 "
@@ -139,10 +139,13 @@ def test_every_quorum_of_five_signers_has_a_settler_that_waits_for_backups(tmp_p
 
 
 def test_only_machines_that_make_backups_can_sign_them_also_after_a_restore(tmp_path: Path) -> None:
-    old = create(tmp_path / "old", f"{EVERYTHING} --encrypt-backups")
+    old = create(tmp_path / "old", EVERYTHING)
     key = key_in(old)
     assert key is not None
     assert key.encrypts
+    plain = key_in(create(tmp_path / "plain", f"{EVERYTHING} --plain-backups"))
+    assert plain is not None
+    assert not plain.encrypts
 
     for root in (old, create(tmp_path / "new", f"{EVERYTHING} --secrets {old}")):
         files = [one for one in (root / "machines").rglob("*") if one.is_file()]
@@ -377,7 +380,9 @@ def test_caddy_and_prometheus_accept_their_settings(tmp_path: Path, host: str) -
     if not (shutil.which("caddy") and shutil.which("promtool")):
         pytest.skip("apt install caddy prometheus")
     machine = (
-        create(tmp_path / "new", f"{NODES} --url trade.example --web {host}") / "machines" / host
+        create(tmp_path / "new", f"{NODES} --url trade.example --web {host} --backups none")
+        / "machines"
+        / host
     )
 
     # `caddy adapt` only translates: it asks nobody for a certificate.
@@ -443,6 +448,7 @@ def test_url_is_written_as_browsers_write_it(typed: str, url: str) -> None:
         (f"{SMALLEST} --url http://trade.example", "", "with TLS"),
         (f"{SMALLEST} --url https://trade.example/app", "", "without a path"),
         (f"{SMALLEST} --database db:5432", "", "is no host"),
+        (f"{NODES} --url trade.example --web 10.0.0.4", "", "--url needs --backups"),
         (f"{SMALLEST} --encrypt-backups", "", "needs --backups"),
         (f"{SMALLEST} --backups /mnt/backups", "", "s3://BUCKET"),
         (f"{SMALLEST} --vault {VAULT}", "", "need each other"),

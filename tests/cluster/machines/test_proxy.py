@@ -48,7 +48,7 @@ def web_process(port: int, ready: set[int]) -> Iterator[None]:
 
 def test_proxy_prefers_a_ready_process_and_otherwise_takes_one_that_runs(tmp_path: Path) -> None:
     options = "--host a --host b --host c --url localhost:8443 --web 127.0.0.1 --web 127.0.0.1"
-    Terminal(tmp_path / "new")("create", *options.split())
+    Terminal(tmp_path / "new")("create", *options.split(), "--backups=none")
     settings = tmp_path / "new/machines/127.0.0.1/caddy/Caddyfile"
 
     def cancel() -> str:
@@ -81,7 +81,7 @@ def test_proxy_prefers_a_ready_process_and_otherwise_takes_one_that_runs(tmp_pat
 
 def test_manual_has_the_same_settings_for_two_processes_of_up(tmp_path: Path) -> None:
     options = "--host a --host b --host c --url trade.example --web 127.0.0.1 --web 127.0.0.1"
-    Terminal(tmp_path / "new")("create", *options.split())
+    Terminal(tmp_path / "new")("create", *options.split(), "--backups=none")
     written = (tmp_path / "new/machines/127.0.0.1/caddy/Caddyfile").read_text()
     own, documented = (
         re.sub(r"#.*|https://", "", text[text.index("(web)") :]).split()

@@ -61,3 +61,19 @@ async def test_periods_of_a_series_get_its_minimums(world: World) -> None:
     rules = await world.queries.rules(1)
     assert rules is not None
     assert rules.min_lots == 500
+
+
+@pytest.mark.integration
+@with_world
+async def test_real_money_gets_a_minimum_and_needs_a_closing_time(world: World) -> None:
+    await world.exchange.operator.vault.bind(42_161, b"v" * 20, b"f" * 20)
+    undated = '[[markets]]\nevent = "Moon"\nmarket = "Moon"\n'
+    text = row("", "Rain", closes=10**6) + row("min_shares = 0", "Fog", closes=10**6) + undated
+    with pytest.raises(MarketsFileError, match="column closes: a market with real money needs"):
+        await world.sell(world.file(text))
+    assert await world.queries.markets() == []
+
+    for _ in range(2):
+        assert await world.sell(world.file(f'{text}closes = "never"\n')) == []
+    found = [await world.queries.rules(market) for market in (1, 2, 3)]
+    assert [rules.min_lots if rules else 0 for rules in found] == [500, 0, 500]

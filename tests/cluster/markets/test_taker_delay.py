@@ -60,11 +60,13 @@ def test_missing_odds_and_old_rules_are_named() -> None:
 
 @pytest.mark.integration
 @with_world
-async def test_import_sets_the_delay_and_warns_of_a_short_market_without(world: World) -> None:
-    text = row(DELAY, "Rain") + row("", "Fog") + row("", "Snow", closes=10**6)
-    (note,) = await world.sell(world.file(text))
-    assert "Add taker_delay" in note
-    assert [await world.queries.taker_delay(one) for one in (1, 2)] == [2 * 10**9, 0]
+async def test_import_sets_the_delay_and_gives_a_short_market_one(world: World) -> None:
+    empty = 'taker_delay = ""'
+    text = row(DELAY, "Rain") + row(empty, "Fog") + row(empty, "Snow", closes=10**6)
+    text += row('taker_delay = "off"', "Hail")
+    assert await world.sell(world.file(text)) == []
+    delays = [await world.queries.taker_delay(market) for market in (1, 2, 3, 4)]
+    assert delays == [2 * 10**9, 1_250_000_000, 0, 0]
     (note,) = await world.sell(world.file(text.replace('"2s"', '"3s"')))
     assert "market 1 keeps the delay" in note
 
@@ -93,7 +95,9 @@ async def test_period_without_its_delay_opens_only_if_it_may_be_older(world: Wor
 
 @pytest.mark.integration
 @pytest.mark.parametrize(
-    "text", [row(DELAY), on_price(SIMULATED) + DELAY + FOLLOW], ids=["LMSR", "follow"]
+    "text",
+    [row(DELAY), on_price(SIMULATED).replace('taker_delay = "off"\n', DELAY) + FOLLOW],
+    ids=["LMSR", "follow"],
 )
 @with_world
 async def test_bound_counts_the_makers_own_waiting_orders(

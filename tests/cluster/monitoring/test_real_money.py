@@ -2,10 +2,12 @@
 
 import json
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 
 import pytest
 
+from quorumbook.client import Client
 from quorumbook.cluster.commands.doctor_real_money import check_real_money
 from quorumbook.cluster.local.deployment import Deployment
 from quorumbook.cluster.venue.clients import trade
@@ -61,6 +63,24 @@ def test_exchange_on_several_machines_is_checked_like_a_launch_with_its_limits_i
     older("config", "limit", "challenge_seconds", "3600")
     older("config", "limit", "resolver_quorum", "2")
     assert errors() == ""
+
+
+def test_market_by_hand_needs_a_closing_time_and_gets_a_minimum_size(older: Terminal) -> None:
+    event = str(older("event", "create", "Weather", "--independent")["event"])
+    assert "locks the positions for 395 days" in older("market", "create", event, "Rain", code=1)
+    past = ("--closes", "2020-01-01T00:00:00Z")
+    assert "has passed" in older("market", "create", event, "Rain", *past, code=1)
+
+    for name, closes in (("Rain", "2099-01-01T00:00:00Z"), ("Snow", "never")):
+        market = older("market", "create", event, name, "--closes", closes, "--open")["market"]
+        rules = trade(older.data, partial(_rules_and_closing, market))
+        assert rules == (500, closes != "never")
+
+
+async def _rules_and_closing(market: int, client: Client) -> tuple[int, bool]:
+    rules, times = await client.queries.rules(market), await client.queries.market_times(market)
+    assert rules is not None
+    return rules.min_lots, bool(times and times.closes_at_ns)
 
 
 def test_public_address_needs_backups_or_their_explicit_refusal(tmp_path: Path) -> None:

@@ -24,7 +24,7 @@ def test_new_member_gets_the_grant(tmp_path: Path, monkeypatch: pytest.MonkeyPat
     operator, database = Terminal(tmp_path / "exchange"), str(tmp_path / "history.db")
     hosts = [f"--host=127.0.0.{number}" for number in (11, 12, 13)]
     site = ("--web=127.0.0.1", "--url=play.example", f"--base-port={free_base_port()}")
-    operator("create", "--kind=play", "--profile=dev", *hosts, *site)
+    operator("create", "--kind=play", "--profile=dev", "--backups=none", *hosts, *site)
     web, *nodes = (Terminal(one) for one in sorted(operator.data.glob("machines/*/data")))
     # SQLite stands for PostgreSQL, and there is no proxy.
     monkeypatch.setenv("QUORUMBOOK_HISTORY", database)

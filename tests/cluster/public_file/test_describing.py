@@ -24,5 +24,5 @@ def test_copy_in_the_safe_has_all_hosts(tmp_path: Path, monkeypatch: pytest.Monk
     assert "--machines" in terminal("describe", str(tmp_path / "new.toml"), code=1)
     found = from_folders(terminal.data, safe)
     assert (found.hosts, found.url, found.backups) == (file.hosts, file.url, file.backups)
-    assert not found.encrypt_backups
+    assert found.encrypt_backups
     assert "hidden" not in exchange_text(found)

@@ -96,6 +96,7 @@ def test_launch_needs_a_decision_on_alerts_and_on_the_time_to_resume(tmp_path: P
     assert result.exit_code == 1
     assert "alerts: without it" in result.output
     assert "limits.resume_seconds: without it" in result.output
+    assert "vault.withdrawal_delay: it is permanent" in result.output
 
     assert check(tmp_path, EXAMPLE + REFUSALS).exit_code == 0
     file = parse_exchange(EXAMPLE + REFUSALS, "x")
@@ -103,11 +104,12 @@ def test_launch_needs_a_decision_on_alerts_and_on_the_time_to_resume(tmp_path: P
     assert "stands alone" in check(tmp_path, f'{EXAMPLE}{REFUSALS}chat = "ALERT_CHAT"').output
 
 
-def test_market_without_a_closing_time_gets_a_warning(tmp_path: Path) -> None:
-    (tmp_path / "m.csv").write_text("event,market,closes\nSky,Rain,\nSky,Snow,in 30d\n")
+@pytest.mark.parametrize(("closes", "code"), [("", 1), ("-", 1), ("Never", 0), ("in 1d", 0)])
+def test_market_must_say_when_it_closes(tmp_path: Path, closes: str, code: int) -> None:
+    (tmp_path / "m.csv").write_text(f"event,market,closes\nSky,Rain,{closes}\nSky,Snow,in 30d\n")
     result = check(tmp_path, f'markets = "m.csv"\n{EXAMPLE}{REFUSALS}')
-    assert result.exit_code == 0, result.output
-    assert "no closing time for 'Rain': if the vault" in " ".join(result.output.split())
+    assert result.exit_code == code, result.output
+    assert ("'Rain': a market with real money" in " ".join(result.output.split())) == bool(code)
 
 
 def test_settings_are_written_as_they_were_read() -> None:

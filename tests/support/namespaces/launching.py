@@ -333,7 +333,8 @@ def add_house(world: World, number: int) -> None:
     """Add a maker on a new server, and switch parlays on. Ben leads, who has no passwords."""
     team, password = world.team, "ab" * 24
     team.add(number)
-    (team.home(BEN) / "more.csv").write_text("event,market,liquidity\nFinal,Home wins,10\n")
+    markets = "event,market,closes,liquidity\nFinal,Home wins,never,10\n"
+    (team.home(BEN) / "more.csv").write_text(markets)
     world.file = f'markets = "more.csv"\n{world.file}maker = "10.0.0.{number}"\n{BLOCKING}'
     world.lead(BEN, ADD)
     for server in (number, SERVER):

@@ -40,9 +40,10 @@ def answer(request: web.Request) -> object:
 
 
 def row(more: str, name: str = "Up", closes: int = 600) -> str:
+    delay = "" if "taker_delay" in more else 'taker_delay = "off"\n'
     return (
         f'[[markets]]\nevent = "{name}"\nmarket = "{name}"\ncloses = {at(closes)}\n'
-        f'liquidity = 100\nchallenge = "1s"\n{more}\n'
+        f'liquidity = 100\nchallenge = "1s"\n{delay}{more}\n'
     )
 
 
