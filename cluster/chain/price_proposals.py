@@ -4,7 +4,7 @@ Since revision 3, a vault stores them. Older vaults have them only in events, wh
 """
 
 import json
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple
 
@@ -36,7 +36,7 @@ class Proposal(NamedTuple):
     deadline: int
     ready_at: int
     prices: Amounts
-    """Of YES, by market. Markets that the vault has settled are left out."""
+    """Of YES, by market. Settled markets and corrected prices are left out."""
 
 
 def find_proposals(vault: VaultReader, markets: Collection[int] | None = None) -> list[Proposal]:
@@ -55,9 +55,12 @@ def find_proposals(vault: VaultReader, markets: Collection[int] | None = None) -
     else:
         events = sorted(_events(vault, markets), key=lambda event: (event.block, event.place))
         signed = [vault_interface(2).data(_EVENT, event.data)[:2] for event in events]
+    proposals = _valid(vault, signed[::-1])
+    if vault.has_fallback_prices:
+        proposals = _uncorrected(proposals)
     return [
         proposal
-        for proposal in _valid(vault, signed[::-1])
+        for proposal in proposals
         if any(markets is None or market in markets for market, _ in proposal.prices)
     ]
 
@@ -82,6 +85,18 @@ def _valid(vault: VaultReader, signed: Sequence[tuple[bytes, int]]) -> Iterator[
             rows = zip(prices, stored, strict=True)
             still_open = tuple(row for row, ((*_, is_settled),) in rows if not is_settled)
             yield Proposal(payload, deadline, ready_at, still_open)
+
+
+def _uncorrected(newest_first: Iterable[Proposal]) -> Iterator[Proposal]:
+    """Leave out the prices that a later list has corrected, as the vault does since revision 3."""
+    latest: dict[int, int] = {}
+    for proposal in newest_first:
+        kept = tuple(
+            (market, price)
+            for market, price in proposal.prices
+            if latest.setdefault(market, price) == price
+        )
+        yield proposal._replace(prices=kept)
 
 
 def _events(vault: VaultReader, markets: Collection[int] | None) -> list[Event]:

@@ -224,7 +224,7 @@ VERSION_3: Final = (
     ),
     Mutant(
         "v3-list-spoiled", "one settled market spoils a list of prices", "v3/LatePricesV3.sol",
-        " && !_markets[market].settled) _settle", ") _settle", "v3/LatePricesV3",
+        " || known.settled) continue", ") continue", "v3/LatePricesV3",
     ),
     Mutant(
         "v3-veto-ignored", "vetoed prices become final", "v3/LatePricesV3.sol",
@@ -232,7 +232,11 @@ VERSION_3: Final = (
     ),
     Mutant(
         "v3-unloaded-spoils", "a pool that is not loaded spoils a list", "v3/LatePricesV3.sol",
-        "_markets[market].pool != 0 && ", "", "v3/LatePricesV3",
+        "known.pool == 0 || ", "", "v3/LatePricesV3",
+    ),
+    Mutant(
+        "v3-correction-ignored", "a caller chooses between a price and its correction", "v3/LatePricesV3.sol",
+        "if (_latestPrices[market].price == price) ", "", "v3/LatePricesV3",
     ),
     Mutant(
         "v3-result-expires", "an owner who comes late loses a result", "v3/LatePricesV3.sol",

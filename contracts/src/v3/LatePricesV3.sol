@@ -106,7 +106,8 @@ abstract contract LatePricesV3 is Loading {
 
     /// @notice Make proposed prices final, once their time has come. Anybody may, also after the deadline, so that an
     /// owner who comes late does not lose a result. A market that is settled already keeps its price. One whose pool is
-    /// not loaded is left for a later call, so that owners need only their own proofs.
+    /// not loaded is left for a later call, so that owners need only their own proofs. A price that a later list has
+    /// corrected is passed over, so that no caller can choose between the two.
     function settlePrices(bytes calldata prices, uint40 deadline) external whenFrozen {
         Proposal storage proposal = pricesProposed[pricesDigest(prices, deadline)];
         if (!_counts(proposal.proposedAt, proposal.keySet)) revert NoPrices();
@@ -115,7 +116,9 @@ abstract contract LatePricesV3 is Loading {
             uint256 price;
             (market, offset) = BatchReader.u32(offset);
             (price, offset) = BatchReader.u16(offset);
-            if (_markets[market].pool != 0 && !_markets[market].settled) _settle(market, price);
+            Market storage known = _markets[market];
+            if (known.pool == 0 || known.settled) continue;
+            if (_latestPrices[market].price == price) _settle(market, price);
         }
     }
 

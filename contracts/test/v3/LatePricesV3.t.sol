@@ -72,6 +72,18 @@ contract LatePricesV3Test is FixtureV3 {
         _splitsAt(7, 10_000);
     }
 
+    function test_a_corrected_price_never_becomes_final() external {
+        _propose(SEVEN_NO, NEVER);
+        wait(1 days);
+        _propose(BOTH_YES, NEVER);
+        wait(2 days);
+        more.settlePrices(SEVEN_NO, NEVER);
+        wait(1 days);
+        more.settlePrices(SEVEN_NO, NEVER);
+        more.settlePrices(BOTH_YES, NEVER);
+        same("price of market 7", uint256(more.markets(7).price), 10_000);
+    }
+
     function test_a_price_that_can_never_be_paid_locks_no_market_and_spoils_no_other() external {
         bytes memory prices = abi.encodePacked(uint16(2), uint32(7), uint16(10_001), uint32(9), uint16(0));
         _propose(prices, NEVER);

@@ -193,6 +193,38 @@ def test_result_of_another_outcome_comes_before_the_fallback_price(
 
 
 @pytest.mark.slow
+def test_no_way_out_pays_a_price_whose_correction_waits(
+    chromium: Chromium, anvil_url: str, tmp_path: Path
+) -> None:
+    def prepare() -> Exchange:
+        vault = Exchange(anvil_url, tmp_path)
+        vault.settle(replace(trade(1), fallbacks=((1, 5_000),)))
+        vault.freeze()
+        vault.propose({1: "0"})
+        pass_time(vault.web3, 2 * DAY)
+        vault.propose({1: "1"})
+        pass_time(vault.web3, DAY + 60)
+        vault.owner(BOB)("escape")
+        assert [(row["paid"], "price_at" in row) for row in vault.owner(BOB)("redeem")] == [
+            (0, True)
+        ]
+        vault.owner(BOB)("rescue", str(tmp_path / "out"))
+        return vault
+
+    vault = in_thread(prepare)
+    phone, _ = visit(chromium, vault, ALICE)
+    with hosted(tmp_path / "out") as url:
+        phone.connect(url)
+        phone.tap("Take it out")
+        phone.sees("Redeem positions for 1.00", "signers have proposed")
+        pass_time(vault.web3, 2 * DAY)
+        for button in ("Check again", "Make them final", "Redeem", "Take it out"):
+            phone.tap(button)
+        phone.sees("Nothing is left in the vault")
+    assert balance(vault, ALICE) == 100 * USDC - 400_000 + USDC
+
+
+@pytest.mark.slow
 def test_page_shows_what_the_vault_takes_of_a_list_that_does_not_add_up(
     chromium: Chromium, anvil_url: str, tmp_path: Path
 ) -> None:

@@ -32,7 +32,19 @@ export async function findProposals(vault: Vault, markets: bigint[], now: bigint
     if (hasExpired || proposedAt <= vetoedAt || keySet !== keysInForce) return undefined;
     return { values, readyAt, prices };
   };
-  return (await mapSome(signed.reverse(), check)).filter((proposal) => proposal !== undefined);
+  const valid = (await mapSome(signed.reverse(), check)).filter((proposal) => proposal !== undefined);
+  if (vault.hasFallbackPrices) removeCorrected(valid);
+  return valid;
+}
+
+/** Removes the prices that a later list has corrected, which the vault passes over since revision 3. */
+function removeCorrected(newestFirst: Proposal[]): void {
+  const latest = new Map<bigint, bigint>();
+  for (const { prices } of newestFirst)
+    for (const [market, price] of prices) {
+      if (!latest.has(market)) latest.set(market, price);
+      if (latest.get(market) !== price) prices.delete(market);
+    }
 }
 
 async function stored(vault: Vault): Promise<Signed[]> {
