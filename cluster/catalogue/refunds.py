@@ -200,11 +200,16 @@ def refunds_of(transaction: Transaction, address: bytes, markets: Sequence[int])
 
 
 def refunds_since(transaction: Transaction, address: bytes, since: int, limit: int) -> list[Row]:
-    """Return market, amount and time in ms of a member's refunds, the newest first."""
+    """Return market, amount and time in ms of a member's refunds, the newest first.
+
+    The refunds of one request are paid as one sum, so they all get the time of its last one.
+    """
     if address == _NOBODY:
         return []
-    return transaction.rows(
-        "SELECT market, -profit, noted_at FROM web_member_refunds r WHERE address = ? "  # noqa: S608
+    rows = transaction.rows(
+        "SELECT market, -profit, noted_at, request FROM web_member_refunds r WHERE address = ? "  # noqa: S608
         f"AND saved_at = 0 AND noted_at >= ? AND {_VALID} ORDER BY noted_at DESC LIMIT ?",
         (address, since, limit),
     )
+    times = {request: noted_at for _, _, noted_at, request in reversed(rows)}
+    return [(market, amount, times[request]) for market, amount, _, request in rows]

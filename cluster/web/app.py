@@ -44,6 +44,7 @@ from quorumbook.cluster.web.routes import (
     order_checks,
     order_groups,
     orders,
+    past_bets,
     past_books,
     past_operations,
     past_orders,
@@ -73,7 +74,7 @@ from quorumbook.cluster.web.settings import origin_of
 
 _TOPICS: Final = (
     *(orders, quoting, order_checks, queue_positions, order_groups, shares),
-    *(public, past_operations, past_books, past_orders, portfolio),
+    *(public, past_operations, past_bets, past_books, past_orders, portfolio),
     *(statement, account, approvals, money, relays),
     *(privacy, session, series, scores, leaderboard, play, devices, rewards),
     *(settlements, parlays),

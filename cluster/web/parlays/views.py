@@ -8,6 +8,7 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.client.history.records import PastParlay
+from quorumbook.client.parlay_legs import ParlayLeg
 from quorumbook.client.record_types.parlay_records import ParlayRecord
 from quorumbook.cluster.catalogue.parlay_legs import Offer, OfferedLeg
 from quorumbook.cluster.catalogue.parlay_prices import (
@@ -197,13 +198,17 @@ def past_parlay(one: PastParlay) -> Parlay:
     return msgspec.structs.replace(shown, state=state, returned=money_text(one.returned))
 
 
+def held_leg(leg: ParlayLeg) -> HeldLeg:
+    """Return a leg of a parlay that was bought."""
+    outcome = Outcome.YES if leg.is_yes else Outcome.NO
+    return HeldLeg(leg.market, outcome, price_text(leg.price), LegResult(leg.result).name.lower())
+
+
 def _parlay(number: int, one: ParlayRecord | PastParlay) -> Parlay:
-    legs, value, scale = [], PRICE_SCALE, 1
-    for market, is_yes, price, result in one.legs:
-        outcome, state = Outcome.YES if is_yes else Outcome.NO, LegResult(result).name.lower()
-        legs.append(HeldLeg(market, outcome, price_text(price), state))
-        if result == LegResult.DROPPED:
-            value, scale = value * price, scale * PRICE_SCALE
+    legs, value, scale = [held_leg(leg) for leg in one.legs], PRICE_SCALE, 1
+    for leg in one.legs:
+        if leg.result == LegResult.DROPPED:
+            value, scale = value * leg.price, scale * PRICE_SCALE
     payout = value // scale * one.lots  # Rounds down once, as the engine does.
     money = money_text(one.price * one.lots), money_text(payout)
     return Parlay(number, "open", one.placed_ns // MS, price_text(one.price), *money, legs)

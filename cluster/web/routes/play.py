@@ -79,7 +79,7 @@ class OwnRefundsQuery(msgspec.Struct, frozen=True):
 
 
 class OwnRefund(Refund, frozen=True):
-    """A refund, with its time."""
+    """A refund. Those of one cancellation have the same `time`, and are paid as one sum."""
 
     time: int
 

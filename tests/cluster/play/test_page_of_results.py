@@ -1,5 +1,7 @@
 """A first bet at the guide's liquidity, and what the page says when its question is cancelled."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -10,6 +12,7 @@ from tests.cluster.play.test_page import (
     exchange,
     new_phone,
 )
+from tests.cluster.web.test_page_journeys import inspect
 from tests.support.web.moderators import Moderator, soon
 from tests.support.web.play_exchange import PlayExchange
 
@@ -40,8 +43,11 @@ def test_default_bet_fills_whole_and_its_refund_is_shown(
     moderator.do("cancel", event)
     soon(lambda: b"bets were refunded" in moderator.browser("GET", f"/events/{event}").content)
     page.goto(f"/events/{event}")
-    expect(page.locator(".last-visit")).to_contain_text("Cancelled. All bets were refunded")
-    expect(page.locator(".outcome")).to_contain_text("All bets were refunded")
+    expect(page.locator(".last-visit")).to_contain_text(
+        "Cancelled. You got your 100.00 acorns back."
+    )
+    expect(page.locator(".last-visit li")).to_have_count(1)
+    expect(page.locator(".outcome")).to_contain_text("You got your 100.00 acorns back.")
     expect(page.locator(".cash")).to_contain_text("1,000.00")
     phone.check("refund")
 
@@ -86,8 +92,50 @@ def test_refund_of_a_result_that_was_seen_is_shown_once(
     soon(lambda: phone.get("/v1/play/refunds/me")["data"])
     page.goto("/")
 
-    expect(page.locator(".last-visit li")).to_contain_text("refunded, including your loss of")
+    expect(page.locator(".last-visit li")).to_contain_text("You got your 100.00 acorns back.")
     await_cursor("refunds", 1)
     with page.expect_response("**/v1/play/refunds/me?*") as again:
         page.reload()
     assert again.value.json()["data"] == []
+
+
+def test_member_who_watches_gets_one_notice_for_each_cancellation_and_payouts_stay_in_the_history(
+    exchange: PlayExchange, new_phone: NewPhone
+) -> None:
+    moderator, phone = Moderator(exchange, "founder"), new_phone()
+    won, (winner,) = moderator.ask("Will it freeze?", liquidity=100_000, challenge_seconds=1)
+    race, runners = moderator.ask("Who wins?", "Kim", "Lee", "Max", challenge_seconds=1)
+    page, news = phone.page, phone.page.locator(".last-visit li")
+    page.goto(f"/events/{won}?side=yes")
+    phone.first_bet()
+    for market in runners[:2]:
+        page.goto(f"/events/{race}?market={market}&side=yes&amount=20")
+        phone.tap("for 20.00 acorns")
+        phone.expect_bet()
+    soon(
+        lambda: page.evaluate("Object.keys(localStorage).some(name => /^deposits from/.test(name))")
+    )
+    page.goto("/portfolio")
+    page.get_by_role("tab", name="History").click()
+
+    moderator.do("cancel", race)
+    expect(news).to_have_text(re.compile(r"Who wins\?\s+Cancelled. You got your 40.00 acorns back"))
+    moderator.do("resolve", won, winner=winner)
+    expect(page.locator(".win")).to_contain_text("You won with YES")
+    moderator.do("cancel", won)
+    expect(news.first).to_contain_text("You got your 100.00 acorns back. Your gain of")
+    expect(news).to_have_count(2)
+    expect(page.locator(".win, .notices .panel")).to_have_count(0)
+
+    taken = page.get_by_role("row", name="your gain was taken back Will it freeze?")
+    expect(taken.get_by_role("cell").last).to_contain_text("\N{MINUS SIGN}")
+    expect(page.get_by_role("row", name=re.compile("Paid out .* Will it freeze"))).to_be_visible()
+    account = phone.get("/v1/session")["account"]
+    moderator.browser(
+        "POST", f"/v1/moderation/members/{account}", {"action": "give", "amount": "50"}
+    )
+    expect(news.first).to_have_text("50.00 acorns was added to your cash.")
+    expect(page.locator(".cash")).to_contain_text("1,050.00")
+    inspect(page, "cancellations")
+    taken.scroll_into_view_if_needed()
+    inspect(page, "refund-rows")

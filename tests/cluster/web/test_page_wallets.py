@@ -42,6 +42,8 @@ def test_network_is_added_and_switched_before_the_wallet_signs(visitor: Visitor)
 
     wallet.chain, wallet.is_connected, wallet.approved = MAINNET, False, []
     page.get_by_role("tab", name="Withdraw").click()
+    expect(page.get_by_label("Amount in USDC")).to_be_empty()
+    page.get_by_label("Amount in USDC").fill("200")
     page.get_by_role("button", name="Withdraw $200.00").click()
     expect(page.get_by_text("$200.00 will be paid out.")).to_be_visible()
     assert wallet.approved == [SWITCH, SIGN]

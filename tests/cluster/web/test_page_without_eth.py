@@ -159,6 +159,7 @@ def test_wallet_app_signs_once_and_pays_its_own_gas_below_the_minimum(visitor: V
     visitor.choose_wallet("Strict")
     page.locator("relay-progress [role=status]").wait_for(state="attached")
     page.get_by_role("button", name="Deposit $200.00").click()
+    expect(page.get_by_label("Amount in USDC")).to_be_empty()
     expect(page.get_by_text("$200.00 is in your cash.")).to_be_visible()
     assert app.approved[-1] == "eth_signTypedData_v4"
     assert "eth_sendTransaction" not in app.approved

@@ -690,6 +690,23 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/past-bets': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List the account's stake, payout and profit in some markets or parlays */
+    get: operations['list_past_bets'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/markets/{market}/past-book': {
     parameters: {
       query?: never;
@@ -3036,6 +3053,49 @@ export interface components {
       parlay?: number;
     };
     /**
+     * Page[PastBet]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_PastBet_: {
+      data: components['schemas']['PastBet'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * PastBet
+     * @description A market or a parlay in which the account has traded. Only a parlay has `legs`.
+     *
+     *     `profit` is what its sales and its payout have realized. `payout` is null before the result, and
+     *     if no shares were left by then. It can be missing for a very busy account or a removed history.
+     */
+    PastBet: {
+      market: number;
+      legs: components['schemas']['HeldLeg'][];
+      payout: components['schemas']['PaidShares'] | null;
+      profit: string;
+    };
+    /**
+     * HeldLeg
+     * @description A leg at the price that was paid. It is `dropped` if it has neither won nor lost.
+     */
+    HeldLeg: {
+      market: number;
+      outcome: components['schemas']['Outcome'];
+      price: string;
+      /** @enum {string} */
+      state: 'open' | 'won' | 'lost' | 'dropped';
+    };
+    /**
+     * PaidShares
+     * @description The shares that were held at the result, their cost with fees, and what they paid.
+     */
+    PaidShares: {
+      yes: string;
+      no: string;
+      stake: string;
+      paid: string;
+    };
+    /**
      * PastBook
      * @description An order book after everything up to the millisecond `at`, the best prices first.
      */
@@ -3803,7 +3863,7 @@ export interface components {
     };
     /**
      * OwnRefund
-     * @description A refund, with its time.
+     * @description A refund. Those of one cancellation have the same `time`, and are paid as one sum.
      */
     OwnRefund: {
       market: number;
@@ -4083,17 +4143,6 @@ export interface components {
       cash_out: string | null;
       /** @default 0 */
       returned: string;
-    };
-    /**
-     * HeldLeg
-     * @description A leg at the price that was paid. It is `dropped` if it has neither won nor lost.
-     */
-    HeldLeg: {
-      market: number;
-      outcome: components['schemas']['Outcome'];
-      price: string;
-      /** @enum {string} */
-      state: 'open' | 'won' | 'lost' | 'dropped';
     };
     /**
      * OwnRole
@@ -6683,7 +6732,7 @@ export interface operations {
         to?: number;
         cursor?: string;
         limit?: number;
-        kind?: 'all' | 'payout' | 'redeem';
+        kind?: 'all' | 'deposit' | 'payout' | 'redeem' | 'withdrawal';
       };
       header?: never;
       path?: never;
@@ -6698,6 +6747,37 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['Page_Activity_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_past_bets: {
+    parameters: {
+      query: {
+        markets: string;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_PastBet_'];
         };
       };
       /** @description Not done */

@@ -16,6 +16,7 @@ from tests.cluster.web.test_page_without_eth import USDC
 from tests.support.reference.exchange import ReferenceExchange
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
+from tests.support.web.taps import tap_three_times
 from tests.support.web.wallet_app import WalletApp
 
 __all__ = ["chromium", "open_phone"]
@@ -35,6 +36,14 @@ def phone_of(user: Browser, open_phone: Open) -> Page:
 
 def link(site: Bookmaker, *matches: int) -> str:
     return f"/parlay?amount=10&legs={'.'.join(f'{site.market_of[one]}-yes' for one in matches)}"
+
+
+def expect_lost_parlay(page: Page, match: int) -> None:
+    page.goto("/portfolio")
+    page.get_by_role("tab", name="History").click()
+    lost = page.get_by_role("row", name="Your parlay did not win")
+    expect(lost).to_contain_text(re.compile(rf"Stake \$10.00.*✕ Owls {match} \(Owls", re.DOTALL))
+    inspect(page, "parlay-lost")
 
 
 def test_new_visitor_places_a_parlay_wins_and_withdraws(site: Bookmaker, open_phone: Open) -> None:
@@ -62,7 +71,8 @@ def test_new_visitor_places_a_parlay_wins_and_withdraws(site: Bookmaker, open_ph
     ):
         tap(page, name)
     shown = page.locator(".payout dd").inner_text()
-    tap(page, "Place parlay for $10.00")
+    placed = page.get_by_role("heading", name="✓ Parlay placed", exact=True)
+    tap_three_times(page.get_by_role("button", name="Place parlay for $10.00"), placed)
     expect(page.locator(".answer")).to_contain_text(f"$10.00 pays {shown} if all")
     inspect(page, "parlay-placed")
     page.get_by_role("link", name="Your parlays").click()
@@ -90,10 +100,14 @@ def test_new_visitor_places_a_parlay_wins_and_withdraws(site: Bookmaker, open_ph
     expect(page.locator(".legs li", has_text=f"Owls {cancelled}")).to_contain_text("Dropped out")
     expect(page.locator(".legs li", has_text=f"Owls {home}")).to_contain_text("Won")
     assert [
-        one for one in asked if not re.search("max_age=|/assets/|/past-parlays|/portfolio", one)
+        one
+        for one in asked
+        if not re.search("max_age=|/assets/|/past-(parlays|bets)|/portfolio", one)
     ] == []
+    expect(page.locator("own-parlays")).to_contain_text("Combined odds")
     inspect(page, "parlay-won")
     assert loser("GET", "/v1/past-parlays").json["data"][0]["state"] == "lost"
+    expect_lost_parlay(phone_of(loser, open_phone), away)
     page.get_by_role("tab", name="Withdraw").click()
     page.get_by_label("Amount in USDC").fill("30")
     tap(page, "Withdraw $30.00")
@@ -140,6 +154,14 @@ def test_slip_names_a_leg_whose_price_has_moved_or_is_gone(
         route.continue_()
 
     page.goto(link(site, 1, match))
+    pick = page.locator(".picks button", has_text=f"Owls {match}").locator("b")
+    leg = page.locator(".legs li", has_text=f"Owls {match}").locator("> b")
+    expect(leg).to_contain_text("¢")
+    expect(pick).to_have_text(leg.inner_text())
+    page.evaluate("() => { navigator.share = async ({ url }) => (window.shared = url); }")
+    tap(page, "Share")
+    legs = f"{site.market_of[1]}-yes.{site.market_of[match]}-yes"
+    assert page.evaluate("shared") == f"{site.url}/sports?legs={legs}"
     page.route("**/v1/parlays", move_the_odds_first, times=1)
     tap(page, "Place parlay for $10.00")
     expect(page.locator(".answer")).to_contain_text(
@@ -152,6 +174,7 @@ def test_slip_names_a_leg_whose_price_has_moved_or_is_gone(
     site.league.start(match)
     expect(page.locator(".slip [role=status]")).to_contain_text(name)
     expect(page.locator(".send")).to_be_disabled()
+    expect(pick).to_have_text("No parlay")
     expect(page.locator(".cash")).to_contain_text("$10,000.00")
 
 

@@ -8,6 +8,7 @@ import type { Candle, Market } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { answerOf, chanceOf, changeView, isOver, sideName, nameOf } from '../text/market-words';
 import { chance } from '../text/numbers';
+import { bars } from '../parts/loading';
 import '../parts/price-chart';
 import { resumptions } from '../state/resuming';
 import { choice, rangeChoice } from '../parts/tabs';
@@ -45,6 +46,7 @@ export class EventChart extends View {
   @state() private candles = NO_CANDLES;
   #wanted = '';
   #isBehind = false;
+  #isLoading = false;
 
   /** The chosen market and the most likely others. */
   get #shown(): Market[] {
@@ -56,7 +58,7 @@ export class EventChart extends View {
     const ids = this.#shown.map(({ id }) => id).sort((a, b) => a - b);
     const wanted = `${ids} ${this.range} ${resumptions()}`;
     if (wanted === this.#wanted) return;
-    this.#wanted = wanted;
+    [this.#wanted, this.#isLoading] = [wanted, true];
     const end = endOf(this.chosen);
     void loadCandles(ids, end - RANGES[this.range], end, isOver(this.chosen) && end === this.chosen.closes_at)
       .then((candles) => {
@@ -69,7 +71,11 @@ export class EventChart extends View {
           setTimeout(() => wanted === this.#wanted && (this.#wanted = ''), withJitter(ASK_AGAIN_MS));
         return NO_CANDLES; // the last trades are drawn
       })
-      .then((candles) => wanted === this.#wanted && (this.candles = candles));
+      .then((candles) => {
+        if (wanted !== this.#wanted) return;
+        [this.candles, this.#isLoading] = [candles, false];
+        this.requestUpdate();
+      });
   }
 
   protected override render(): TemplateResult {
@@ -107,9 +113,15 @@ export class EventChart extends View {
             ? html`<p class="empty" role="status">${REJECTIONS.history_behind}</p>`
             : lines.some(({ points }) => points.length)
               ? html`<price-chart .lines=${lines}></price-chart>`
-              : html`<p class="empty">${msg('No trades yet')}</p>`
+              : this.#withoutLines()
       }
     </section>`;
+  }
+
+  #withoutLines(): TemplateResult {
+    if (this.#shown.every(({ last_price: last }) => last === null))
+      return html`<p class="empty">${msg('No trades yet')}</p>`;
+    return this.#isLoading ? bars(4) : html`<p class="empty">${msg('The chart is not available.')}</p>`;
   }
 }
 

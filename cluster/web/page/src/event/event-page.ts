@@ -202,7 +202,7 @@ export class EventPage extends View {
                 </ul>`
               : ''
           }
-          ${holdingsView(market, (outcome) => this.#trade(market.id, outcome, 'sell'))}
+          ${holdingsView(markets, (held, outcome) => this.#trade(held, outcome, 'sell'))}
           <open-orders .markets=${markets}></open-orders>
           ${this.follows && series ? [earlierHoldings(series), resultLinks(series.past, market)] : ''}
           ${evidenceView(market.evidence ? market : (leaderOf(markets) ?? market))} ${questionHistory(event)}
@@ -222,6 +222,10 @@ export class EventPage extends View {
       markets,
       event.series && localTitle(event.name, event.series) !== event.name ? shortTime : closing,
     );
+    const chosen = {
+      ...(markets.length > 1 && { market: market.id }),
+      ...(this.#outcome === 'no' && !isOver(market) && { side: 'no' }),
+    };
     const facts = [category, subtitleOf(event), time, peopleView(event) ?? tradedIn(markets)].filter(Boolean);
     return html`<section>
       <header class="heading">
@@ -236,7 +240,7 @@ export class EventPage extends View {
         <a href="#rules">${msg('Full rules')}</a>
         <share-button
           .name=${titleOf(event)}
-          .path=${this.follows ? seriesPath(this.slug) : eventPath(event.slug)}
+          .path=${this.follows ? seriesPath(this.slug, chosen) : eventPath(event.slug, chosen)}
         ></share-button>
       </div>
       ${changesView(event, market)} ${moderatorActions(event, market, this.#reload)}

@@ -2,10 +2,11 @@
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { CardMarket, Described, Market } from '../state/contract';
-import { exchange } from '../state/exchange';
+import { pastBetOf } from '../state/past-bets';
 import { answerOf, fullNameOf, isCancelled, sideName, winnerOf, nameOf } from '../text/market-words';
-import { closing, dollars, playCurrency, shares } from '../text/numbers';
-import { refundOf, refundWords } from '../state/refunds';
+import { closing, dollars, playCurrency } from '../text/numbers';
+import { isRefunded } from '../state/refunds';
+import { ownResultWords, refundWords } from '../text/result-words';
 import { withMarkup } from '../text/language';
 
 /** The answer of an exclusive event that has won, or is proposed to. Only its own market has the proposal. */
@@ -29,8 +30,7 @@ export const sourceView = ({ source, source_url: url }: Described): TemplateResu
 
 function explanation(market: Market): string {
   const { state, result, proposal } = market;
-  const refund = refundOf(market);
-  if (refund) return `${refundWords(refund)}.`;
+  if (isRefunded(market)) return msg('All bets were refunded.');
   if (result !== null) {
     if (state === 'resolved' && winnerOf(result))
       return msg('Shares of the right answer were paid out into the cash of their owners.');
@@ -55,18 +55,25 @@ function explanation(market: Market): string {
     : msg(str`It becomes final${when}, unless this is disputed or corrected.`);
 }
 
+/** What has come of the user's own bets in an event. Shares that wait for their payout are among the holdings. */
+function ownResults(markets: Market[]): string[] {
+  const refunded = markets.filter(isRefunded).map(({ id }) => id);
+  const named = (market: Market): string =>
+    markets.length > 1 && market.event_kind === 'independent' ? `${nameOf(market)}: ` : '';
+  const results = markets
+    .filter((market) => market.result !== null && !refunded.includes(market.id))
+    .flatMap((market) => (ownResultWords(market) ? named(market) + ownResultWords(market) : []));
+  return refunded.filter((id) => pastBetOf(id)).length ? [refundWords(refunded), ...results] : results;
+}
+
 export function resultView(market: Market, markets: Market[]): TemplateResult {
-  const position = exchange.position(market.id);
-  const held = (['yes', 'no'] as const)
-    .filter((outcome) => Number(position?.[outcome]))
-    .map((outcome) => `${shares(position![outcome])} ${sideName(market, outcome)}`);
   const leader = markets.length > 1 && !isCancelled(market) && leaderOf(markets);
   return html`<section class="panel answer outcome" aria-label=${msg('Answer')}>
     <small>${fullNameOf(market)}</small>
     <h2>${answerOf(market)}</h2>
     ${leader ? html`<p>${leader.result ? msg('Winner') : msg('Proposed winner')}: <b>${nameOf(leader)}</b></p>` : ''}
     <p>${explanation(market)}</p>
-    ${held.length ? html`<p>${msg(str`You hold ${held.join(` ${msg('and')} `)}.`)}</p>` : ''}
+    ${ownResults(markets).map((words) => html`<p><b>${words}</b></p>`)}
     ${market.source ? html`<small>${withMarkup(str`Source: ${sourceView(market)}`)}</small>` : ''}
     <a class="button" href="/portfolio">${msg('Your portfolio')}</a>
   </section>`;

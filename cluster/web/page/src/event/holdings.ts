@@ -1,44 +1,49 @@
-// The visitor's shares in one market, and what a sale of them would bring.
+// The visitor's shares in an event, and what a sale of them would bring.
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Market, Outcome } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { isOver, sideName } from '../text/market-words';
-import { dollars, gain, shares } from '../text/numbers';
+import { betName, isOver, nameOf, sideName } from '../text/market-words';
+import { dollars, shares } from '../text/numbers';
 import { LOT } from '../ticket/order-draft';
 import { saleOf } from '../ticket/estimate';
 import { averageOdds } from '../text/odds';
 
-function saleView(market: Market, outcome: Outcome, held: number, paid: string | null): TemplateResult | string {
+function saleView(market: Market, outcome: Outcome, held: number): TemplateResult | string {
   if (!exchange.books.has(market.id)) return '';
   const { sold, total } = saleOf(market, outcome, held);
   if (sold < LOT / 2) return html`<small>${msg('Nobody buys at the moment')}</small>`;
-  const profit = paid ? gain(total - sold * Number(paid)) : undefined;
   const words =
     held - sold < LOT / 2 ? msg('if you sell now') : msg(str`for the ${shares(sold)} that you can sell now`);
-  return html`<b class="live">${dollars(total)}</b>
-    ${profit && html`<span class=${profit.tone}>${profit.text}</span>`}<br />
+  return html`<b class="live">${dollars(total)}</b><br />
     <small>${words}${market.fee.taker_bps ? msg(', after the fee') : ''}</small>`;
 }
 
-export function holdingsView(market: Market, sell: (outcome: Outcome) => void): TemplateResult[] {
+type Sell = (market: number, outcome: Outcome) => void;
+
+export const holdingsView = (markets: Market[], sell: Sell): TemplateResult[] =>
+  markets.flatMap((market) => marketView(market, markets.length > 1, sell));
+
+function marketView(market: Market, hasOthers: boolean, sell: Sell): TemplateResult[] {
   const position = exchange.position(market.id);
   return (['yes', 'no'] as const)
     .filter((outcome) => Number(position?.[outcome]))
     .map((outcome) => {
-      const [name, held] = [sideName(market, outcome), Number(position![outcome])];
+      const [name, held] = [betName(market, outcome), Number(position![outcome])];
+      const needsQuestion = hasOthers && name === sideName(market, outcome);
       const paid = Number(position!.yes) && Number(position!.no) ? null : position!.average_price;
       return html`<section class="panel bar ${outcome}">
         <p>
-          <b>${msg(str`You hold ${shares(held)} ${name}`)}</b><br /><small
+          <b>${msg(str`You hold ${shares(held)} ${name}`)}</b
+          ><br />${needsQuestion ? html`${nameOf(market)}<br />` : ''}<small
             >${paid ? `${msg(str`bought at ${averageOdds(paid)}`)} · ` : ''}${msg(str`pays ${dollars(held)} if ${name}`)}</small
           >
         </p>
         ${
           isOver(market)
             ? ''
-            : html`<p>${saleView(market, outcome, held, paid)}</p>
-                <button @click=${() => sell(outcome)}>${msg('Sell')}</button>`
+            : html`<p>${saleView(market, outcome, held)}</p>
+                <button @click=${() => sell(market.id, outcome)}>${msg('Sell')}</button>`
         }
       </section>`;
     });

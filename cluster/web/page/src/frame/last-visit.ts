@@ -1,16 +1,19 @@
-// Results that came while the user was away. The browser remembers what it has shown to each wallet.
-import { msg } from '@lit/localize';
+// Results that came while the user was away, and what moderators have done to the user's cash. The browser remembers
+// what it has shown to each wallet.
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get } from '../state/api';
-import type { Activity, List, Schemas } from '../state/contract';
-import { exchange } from '../state/exchange';
-import { answerOf, fullNameOf, parlayResult, payoutWords, winWords } from '../text/market-words';
-import { playCurrency } from '../text/numbers';
-import { refundWords } from '../state/refunds';
+import { loadCancellations, paymentsOf } from '../state/cancellations';
+import { now } from '../state/clock';
+import type { Activity, List } from '../state/contract';
+import { exchange, RECORDED_MS } from '../state/exchange';
+import { answerOf, parlayResult, payoutWords, winWords } from '../text/market-words';
+import { dollars, playCurrency } from '../text/numbers';
+import { legsView, questionLink, refundWords } from '../text/result-words';
 import { onWake, resumptions } from '../state/resuming';
 import { listIn, stored } from '../state/storage';
-import { View } from '../parts/view';
+import { redrawNow, View } from '../parts/view';
 import { withJitter } from '../state/overload';
 
 const MOST_READ = 50;
@@ -18,24 +21,44 @@ const MOST_PAGES = 5;
 const MOST_SHOWN = 5;
 const ASK_AGAIN_MS = 5_000;
 
+/** With play money, deposits and withdrawals are the work of moderators. */
+type EntryKind = 'payout' | 'deposit' | 'withdrawal';
 /** A refund needs no payout: the shares may have been sold, or paid out days before. */
-type Kind = 'payouts' | 'refunds';
-type Result = Pick<Activity, 'market' | 'parlay' | 'amount' | 'time'> & { kind: Kind };
+type Kind = EntryKind | 'refund';
 
-const fromName = (kind: Kind): string => `${kind} from ${exchange.session?.address}`;
+interface Result {
+  kind: Kind;
+  time: number;
+  amount: string;
+  markets: number[];
+  parlay?: number;
+  /** Another notice tells it. */
+  isTold?: boolean;
+}
+
+const openedAt = now();
+const cancelled = new Set<number>();
+let hasUnseen = false;
+
+/** Whether a notice of a cancellation stands for a market's payout. */
+export const isCancellationShown = (market: number): boolean => cancelled.has(market);
+export const hasUnseenResults = (): boolean => hasUnseen;
+
+const fromName = (kind: Kind): string => `${kind}s from ${exchange.session?.address}`;
 const shownName = (): string => `payouts shown ${exchange.session?.address}`;
+const since = (kind: Kind): number => Number(stored[fromName(kind)]) || 0;
 
 /** Notes that a notice has shown a market's payout. */
 export function noteShown(market: number): void {
   stored[shownName()] = JSON.stringify([...listIn(stored[shownName()]), market].slice(-MOST_READ));
 }
 
-/** A busy account's page of payouts can be empty although older ones follow. */
-async function newestPayouts(from: number, limit: number): Promise<Activity[]> {
-  const found: Activity[] = [];
+/** Of a first visit, only the newest is needed. A busy account's page can be empty although older ones follow. */
+async function newEntries(kind: EntryKind): Promise<Activity[]> {
+  const [found, limit]: [Activity[], number] = [[], stored[fromName(kind)] ? MOST_READ : 1];
   let cursor = '';
   for (let pages = 0; pages < MOST_PAGES && found.length < limit; pages++) {
-    const page = await get<List<Activity>>(`/v1/activity?kind=payout&limit=${limit}&from=${from}${cursor}`);
+    const page = await get<List<Activity>>(`/v1/activity?kind=${kind}&limit=${limit}&from=${since(kind)}${cursor}`);
     found.push(...page.data);
     if (!page.next_cursor) break;
     cursor = `&cursor=${encodeURIComponent(page.next_cursor)}`;
@@ -43,40 +66,61 @@ async function newestPayouts(from: number, limit: number): Promise<Activity[]> {
   return found;
 }
 
+async function newPayouts(): Promise<Result[]> {
+  const [entries, shown] = [await newEntries('payout'), listIn(stored[shownName()])];
+  return entries.map(({ market, parlay, amount, time }) => ({
+    kind: 'payout',
+    time,
+    amount,
+    parlay,
+    markets: market ? [market] : [],
+    isTold: shown.includes(market ?? parlay),
+  }));
+}
+
+/** Cancellations, and the payments that belong to none. They are read in this order, as each is noted before it is paid. */
+async function newFromModerators(): Promise<Result[]> {
+  const entries = (await Promise.all([newEntries('deposit'), newEntries('withdrawal')])).flat();
+  const cancellations = await loadCancellations(entries.length ? 0 : since('refund'));
+  const refunds = paymentsOf(cancellations, entries);
+  return [
+    ...cancellations
+      .filter(({ time }) => time >= since('refund'))
+      .map(({ markets, due, time }): Result => ({ kind: 'refund', time, amount: String(due), markets })),
+    ...entries.map((entry): Result => ({
+      ...entry,
+      kind: entry.kind as Kind,
+      markets: [],
+      isTold: refunds.has(entry),
+    })),
+  ];
+}
+
 /** Returns what this browser has not shown. On a first visit there is nothing. */
-async function newOfKind(kind: Kind, address: string): Promise<Result[]> {
-  const from = stored[fromName(kind)];
-  const since = Number(from) || 0;
-  const data =
-    kind === 'refunds'
-      ? (await get<Schemas['OwnRefunds']>(`/v1/play/refunds/me?from=${since}`)).data
-      : await newestPayouts(since, from ? MOST_READ : 1);
+async function newResults(address: string): Promise<Result[]> {
+  const all = (await Promise.all([newPayouts(), playCurrency ? newFromModerators() : []])).flat();
   if (address !== exchange.session?.address) return [];
-  const all = data.map((one) => ({ ...one, kind, market: one.market ?? (one as Activity).parlay! }));
-  const shown = kind === 'payouts' ? listIn(stored[shownName()]) : [];
-  const found = from ? all.filter(({ market }) => !shown.includes(market)) : [];
-  stored[fromName(kind)] ||= '0';
-  if (!found.length) noteSeen(all);
+  const found = all.filter(({ kind, isTold }) => stored[fromName(kind)] && !isTold);
+  // Deposits count from the grant on, which is no news.
+  for (const kind of playCurrency ? (['payout', 'refund', 'withdrawal'] as const) : (['payout'] as const))
+    stored[fromName(kind)] ||= '0';
+  noteSeen(all.filter(({ kind }) => !found.some((result) => result.kind === kind)));
   return found;
 }
 
-async function newResults(address: string): Promise<Result[]> {
-  const kinds: Kind[] = playCurrency ? ['payouts', 'refunds'] : ['payouts'];
-  const found = await Promise.all(kinds.map((kind) => newOfKind(kind, address)));
-  return address === exchange.session?.address ? found.flat() : [];
-}
-
 function noteSeen(results: Result[]): void {
-  for (const { kind, time } of results)
-    if (time >= (Number(stored[fromName(kind)]) || 0)) stored[fromName(kind)] = String(time + 1);
+  for (const { kind, time } of results) if (time >= since(kind)) stored[fromName(kind)] = String(time + 1);
 }
 
-/** The last result of each market, the newest first. */
-const lastOfEach = (results: Result[]): Result[] =>
-  results
-    .slice()
-    .sort((a, b) => b.time - a.time)
-    .filter((one, place, all) => all.findIndex(({ market }) => market === one.market) === place);
+/** The newest is first. A cancellation stands for the payouts of its markets. */
+function newestFirst(results: Result[]): Result[] {
+  const distinct = new Map(
+    results.map((result) => [`${result.kind} ${result.time} ${result.parlay ?? result.markets}`, result]),
+  );
+  return [...distinct.values()]
+    .filter(({ kind, markets }) => kind !== 'payout' || !cancelled.has(markets[0]!))
+    .sort((a, b) => b.time - a.time);
+}
 
 @customElement('last-visit')
 export class LastVisit extends View {
@@ -91,6 +135,10 @@ export class LastVisit extends View {
 
   protected override firstUpdated(): void {
     onWake(this.readAgain);
+    exchange.listeners.add(({ kind }) => {
+      if (playCurrency && ['deposited', 'withdrawal'].includes(kind))
+        setTimeout(this.readAgain, withJitter(RECORDED_MS));
+    });
   }
 
   protected override willUpdate(): void {
@@ -99,7 +147,13 @@ export class LastVisit extends View {
     if (!address || !exchange.status?.history || document.hidden || this.#readAt === resumptions()) return;
     this.#readAt = resumptions();
     newResults(address).then(
-      (found) => (this.results = [...found, ...this.results]),
+      (found) => {
+        for (const { kind, markets } of found)
+          if (kind === 'refund') markets.forEach((market) => cancelled.add(market));
+        this.results = [...found, ...this.results];
+        hasUnseen ||= found.length > 0;
+        redrawNow();
+      },
       () => setTimeout(this.readAgain, withJitter(ASK_AGAIN_MS)),
     );
   }
@@ -107,8 +161,11 @@ export class LastVisit extends View {
   /** They count as seen only on the screen: a phone may wake scrolled down, or with the sheet open. */
   protected override updated(): void {
     const top = this.querySelector('section')?.getBoundingClientRect().top ?? -1;
-    if (top >= 0 && !document.hidden && !document.querySelector('.ticket[data-open], dialog[open]'))
-      noteSeen(this.results);
+    const isCovered = document.hidden || document.querySelector('.ticket[data-open], dialog[open]');
+    if (this.results.length && (top < 0 || isCovered)) return;
+    noteSeen(this.results);
+    if (hasUnseen) redrawNow();
+    hasUnseen = false;
   }
 
   readonly #dismiss = (): void => {
@@ -118,15 +175,17 @@ export class LastVisit extends View {
 
   protected override render(): TemplateResult | string {
     if (!this.results.length) return '';
-    const all = lastOfEach(this.results);
+    const all = newestFirst(this.results);
     const shown = all.slice(0, MOST_SHOWN);
-    exchange.learn(shown.flatMap(({ market, parlay }) => (parlay ? [] : market!))).catch(() => undefined);
+    exchange.learn(shown.flatMap(({ markets }) => markets)).catch(() => undefined);
     return html`<section class="panel last-visit" aria-labelledby="last-visit">
       <div class="bar">
-        <h2 id="last-visit">${msg('Since your last visit')}</h2>
+        <h2 id="last-visit">
+          ${all.every(({ time }) => time > openedAt) ? msg('News for you') : msg('Since your last visit')}
+        </h2>
         <button class="close" aria-label=${msg('Dismiss')} @click=${this.#dismiss}>✕</button>
       </div>
-      <ul>
+      <ul aria-live="polite">
         ${shown.map(resultView)}
       </ul>
       ${all.length > MOST_SHOWN ? html`<a href="/portfolio">${msg('More results are in your history')}</a>` : ''}
@@ -134,14 +193,22 @@ export class LastVisit extends View {
   }
 }
 
-function resultView({ market: id, parlay, amount, kind }: Result): TemplateResult {
-  if (parlay) return html`<li><a href="/portfolio">${parlayResult(amount)}</a></li>`;
-  const market = exchange.markets.get(id!);
-  const win = kind === 'payouts' && winWords(amount, market);
-  const answer = kind === 'refunds' ? msg('Cancelled') : win || (market?.result && answerOf(market));
-  const words = kind === 'refunds' ? refundWords(amount) : payoutWords(amount, market);
+function resultView({ markets, parlay, amount, kind }: Result): TemplateResult {
+  if (parlay) return html`<li><a href="/portfolio">${parlayResult(amount)}</a>${legsView(parlay)}</li>`;
+  if (kind === 'refund')
+    return html`<li>
+      ${questionLink(markets)}
+      <p><b>${msg('Cancelled')}.</b> ${refundWords(markets)}</p>
+    </li>`;
+  if (kind !== 'payout')
+    return html`<li>
+      ${Number(amount) > 0 ? msg(str`${dollars(amount)} was added to your cash.`) : msg(str`A moderator took back ${dollars(-amount)}.`)}
+    </li>`;
+  const market = exchange.markets.get(markets[0]!);
+  const win = winWords(amount, market);
+  const answer = win || (market?.result && answerOf(market));
   return html`<li>
-    ${market ? html`<a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>` : ''}
-    <p>${answer ? html`<b class=${win ? 'won' : ''}>${answer}.</b>` : ''} ${words}.</p>
+    ${questionLink(markets)}
+    <p>${answer ? html`<b class=${win ? 'won' : ''}>${answer}.</b>` : ''} ${payoutWords(amount)}.</p>
   </li>`;
 }

@@ -1,22 +1,14 @@
 import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
-import { customElement, state } from 'lit/decorators.js';
+import { customElement } from 'lit/decorators.js';
 import { reason } from '../state/api';
-import { now } from '../state/clock';
-import type { AccountEvent } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { type LastVisit, noteShown } from './last-visit';
-import { fullNameOf, parlayResult, payoutWords } from '../text/market-words';
+import { cashNotices } from './cash-notices';
 import { reloadNotice } from '../parts/on-demand';
 import { orderNotices } from '../ticket/sent-orders';
 import { canStore } from '../state/storage';
 import { redrawNow, View } from '../parts/view';
 import { hasDelay } from '../state/overload';
-import { type Payout, showWin } from './win-banner';
-
-const SHOWN_MS = 20_000;
-const OLD_MS = 30_000;
-const MOST_SHOWN = 3;
 
 /** Those of parts that are loaded on demand. */
 export const moreNotices: (() => unknown)[] = [];
@@ -83,50 +75,13 @@ export const historyNotice = (): TemplateResult | string =>
       </p>`
     : '';
 
-function payoutIn(event: AccountEvent): Payout | undefined {
-  if (event.kind === 'other' && event.paid) return { market: event.parlay!, amount: event.paid, isParlay: true };
-  return event.kind === 'payout' ? event : undefined;
-}
-
 /** What the user must learn on whichever page is open: results of orders, lost bets, and what needs a tap. */
 @customElement('page-notices')
 export class PageNotices extends View {
-  @state() private payouts: Payout[] = [];
-
-  override connectedCallback(): void {
-    super.connectedCallback();
-    exchange.listeners.add((event) => {
-      const payout = payoutIn(event);
-      if (!payout) return;
-      // Nobody would see the notice, or the stream repeats what happened during sleep.
-      if (exchange.status?.history && (document.hidden || now() - event.time > OLD_MS))
-        return document.querySelector<LastVisit>('last-visit')?.readAgain();
-      if (Number(payout.amount)) return showWin(payout);
-      noteShown(payout.market);
-      this.payouts = [...this.payouts, payout].slice(-MOST_SHOWN);
-      setTimeout(() => this.#drop(payout), SHOWN_MS);
-    });
-  }
-
-  #drop(payout: Payout): void {
-    this.payouts = this.payouts.filter((other) => other !== payout);
-  }
-
   protected override render(): TemplateResult {
     return html`<div class="notices" role="status">
       ${delayNotice()}${reloadNotice()}${loginNotice()}${logoutNotice()}${orderNotices()}${moreNotices.map((view) => view())}
-      ${this.payouts.map((payout) => {
-        if (!payout.isParlay) exchange.learn([payout.market]).catch(() => undefined);
-        const market = exchange.markets.get(payout.market);
-        return html`<div class="panel">
-          <p>
-            <b>${payout.isParlay ? parlayResult(payout.amount) : payoutWords(payout.amount, market)}</b>
-            ${payout.isParlay ? html`<a href="/portfolio">${msg('Your parlays')}</a>` : ''}
-            ${market ? html`<a href="/events/${market.event}?market=${market.id}">${fullNameOf(market)}</a>` : ''}
-          </p>
-          <button class="close" aria-label=${msg('Dismiss')} @click=${() => this.#drop(payout)}>✕</button>
-        </div>`;
-      })}
+      ${cashNotices()}
     </div>`;
   }
 }

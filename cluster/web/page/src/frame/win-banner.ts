@@ -5,7 +5,8 @@ import '../parts/share';
 import { redraw, redrawNow, View } from '../parts/view';
 import { exchange } from '../state/exchange';
 import { fullNameOf, parlayResult, payoutWords, winWords } from '../text/market-words';
-import { noteShown } from './last-visit';
+import { legsView } from '../text/result-words';
+import { hasUnseenResults, isCancellationShown, noteShown } from './last-visit';
 
 export interface Payout {
   /** Or the number of a parlay. */
@@ -25,7 +26,7 @@ exchange.listeners.add(
 addEventListener('routed', () => (payouts = payouts.filter(({ isSeen }) => !isSeen)));
 
 /** The header says so meanwhile, because the banner may be above the screen. */
-export const hasUnseenPayout = (): boolean => payouts.some(({ isSeen }) => !isSeen);
+export const hasUnseenPayout = (): boolean => hasUnseenResults() || payouts.some(({ isSeen }) => !isSeen);
 addEventListener('scroll', () => hasUnseenPayout() && redraw(), { passive: true });
 
 export function showWin(payout: Payout): void {
@@ -47,7 +48,8 @@ function payoutView(payout: Payout): TemplateResult {
   return html`<div class="panel win" ?data-won=${Boolean(title)}>
     <div>
       ${title ? html`<p class="title">${title}</p>` : ''}
-      <p><b>${isParlay ? parlayResult(amount) : payoutWords(amount, market)}</b></p>
+      <p><b>${isParlay ? parlayResult(amount) : payoutWords(amount)}</b></p>
+      ${isParlay ? legsView(id) : ''}
       <p class="links">
         <a href=${path}>${market ? fullNameOf(market) : isParlay ? msg('Your parlays') : msg('Your portfolio')}</a>
         ${title && market ? html`<share-button .name=${fullNameOf(market)} .path=${path}></share-button>` : ''}
@@ -62,7 +64,8 @@ function payoutView(payout: Payout): TemplateResult {
 export class WinBanner extends View {
   protected override updated(): void {
     const top = this.querySelector('.win')?.getBoundingClientRect().top ?? -1;
-    if (top < 0 || !hasUnseenPayout() || document.querySelector('.ticket[data-open], dialog[open]')) return;
+    if (top < 0 || payouts.every(({ isSeen }) => isSeen) || document.querySelector('.ticket[data-open], dialog[open]'))
+      return;
     for (const payout of payouts.filter(({ isSeen }) => !isSeen)) {
       payout.isSeen = true;
       noteShown(payout.market);
@@ -71,6 +74,7 @@ export class WinBanner extends View {
   }
 
   protected override render(): TemplateResult {
+    payouts = payouts.filter(({ market }) => !isCancellationShown(market));
     return html`<div role="status">${payouts.map(payoutView)}</div>`;
   }
 }

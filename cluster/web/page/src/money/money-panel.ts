@@ -8,7 +8,7 @@ import type { Market, Schemas, Withdrawal } from '../state/contract';
 import { chainNotice } from './chain-notice';
 import { exchange } from '../state/exchange';
 import { codeOf, networkName } from '../wallet/network';
-import { decimal, dollars, read, shares, shortAddress, typed } from '../text/numbers';
+import { amountHint, decimal, dollars, read, shares, shortAddress, typed, wholeCents, withRest } from '../text/numbers';
 import { onDemand } from '../parts/on-demand';
 import { tabs } from '../parts/tabs';
 import { redrawNow, View } from '../parts/view';
@@ -24,7 +24,7 @@ import {
   walletTrouble,
 } from '../wallet/wallet';
 import { stopWaitingView } from '../wallet/prompts';
-import { UNSURE, Withdrawals, withRest } from './withdrawals';
+import { cashNow, UNSURE, Withdrawals } from './withdrawals';
 import { isInUse } from '../state/attention';
 import { Abandoned, Unconfirmed } from './receipts';
 import { withMarkup } from '../text/language';
@@ -111,6 +111,7 @@ export class MoneyPanel extends View {
   }
 
   readonly #choose = (tab: Tab): void => {
+    if (tab !== this.tab && this.#isEdited && !this.works) this.amount = ''; // it was meant for the other direction
     this.tab = tab;
     if (tab === 'withdraw') void this.#withdrawals.readTerms();
     this.trouble = this.done = '';
@@ -207,7 +208,7 @@ export class MoneyPanel extends View {
   protected override willUpdate(): void {
     if (this.#isEdited || this.works || this.amount !== this.#proposed) return;
     this.amount = this.#proposed = this.needed
-      ? typed(Math.max(this.needed, this.#relayMinimum))
+      ? typed(Math.max(this.needed, Math.ceil(100 * this.#relayMinimum - 1e-6) / 100))
       : hasRealMoney()
         ? ''
         : TEST_AMOUNT;
@@ -277,7 +278,7 @@ export class MoneyPanel extends View {
         ?disabled=${this.works}
         @input=${({ target }: InputEvent) => this.#enter((target as HTMLInputElement).value)}
       />
-      ${this.tab === 'deposit' ? this.#deposit() : this.#withdrawals.view(read(this.amount) ?? 0, this.works, this.#enter)}
+      ${this.tab === 'deposit' ? this.#deposit() : this.#withdrawals.view(this.amount, this.works, this.#enter)}
       <p class="note" role="status">${translatable(this.trouble || this.done)}</p>
     </form>`;
   }
@@ -292,11 +293,11 @@ export class MoneyPanel extends View {
         ? msg('Your wallet holds less')
         : wanted
           ? msg(str`Deposit ${dollars(wanted)}`)
-          : msg('Enter an amount');
+          : amountHint(this.amount);
     const lacking = this.needed && Math.ceil(Math.max(this.needed, this.#relayMinimum));
-    return html`${amountsView(lacking, this.needed + Number(exchange.balances?.cash ?? 0), this.#holds ?? this.#holdsByServer, this.works, (one) => this.#enter(typed(one)))}
+    return html`${amountsView(lacking, this.needed + Number(exchange.balances?.cash ?? 0), this.#holds ?? this.#holdsByServer, this.works, (chosen) => this.#enter(typed(wholeCents(chosen))))}
       <small
-        >${this.#holds === undefined ? msg(str`Wallet ${shortAddress(address)}`) : msg(str`Wallet ${shortAddress(address)} holds ${shares(this.#holds)}`)}</small
+        >${this.#holds === undefined ? msg(str`Wallet ${shortAddress(address)}`) : msg(str`Wallet ${shortAddress(address)} holds ${shares(wholeCents(this.#holds))}`)}</small
       >
       ${this.step ? steps([...STEPS.slice(0, -1), depositWait()], this.step) : waitView(this.markets)}
       ${this.#hasCode && !this.step ? html`<p>${msg('Your wallet pays the network’s fee for a deposit itself, so it needs a little ETH.')}</p>` : ''}
@@ -313,7 +314,7 @@ export class MoneyPanel extends View {
     const { chain_id: chain, relays } = exchange.status!.vault!;
     const holds = this.#holds ?? this.#holdsByServer;
     const moveAll = (event: Event): void => {
-      this.amount = typed(holds!);
+      this.#enter(typed(wholeCents(holds!)));
       this.querySelector('.money')?.scrollIntoView(); // the progress is above
       void this.#submit(event, holds);
     };
@@ -332,7 +333,7 @@ export class MoneyPanel extends View {
         </p>
         <wallet-address address=${exchange.session!.address!}></wallet-address>
         <button ?disabled=${!holds || this.works || this.#forms?.isPaying() || !currentWallet()} @click=${moveAll}>
-          ${holds ? msg(str`Move in all ${dollars(Math.floor(holds * 100 + 1e-6) / 100)}`) : holds === 0 ? msg('Waiting for USDC to arrive') : msg('Reading your wallet…')}
+          ${holds ? msg(str`Move in all ${dollars(wholeCents(holds))}`) : holds === 0 ? msg('Waiting for USDC to arrive') : msg('Reading your wallet…')}
         </button>
       </div>`;
   }
@@ -341,28 +342,30 @@ export class MoneyPanel extends View {
     event.preventDefault();
     const wallet = currentWallet();
     const { session, status } = exchange;
-    if (!wallet || !amount || !session?.address || !status?.vault) return;
+    if (this.works || !wallet || !amount || !session?.address || !status?.vault) return;
     this.trouble = this.done = '';
     this.works = true;
     try {
       if (this.tab === 'withdraw') {
         const withdrawals = this.#withdrawals;
-        const exact = withRest(amount);
+        const exact = withRest(amount, cashNow());
         if (await withdrawals.request(wallet, session.address, decimal(exact))) {
-          this.amount = ''; // or one more click would withdraw it again
+          this.#enter(''); // or one more click would withdraw it again
           await withdrawals.readList();
           this.done = msg(str`${dollars(exact - withdrawals.fee)} will be paid out.`);
         }
-      } else if (!(await this.#relay(wallet, decimal(amount)))) {
+      } else if (await this.#relay(wallet, decimal(amount))) {
+        this.#enter('');
+      } else {
         const sent = await deposit(wallet, decimal(amount), (step) => (this.step = step), BOOKING_PATIENCE_MS);
+        this.#enter('');
         await this.#readWallet();
         if (sent) this.done = msg(str`${dollars(sent)} is in your cash.`);
-        else this.amount = ''; // or one more tap would deposit it again
       }
     } catch (error) {
       this.trouble = walletTrouble(error);
       this.#awaitsAccount ||= error instanceof Unconfirmed;
-      if (this.trouble === UNSURE || error instanceof Abandoned) this.amount = '';
+      if (this.trouble === UNSURE || error instanceof Abandoned) this.#enter('');
     }
     this.step = 0;
     this.works = false;

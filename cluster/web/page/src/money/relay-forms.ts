@@ -7,7 +7,17 @@ import { Failure, get } from '../state/api';
 import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { networkName } from '../wallet/network';
-import { decimal, dollars, read, shortAddress, typed } from '../text/numbers';
+import {
+  amountHint,
+  decimal,
+  dollars,
+  read,
+  shortAddress,
+  typed,
+  typedAll,
+  wholeCents,
+  withRest,
+} from '../text/numbers';
 import { hasSavedWords, showWords } from '../wallet/recovery-words';
 import {
   isHeld,
@@ -42,8 +52,7 @@ const owner = (): string => exchange.session!.address!;
 const network = (): string => networkName(exchange.status!.vault!.chain_id);
 const confirming = (): string =>
   currentWallet() === passkeyWallet ? msg('Confirm with your passkey') : msg('Confirm in your wallet');
-/** Rounded down, so that the page never shows more than there is. */
-const held = (): string => dollars(Math.floor(Number(walletView()?.usdc ?? 0) * 100 + 1e-6) / 100);
+const held = (): string => dollars(wholeCents(walletView()?.usdc ?? 0));
 
 /** Why no payment can be signed now. */
 function obstacle(): string {
@@ -59,6 +68,7 @@ abstract class Form extends View {
   @state() protected trouble = '';
 
   protected async attempt(works: string, work: () => Promise<unknown>): Promise<void> {
+    if (this.works) return;
     this.works = works;
     this.trouble = '';
     await work().catch(
@@ -157,13 +167,15 @@ export class WalletTransfer extends Form {
 
   protected override render(): TemplateResult {
     const { usdc = '0', relay } = walletView() ?? {};
-    const [to, text] = [this.to.trim(), this.amount ?? (Number(usdc) ? typed(usdc) : '')];
-    const [wanted, holds, least] = [read(text) ?? 0, Number(usdc), Number(relay?.minimum ?? 0)];
+    const [holds, least] = [Number(usdc), Number(relay?.minimum ?? 0)];
+    const all = wholeCents(holds) ? typed(wholeCents(holds)) : typedAll(holds);
+    const [to, text] = [this.to.trim(), this.amount ?? (holds ? all : '')];
+    const wanted = withRest(read(text) ?? 0, holds);
     const stops: [boolean, string][] = [
       [!holds, msg('Your wallet is empty')],
       [!to, msg('Enter an address')],
       [!isAddress(to), msg('This is no valid address')],
-      [!wanted, msg('Enter an amount')],
+      [!wanted, amountHint(text)],
       [wanted > holds, msg('Your wallet holds less')],
       [wanted < least && wanted < holds, msg('Less than the minimum')],
       [!currentWallet(), msg('Open the wallet first')],
@@ -207,7 +219,7 @@ export class WalletTransfer extends Form {
         ${msg(str`The address must accept USDC on ${network()}. This cannot be undone.`)}
         ${least ? msg(str`The minimum is ${dollars(least)}, or all that your wallet holds.`) : ''}
       </small>
-      ${this.button(msg(str`Send ${dollars(wanted)} to ${shortAddress(to)}`), stops.find(([applies]) => applies)?.[1])}
+      ${this.button(msg(str`Send ${dollars(wholeCents(wanted) || wanted)} to ${shortAddress(to)}`), stops.find(([applies]) => applies)?.[1])}
     </form>`;
   }
 }

@@ -7,7 +7,7 @@ import { elapsed } from '../state/clock';
 import type { PaidWithdrawal, Schemas, Withdrawal } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { withMarkup } from '../text/language';
-import { dollars, fee, typed } from '../text/numbers';
+import { amountHint, dollars, fee, read, typedAll, withRest } from '../text/numbers';
 import { obtainApproval } from '../wallet/approval-dialog';
 import { loadApprovals, pageApproval } from '../wallet/approvals';
 import { currentWallet, hasPasskey, type Wallet } from '../wallet/wallet';
@@ -51,12 +51,7 @@ async function withdraw(wallet: Wallet, owner: string, amount: string, check: ()
   return true;
 }
 
-const CENT_IN_MICROS = 10_000;
-const cashNow = (): number => Number(exchange.balances?.cash ?? 0);
-
-/** Cash has six decimals, but people see and enter two. So an amount within a cent of the cash means all of it. */
-export const withRest = (amount: number): number =>
-  amount && Math.round(Math.abs(cashNow() - amount) * 1e6) < CENT_IN_MICROS ? cashNow() : amount;
+export const cashNow = (): number => Number(exchange.balances?.cash ?? 0);
 
 export class Withdrawals implements ReactiveController {
   isListOld = false;
@@ -137,13 +132,14 @@ export class Withdrawals implements ReactiveController {
   }
 
   /** The terms for an amount, and the button. */
-  view(entered: number, isBusy: boolean, enter: (text: string) => void): TemplateResult {
-    const [wanted, cash, locked] = [withRest(entered), cashNow(), Number(exchange.balances?.locked ?? 0)];
+  view(entered: string, isBusy: boolean, enter: (text: string) => void): TemplateResult {
+    const [cash, locked] = [cashNow(), Number(exchange.balances?.locked ?? 0)];
+    const wanted = withRest(read(entered) ?? 0, cash);
     const [minimum, charge] = [Number(this.#terms?.minimum ?? 0), this.fee];
     const isAll = wanted >= cash && !locked;
     const obstacles: [boolean, string][] = [
       [unsureUntil > 0, msg('Checking your last withdrawal…')],
-      [!wanted, msg('Enter an amount')],
+      [!wanted, amountHint(entered)],
       [wanted > cash, msg('More than your cash')],
       [wanted < minimum && !isAll, msg('Less than the minimum')],
       [wanted <= charge, msg('Not more than the fee')],
@@ -155,7 +151,7 @@ export class Withdrawals implements ReactiveController {
       [!currentWallet(), msg('Open the wallet first')],
     ];
     const obstacle = obstacles.find(([applies]) => applies)?.[1];
-    const enterAll = (): void => enter(typed(Number(cash.toFixed(2)) || cash));
+    const enterAll = (): void => enter(typedAll(cash));
     return html`<p class="bar">
         <small>${msg(str`You can withdraw up to ${fee(cash)}.`)}</small>
         <button type="button" ?disabled=${isBusy || !cash} @click=${enterAll}>${msg('Max')}</button>

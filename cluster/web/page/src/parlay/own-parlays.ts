@@ -124,6 +124,7 @@ export class OwnParlays extends ActingView {
         <h3>${isOpen ? msg(str`${stake} pays ${bare(one.payout)}`) : msg(str`${stake} paid ${bare(one.returned)}`)}</h3>
         ${isOpen ? html`<small>${shortTime(one.placed_at)}</small>` : stateView(one.state)}
       </header>
+      <small>${msg('Combined odds')} ${odds(one.price)}</small>
       <ul class="legs">
         ${one.legs.map((leg) => legView(leg, isOpen))}
       </ul>

@@ -6,7 +6,9 @@ import { View } from '../parts/view';
 import { joining, mayJoin } from '../play/play';
 import { elapsed } from '../state/clock';
 import { exchange } from '../state/exchange';
-import { bare, dollars, read, typed } from '../text/numbers';
+import { bare, dollars, typed } from '../text/numbers';
+import { readStake } from '../ticket/order-draft';
+import '../parts/share';
 import { translatable } from '../text/translatable';
 import { logInFrom } from '../ticket/first-steps';
 import { JOINING_MS } from '../ticket/sent-orders';
@@ -24,6 +26,7 @@ import {
   chosenLegs,
   combinedPrice,
   largestStake,
+  linkedChoices,
   type Quote,
   quoteOf,
   removeLegs,
@@ -38,7 +41,7 @@ type Step = [label: string, act?: () => Promise<unknown>];
 
 /** Cashing out counts up to the whole payout towards the trading limit. */
 const needOf = ({ request, payout }: Quote): Need => ({ stake: Number(request.stake), sale: payout });
-const missingCash = (): number => (read(chosenAmount()) ?? 0) - Number(exchange.balances?.cash ?? 0);
+const missingCash = (): number => (readStake(chosenAmount()) ?? 0) - Number(exchange.balances?.cash ?? 0);
 
 /** The chosen legs, what they pay, and the button that places them. On phones it is a sheet from below. */
 @customElement('parlay-slip')
@@ -104,6 +107,13 @@ export class ParlaySlip extends View {
           ${chosenLegs().map((leg) => this.#leg(leg))}
         </ul>
         <p class="bar combined"><b>${msg('Combined odds')}</b> <b>${price ? odds(price) : '–'}</b></p>
+        <div class="links own-odds">
+          <span>${msg('A parlay has its own odds, which differ from those of single bets.')}</span>
+          <share-button
+            .name=${chosenLegs().map(pickName).join(' + ')}
+            .path=${`/sports?legs=${linkedChoices().legs}`}
+          ></share-button>
+        </div>
         <div>
           <div class="bar">
             <label for="amount"><b>${msg('Amount')}</b></label

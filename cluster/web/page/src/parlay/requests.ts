@@ -4,6 +4,7 @@ import { html, type TemplateResult } from 'lit';
 import { askTerms, NEEDS_TERMS } from '../frame/access';
 import { moreNotices } from '../frame/notices';
 import { parts } from '../frame/routes';
+import { shieldLastTap } from '../parts/double-tap';
 import { redrawNow } from '../parts/view';
 import { linkReferrer } from '../portfolio/rewards';
 import { Failure, get, newKey, post, SETTLED_MS } from '../state/api';
@@ -49,6 +50,7 @@ export const isSending = (kind: Kind): boolean => Boolean(requestOf(kind) && !re
 
 function note(sent: Sent, report: Report | undefined, isDone = true): void {
   Object.assign(sent, { report, isDone });
+  if (report) shieldLastTap();
   storedInTab.sentParlays = JSON.stringify(requests.filter((one) => !one.isDone));
   redrawNow();
 }

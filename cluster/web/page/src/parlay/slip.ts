@@ -3,7 +3,8 @@ import { msg, str } from '@lit/localize';
 import { redrawNow } from '../parts/view';
 import type { Outcome, Schemas } from '../state/contract';
 import { listIn, storedInTab } from '../state/storage';
-import { decimal, dollars, fixed, read, typed } from '../text/numbers';
+import { amountHint, decimal, dollars, read, typed } from '../text/numbers';
+import { readStake } from '../ticket/order-draft';
 import { hasRealMoney } from '../wallet/wallet';
 import { type Leg, type Offer, termsOf } from './offer';
 import { legName, missingPriceWords, namesReadAt, sameMatchWords } from './words';
@@ -89,12 +90,12 @@ export function quoteOf(offer: Offer): Quote | string {
   if (legs.length < 2 || legs.length > offer.max_legs) return msg(str`Choose 2 to ${offer.max_legs} matches.`);
   const [units, stake, least] = [
     productOf(legs.map(({ price }) => price)),
-    read(chosenAmount()),
+    readStake(chosenAmount()),
     Number(offer.min_stake),
   ];
   if (units / 1e4 < Number(offer.min_price))
     return msg(str`A parlay pays at most ${Math.round(1 / Number(offer.min_price))} times its amount. Remove a match.`);
-  if (stake === undefined && chosenAmount().trim()) return msg(str`Write the amount like ${fixed(1234.5, 2)}`);
+  if (stake === undefined && chosenAmount().trim()) return amountHint(chosenAmount());
   if (!stake || stake < least) return msg(str`Enter ${dollars(least)} or more.`);
   const payout = Math.max(Math.floor(Math.round(stake * 1e6) / units), Math.ceil((least * 1e6) / units)) / 100;
   const tightest = legs.reduce((one, other) => (other.most < one.most ? other : one));

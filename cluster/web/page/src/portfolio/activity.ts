@@ -1,18 +1,19 @@
 // The history of an account: one row for each bet, payout, refund or transfer.
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
-import type { Activity, Market, Schemas } from '../state/contract';
+import type { Activity, Market } from '../state/contract';
 import { grouped } from '../parts/grouped';
 import { exchange } from '../state/exchange';
-import { parlayResult, sideName, winnerOf } from '../text/market-words';
-import { bare, cents, decimal, gain, playCurrency, shortAddress, when } from '../text/numbers';
+import { otherSide, parlayResult, sideName, winnerOf } from '../text/market-words';
+import { bare, cents, decimal, dollars, gain, playCurrency, shares, shortAddress, when } from '../text/numbers';
+import { odds } from '../text/odds';
+import { legsView, questionLink } from '../text/result-words';
+import { type Cancellation, paymentsOf } from '../state/cancellations';
+import { pastBetOf } from '../state/past-bets';
 import { marketLink, sharesView } from './open-orders';
 import './profit-chart';
 import './settlement-link';
 import { withMarkup } from '../text/language';
-
-type Refund = Schemas['OwnRefund'];
-const CLOCKS_DIFFER_MS = 5_000;
 
 const sumOf = <T>(rows: T[], value: (row: T) => unknown): number =>
   rows.reduce((sum, row) => sum + Number(value(row)), 0);
@@ -21,37 +22,19 @@ const sumOf = <T>(rows: T[], value: (row: T) => unknown): number =>
 function withWholeOrders(entries: Activity[]): Activity[] {
   return grouped(entries, (entry) => entry.order_id ?? entry).map((fills) => {
     if (fills.length === 1) return fills[0]!;
-    const shares = sumOf(fills, (fill) => fill.shares);
-    const price = sumOf(fills, (fill) => Number(fill.price) * Number(fill.shares)) / shares;
+    const count = sumOf(fills, (fill) => fill.shares);
+    const price = sumOf(fills, (fill) => Number(fill.price) * Number(fill.shares)) / count;
     return {
       ...fills[0]!,
-      shares: decimal(shares),
+      shares: decimal(count),
       price: price.toFixed(3),
       amount: decimal(sumOf(fills, (fill) => fill.amount)),
     };
   });
 }
 
-/** A cancelled question first pays its shares out, and then credits or takes the difference. This joins those rows. */
-function withWholeRefunds(entries: Activity[], refunds: Refund[]): Activity[] {
-  const questionOf = ({ market }: Refund): string => {
-    const known = exchange.markets.get(market);
-    return known && known.event_kind !== 'independent' ? `event ${known.event}` : `market ${market}`;
-  };
-  return grouped(refunds.slice().reverse(), questionOf).reduce((rows, parts) => {
-    const [{ market, time }, due] = [parts[0]!, decimal(sumOf(parts, (part) => part.amount))];
-    const payment = rows.findLast(
-      (row) => ['deposit', 'withdrawal'].includes(row.kind) && row.amount === due && row.time > time - CLOCKS_DIFFER_MS,
-    );
-    const own = rows.filter(
-      (row) => row === payment || (row.kind === 'redeem' && parts.some((part) => part.market === row.market)),
-    );
-    const refund = { kind: 'refund', market, amount: decimal(sumOf(own, (row) => row.amount)) };
-    return rows.flatMap((row) => (row === own[0] ? { ...row, ...refund } : own.includes(row) ? [] : row));
-  }, entries);
-}
-
-export function activityView(entries: Activity[], refunds: Refund[]): TemplateResult {
+export function activityView(entries: Activity[], cancellations: Cancellation[]): TemplateResult {
+  const payments = paymentsOf(cancellations, entries);
   if (!entries.length)
     return html`<p class="empty">
       ${playCurrency ? msg('Nothing yet. Every trade, payout and grant is shown here.') : msg('Nothing yet. Every trade, payout, deposit and withdrawal is shown here.')}
@@ -64,11 +47,11 @@ export function activityView(entries: Activity[], refunds: Refund[]): TemplateRe
       </tr>
     </thead>
     <tbody>
-      ${withWholeRefunds(withWholeOrders(entries), refunds).map(
+      ${withWholeOrders(entries).map(
         (entry) =>
           html`<tr>
             <td>
-              ${activityWords(entry)}<small>${when(entry.time)}</small>${entry.order_id && html`<settlement-link order=${entry.order_id}></settlement-link>`}
+              ${payments.has(entry) ? refundView(payments.get(entry)!) : activityWords(entry)}<small>${when(entry.time)}</small>${entry.order_id && html`<settlement-link order=${entry.order_id}></settlement-link>`}
             </td>
             <td>${gain(entry.amount, bare).text}</td>
           </tr>`,
@@ -81,54 +64,59 @@ const OTHER_KINDS: Record<string, string> = {
   get deposit() {
     return playCurrency ? msg('Play money') : msg('Deposit');
   },
-  parlay_bet: msg('Parlay placed'),
-  parlay_cash_out: msg('Parlay cashed out'),
-  refund: msg('Refunded'),
   fee_received: msg('Fee received'),
-  transfer: msg('Transfer'),
-  split: msg('Cash became YES and NO'),
-  merge: msg('YES and NO became cash'),
   convert: msg('NO became cash and other answers'),
   merge_outcomes: msg('YES of all answers became cash'),
   shares_moved: msg('Shares moved'),
   brought_forward: msg('From before this history'),
 };
 
-function activityWords({
-  kind,
-  side,
-  outcome,
-  shares: count,
-  price,
-  market: id,
-  amount: sum,
-}: Activity): TemplateResult | string {
-  const market = id ? exchange.markets.get(id) : undefined;
-  if (kind === 'withdrawal') {
-    if (playCurrency) return msg('Taken back by a moderator');
-    if (Number(sum) > 0) return msg('Withdrawal came back');
-    return exchange.session?.address
-      ? msg(str`Withdrawal to ${shortAddress(exchange.session.address)}`)
-      : msg('Withdrawal');
-  }
-  if (kind === 'parlay_payout') return parlayResult(sum);
-  if (kind === 'redeem') return html`${payoutWords(market, price, count, sum)} ${marketLink(market)}`;
-  if (kind === 'fill' && outcome && count && price)
-    return html`${side === 'buy' ? html`${withMarkup(str`Bought ${sharesView(market, outcome, count)} at ${cents(price)}`)}` : html`${withMarkup(str`Sold ${sharesView(market, outcome, count)} at ${cents(price)}`)}`}
+const refundView = ({ due, markets }: Cancellation): TemplateResult =>
+  html`${due > 0 ? msg('Cancelled: your loss was refunded') : msg('Cancelled: your gain was taken back')}<br />${questionLink(markets)}`;
+
+function activityWords(entry: Activity): TemplateResult | string {
+  const { kind, side, outcome, shares: count, price, amount } = entry;
+  const market = entry.market ? exchange.markets.get(entry.market) : undefined;
+  if (entry.parlay) return html`${parlayWords(entry)} ${legsView(entry.parlay)}`;
+  if (kind === 'withdrawal') return withdrawalWords(Number(amount));
+  if (kind === 'transfer') return Number(amount) < 0 ? msg('Given to your agent') : msg('Back from your agent');
+  if (kind === 'redeem') return html`${payoutWords(entry, market)} ${marketLink(market)}${stakeView(entry.market!)}`;
+  if (kind === 'fill' && outcome && count && price) {
+    const [size, at] = [sharesView(market, outcome, count), odds(price)];
+    return html`${withMarkup(side === 'buy' ? str`Bought ${size} at ${at}` : str`Sold ${size} at ${at}`)}
     ${marketLink(market)}`;
-  return html`${OTHER_KINDS[kind] ?? (Number(sum) < 0 ? msg('Paid') : msg('Received'))} ${marketLink(market)}`;
+  }
+  const pairs = `${shares(count ?? 0)} ${sideName(market, 'yes')} ${msg('and')} ${shares(count ?? 0)} ${sideName(market, 'no')}`;
+  const words = { ...OTHER_KINDS, split: msg(str`Cash became ${pairs}`), merge: msg(str`${pairs} became cash`) }[kind];
+  return html`${words ?? (Number(amount) < 0 ? msg('Paid') : msg('Received'))} ${marketLink(market)}`;
 }
 
-/** `result` is what a YES share paid, and `count` the larger of the YES and NO shares. */
-function payoutWords(
-  market: Market | undefined,
-  result: string | null,
-  count: string | null,
-  sum: string,
-): TemplateResult | string {
-  const winner = winnerOf(result);
-  if (!winner || !count)
-    return result ? msg(str`Paid out at ${cents(result)} for ${sideName(market, 'yes')}`) : msg('Paid out');
-  if (Number(sum)) return html`${withMarkup(str`Paid out ${sharesView(market, winner, sum)}`)}`; // each share pays $1.00
-  return html`${withMarkup(str`Lost ${sharesView(market, winner === 'yes' ? 'no' : 'yes', count)}`)}`;
+function withdrawalWords(amount: number): string {
+  if (amount > 0) return msg('Withdrawal came back');
+  if (playCurrency) return msg('Taken back by a moderator');
+  const address = exchange.session?.address;
+  return address ? msg(str`Withdrawal to ${shortAddress(address)}`) : msg('Withdrawal');
+}
+
+function parlayWords({ kind, amount, price, parlay }: Activity): TemplateResult | string {
+  if (kind === 'parlay_payout') return html`${parlayResult(amount)}${stakeView(parlay!)}`;
+  if (kind === 'parlay_bet') return msg(str`Parlay placed at ${odds(price!)}`);
+  return kind === 'parlay_cash_out' ? msg('Parlay cashed out') : (OTHER_KINDS[kind] ?? msg('Your parlay'));
+}
+
+function stakeView(market: number): TemplateResult | string {
+  const payout = pastBetOf(market)?.payout;
+  return payout ? html`<small>${msg('Stake')} ${dollars(payout.stake)}</small>` : '';
+}
+
+/** A payout's `price` is what a YES share paid, and its `shares` are the larger of the YES and NO shares. */
+function payoutWords({ market: id, price, shares: count, amount }: Activity, market?: Market): TemplateResult | string {
+  const winner = winnerOf(price);
+  if (winner && Number(amount)) return html`${withMarkup(str`Paid out ${sharesView(market, winner, amount)}`)}`; // each share pays $1.00
+  if (winner && count) return html`${withMarkup(str`Lost ${sharesView(market, otherSide(winner), count)}`)}`;
+  const payout = pastBetOf(id!)?.payout;
+  if (!payout || !price) return msg('Paid out');
+  const outcome = Number(payout.yes) >= Number(payout.no) ? 'yes' : 'no';
+  const each = cents(outcome === 'yes' ? price : 1 - Number(price));
+  return html`${withMarkup(str`Paid out ${sharesView(market, outcome, payout[outcome])} at ${each}`)}`;
 }

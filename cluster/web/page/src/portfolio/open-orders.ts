@@ -5,7 +5,9 @@ import { reason, remove } from '../state/api';
 import type { Market, OpenOrder, Outcome } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { eventNameOf, nameOf, sideName } from '../text/market-words';
-import { cents, dollars, shares } from '../text/numbers';
+import { dollars, fee, shares } from '../text/numbers';
+import { limitOdds } from '../text/odds';
+import { largestFeeEach } from '../ticket/order-draft';
 import { View } from '../parts/view';
 import { bars } from '../parts/loading';
 import { withMarkup } from '../text/language';
@@ -20,17 +22,24 @@ export const marketLink = (market: Market | undefined): TemplateResult | string 
         <small>${eventNameOf(market)}</small>`
     : '';
 
+const largestFeeOf = ({ side, remaining, price }: OpenOrder, market?: Market): number =>
+  market && side === 'buy' ? Number(remaining) * largestFeeEach(market, Number(price)) : 0;
+
 /** The account's orders that wait in the book, each with a button that cancels it. */
 @customElement('open-orders')
 export class OpenOrders extends View {
   /** Those of one event. Without them, all orders are shown. */
   @property({ attribute: false }) markets?: Market[];
+  /** Selects among them, for a list that stands under its own explanation. */
+  @property({ attribute: false }) only?: (order: OpenOrder) => boolean;
   @state() private trouble = '';
   readonly #cancelling = new Set<string>();
 
   protected override render(): TemplateResult | string {
     const { markets } = this;
-    const orders = exchange.orders.filter(({ market }) => markets?.some(({ id }) => id === market) ?? true);
+    const orders = exchange.orders
+      .filter(({ market }) => markets?.some(({ id }) => id === market) ?? true)
+      .filter((order) => this.only?.(order) ?? true);
     if (!markets && exchange.isAccountUnknown)
       return html`${bars(2)}<button @click=${() => this.#cancel('', [])}>${msg('Cancel all')}</button>
         <p class="note" role="alert">${this.trouble}</p>`;
@@ -39,13 +48,12 @@ export class OpenOrders extends View {
         ? ''
         : html`<p class="empty">${msg('No open orders. A limit order that waits in the book is shown here.')}</p>`;
     return html`<section>
-      ${markets ? html`<h2>${msg('Your open orders')}</h2>` : ''}
+      ${markets && !this.only ? html`<h2>${msg('Your open orders')}</h2>` : ''}
       ${this.trouble ? html`<p class="note" role="alert">${this.trouble}</p>` : ''}
       <table class="wide">
         <thead>
           <tr>
             <th>${msg('Order')}</th>
-            <th class="far">${msg('Filled')}</th>
             <th>${msg('Set aside')}</th>
             <th>
               ${orders.length > 1 && !markets ? html`<button @click=${() => this.#cancel('', orders)}>${msg('Cancel all')}</button>` : html`<span class="hidden">${msg('Cancel')}</span>`}
@@ -63,6 +71,7 @@ export class OpenOrders extends View {
     const { markets } = this;
     const market = markets?.find(({ id }) => id === order.market) ?? exchange.markets.get(order.market);
     const size = sharesView(market, order.outcome, order.shares);
+    const largestFee = largestFeeOf(order, market);
     const place = !markets
       ? marketLink(market)
       : markets.length > 1
@@ -70,15 +79,17 @@ export class OpenOrders extends View {
         : '';
     return html`<tr>
       <td>
-        ${order.side === 'buy' ? html`${withMarkup(str`Buy ${size} at ${cents(order.price)}`)}` : html`${withMarkup(str`Sell ${size} at ${cents(order.price)}`)}`}
+        ${order.side === 'buy' ? html`${withMarkup(str`Buy ${size} at ${limitOdds(order.price)}`)}` : html`${withMarkup(str`Sell ${size} at ${limitOdds(order.price)}`)}`}
         ${place}
+        ${Number(order.filled) ? html`<small>${msg(str`${shares(order.filled)} filled, ${shares(order.remaining)} left`)}</small>` : ''}
+        ${largestFee ? html`<small>${msg(str`with a fee of up to ${fee(largestFee)}`)}</small>` : ''}
       </td>
-      <td class="far">${msg(str`${shares(order.filled)} of ${shares(order.shares)}`)}</td>
       <td>
-        ${order.side === 'buy' ? dollars(Number(order.remaining) * Number(order.price)) : `${shares(order.remaining)} ${sideName(market, order.outcome)}`}
+        ${order.side === 'buy' ? dollars(Number(order.remaining) * Number(order.price) + largestFee) : `${shares(order.remaining)} ${sideName(market, order.outcome)}`}
       </td>
       <td>
         <button
+          type="button"
           ?disabled=${this.#cancelling.has(order.order_id)}
           @click=${() => this.#cancel(`/${order.order_id}`, [order])}
         >

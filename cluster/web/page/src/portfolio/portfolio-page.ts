@@ -17,6 +17,7 @@ import { entitle } from '../frame/routes';
 import { tabs } from '../parts/tabs';
 import { View } from '../parts/view';
 import { REJECTIONS } from '../text/rejections';
+import { type Cancellation, loadCancellations } from '../state/cancellations';
 import { isInUse } from '../state/attention';
 import { withJitter } from '../state/overload';
 import { holdings, positionsView } from './positions';
@@ -49,7 +50,7 @@ export class PortfolioPage extends View {
   #next: string | null = null;
   readonly #history = new Loading(() => this.#loadShown());
   readonly #portfolio = new Loading(() => get<Portfolio>('/v1/portfolio'));
-  #refunds: Schemas['OwnRefund'][] = [];
+  #cancellations: Cancellation[] = [];
   #account?: number | null;
   #historyOf?: number | null;
   #timer?: ReturnType<typeof setTimeout>;
@@ -103,9 +104,10 @@ export class PortfolioPage extends View {
 
   /** After Back or a reload, the history is as long as it was. */
   async #loadShown(): Promise<true> {
-    if (playCurrency) this.#refunds = (await get<Schemas['OwnRefunds']>('/v1/play/refunds/me')).data;
+    if (!exchange.session?.account) return true; // the first deposit opens it
     let list = await loadRows(null);
     while (list.next_cursor && list.data.length < (recall<number>('rows') ?? 0)) list = await loadRows(list);
+    if (playCurrency) this.#cancellations = await loadCancellations(); // after the rows: each is noted before it is paid
     [this.#activity, this.#next] = [list.data, list.next_cursor];
     return true;
   }
@@ -172,11 +174,12 @@ export class PortfolioPage extends View {
 
   #historyView(): TemplateResult {
     if (!exchange.status?.history) return html`<p class="empty">${msg('This exchange keeps no history.')}</p>`;
+    if (exchange.session && !exchange.session.account) return activity.activityView([], []);
     return this.#history.show(
       () =>
-        html`${activity.activityView(this.#activity, this.#refunds)}
+        html`${activity.activityView(this.#activity, this.#cancellations)}
         ${this.#next ? html`<p class="empty"><button @click=${() => this.#showMore().catch(() => this.#history.start())}>${msg('Show more')}</button></p>` : ''}
-        ${this.#refunds.length ? '' : html`<profit-chart></profit-chart>`}`,
+        ${this.#cancellations.length ? '' : html`<profit-chart></profit-chart>`}`,
     );
   }
 }

@@ -6,7 +6,8 @@ import { type MatchResult, resultsOf, statusView } from '../event/match';
 import { changeParameters, entitle, eventPath, parameter, parts } from '../frame/routes';
 import { CardList, type Cards } from '../front/card-list';
 import { isSending } from '../parlay/requests';
-import { isChosen } from '../parlay/slip';
+import { currentOffer, termsOf } from '../parlay/offer';
+import { chosenLegs, isChosen } from '../parlay/slip';
 import { grouped } from '../parts/grouped';
 import { Loading } from '../parts/loading';
 import { choice } from '../parts/tabs';
@@ -14,13 +15,13 @@ import { redrawSoon, View } from '../parts/view';
 import { getShared } from '../state/api';
 import { isInUse } from '../state/attention';
 import { now } from '../state/clock';
-import type { Card, CardMarket, Schemas } from '../state/contract';
+import type { Card, CardMarket, Outcome, Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { scoreOf } from '../state/live-prices';
 import { categoryName } from '../text/generated';
 import { isOver, nameOf, priceText, sideName, titleOf } from '../text/market-words';
 import { date, hour } from '../text/numbers';
-import { oddsChoice } from '../text/odds';
+import { odds, oddsChoice } from '../text/odds';
 import { translatable } from '../text/translatable';
 import './bet-slip';
 import type { BetSlip } from './bet-slip';
@@ -47,6 +48,14 @@ function picksOf(card: Card): MatchResult[] {
       ? (['yes', 'no'] as const).map((outcome) => ({ name: sideName(market, outcome), market, outcome, look: outcome }))
       : markets.map((one, at) => ({ name: nameOf(one), market: one, outcome: 'yes', look: `answer-${at + 1}` })))
   );
+}
+
+/** While the slip has a parlay, a pick would join it. So its button has the house's odds, as the slip has. */
+function pickOdds(market: CardMarket, outcome: Outcome): TemplateResult | string {
+  if (chosenLegs().length < 2) return priceText(market, outcome);
+  const offer = currentOffer(true).value;
+  const terms = termsOf(offer, { market: market.id, outcome });
+  return terms ? odds(terms.price) : offer ? html`<small>${msg('No parlay')}</small>` : '–';
 }
 
 function dayName(time: number): string {
@@ -163,7 +172,7 @@ export class SportsPage extends View {
         ?disabled=${(isOver(market) && !isChosen(leg)) || isSending('bet')}
         @click=${toggle}
       >
-        <span>${name}</span> <b class="live">${priceText(market, outcome)}</b>
+        <span>${name}</span> <b class="live">${pickOdds(market, outcome)}</b>
       </button>`;
     };
     return html`<li>

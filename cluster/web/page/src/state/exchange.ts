@@ -19,7 +19,6 @@ import type {
 } from './contract';
 import { isOutdated, isOver } from '../text/market-words';
 import { usePlayCurrency } from '../text/numbers';
-import { forgetRefunds } from './refunds';
 import { onWake } from './resuming';
 import { Stream } from './stream';
 import { Tickers } from './tickers';
@@ -126,7 +125,6 @@ class Exchange {
     proveOriginWith(session.csrf_token ?? '');
     if (other) {
       this.#leaveAccount?.();
-      forgetRefunds();
       this.balances = undefined;
       this.positions = [];
       this.orders = [];

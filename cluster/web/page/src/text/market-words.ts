@@ -5,7 +5,7 @@ import { now } from '../state/clock';
 import type { Card, CardMarket, Event, Market, Outcome, Side, Ticker } from '../state/contract';
 import { localTitle } from './local-titles';
 import { cents, chance, complement, decimal, dollars, playCurrency, shortTime, volume } from './numbers';
-import { refundOf, refundWords } from '../state/refunds';
+import { isRefunded } from '../state/refunds';
 import { initialOf } from './visible-text';
 import { generatedName } from './generated';
 import { hasCents, odds } from './odds';
@@ -14,6 +14,8 @@ import { hasCents, odds } from './odds';
 export const sideName = (market: Pick<Market, 'up_or_down' | 'sides'> | undefined, outcome: Outcome): string =>
   market?.sides?.[outcome === 'yes' ? 0 : 1] ??
   (market?.up_or_down ? { yes: msg('Up'), no: msg('Down') }[outcome] : { yes: msg('YES'), no: msg('NO') }[outcome]);
+
+export const otherSide = (outcome: Outcome): Outcome => (outcome === 'yes' ? 'no' : 'yes');
 
 /** What a ticket trades. Where one of several answers wins, such as a team, YES alone would not say which. */
 export function betName(market: Market, outcome: Outcome): string {
@@ -123,7 +125,7 @@ export const winnerOf = (result: string | null): Outcome | undefined =>
   result === null ? undefined : Number(result) === 1 ? 'yes' : Number(result) === 0 ? 'no' : undefined;
 
 export const isCancelled = (market: Pick<CardMarket, 'id' | 'state' | 'result'>): boolean =>
-  market.state === 'voided' || refundOf(market) !== undefined;
+  market.state === 'voided' || isRefunded(market);
 
 /** What a market has come to, or is proposed to: YES, NO, or a price between them. */
 export const answerOf = (market: Omit<CardMarket, 'proposal'> & Partial<CardMarket>): string => {
@@ -137,11 +139,8 @@ export const answerOf = (market: Omit<CardMarket, 'proposal'> & Partial<CardMark
   return result === null ? `${proposal!.disputed ? msg('Disputed') : msg('Proposed')}: ${answer}` : answer;
 };
 
-export function payoutWords(amount: string, market?: Market): string {
-  const refund = market && refundOf(market);
-  if (refund) return refundWords(refund);
-  return Number(amount) ? msg(str`${dollars(amount)} was paid into your cash`) : msg('Your shares did not win');
-}
+export const payoutWords = (amount: string): string =>
+  Number(amount) ? msg(str`${dollars(amount)} was paid into your cash`) : msg('Your shares did not win');
 
 /** "You won with Bergen"; empty for a payout that is no win, such as that of a cancelled match. */
 export function winWords(amount: string, market?: Market): string {

@@ -3,15 +3,17 @@ import { msg, str } from '@lit/localize';
 import { now } from '../state/clock';
 import { language } from './language';
 import { stored } from '../state/storage';
-// The examples are those of an American visitor: everything follows the browser's locale.
-const LOCALE = visitorsLocale();
-/** For formats with words, such as dates: it follows a language that the user has chosen. */
-const WORDS_LOCALE =
-  language.startsWith(LOCALE.language) || (language === 'en' && !stored.language) ? LOCALE : language;
+// The examples are those of an American visitor.
+const BROWSER = browsersLocale();
+/** Numbers and dates follow the page's language. An English page that nobody has chosen keeps the browser's formats. */
+const LOCALE =
+  language.split('-')[0] === BROWSER.language || (language === 'en' && !stored.language)
+    ? BROWSER
+    : new Intl.Locale(language, { numberingSystem: 'latn' });
 type Amount = string | number;
 
 /** With Latin digits, as in the English text around the numbers. */
-function visitorsLocale(): Intl.Locale {
+function browsersLocale(): Intl.Locale {
   try {
     return new Intl.Locale(navigator.language, { numberingSystem: 'latn' });
   } catch {
@@ -21,7 +23,7 @@ function visitorsLocale(): Intl.Locale {
 
 /** Marks for text from right to left would reorder an English sentence, so they are left out. */
 function numberFormat(options: Intl.NumberFormatOptions): { format: (value: number) => string } {
-  const { format } = new Intl.NumberFormat(options.notation ? WORDS_LOCALE : LOCALE, options);
+  const { format } = new Intl.NumberFormat(LOCALE, options);
   return { format: (value) => format(value).replace(/[\u200e\u200f\u061c]/g, '') };
 }
 
@@ -37,9 +39,11 @@ const parts = numberFormat({ minimumFractionDigits: 2, maximumFractionDigits: 2 
 const short = numberFormat({ notation: 'compact', maximumSignificantDigits: 3 });
 const shortMoney = numberFormat({ ...USD, notation: 'compact', maximumSignificantDigits: 3 });
 const percent = numberFormat({ style: 'percent' });
-const markOf = (type: string): string | undefined =>
-  new Intl.NumberFormat(LOCALE).formatToParts(12_345.6).find((part) => part.type === type)?.value;
-const [POINT = '.', GROUP] = [markOf('decimal'), markOf('group')];
+const markOf = (type: string, locale = LOCALE): string | undefined =>
+  new Intl.NumberFormat(locale).formatToParts(12_345.6).find((part) => part.type === type)?.value;
+const POINT = markOf('decimal') ?? '.';
+/** The mark that makes "1,000" a thousand. There is none if the browser's locale begins its decimals with it. */
+const GROUP = markOf('group') === markOf('decimal', BROWSER) ? undefined : markOf('group');
 
 const minus = (text: string): string => text.replace('-', '−');
 
@@ -129,10 +133,10 @@ const GROUPED = /^([1-9]\d{0,2}([.,\s'’])(?:(?:\d{3}\2)*|(?:\d{2}\2)*)\d{3})(?
 const EASTERN_DIGIT = /[٠-٩۰-۹]/g;
 
 /**
- * Reads what a person wrote; undefined if it is no clear number. Both a point and a comma can begin the decimals,
- * because a phone's keyboard has only one of them. Of "1,234", the locale decides.
+ * Reads what a person wrote; undefined if it is no clear number, or has more than `places` decimals. Both a point and
+ * a comma can begin the decimals, because a phone's keyboard has only one of them.
  */
-export const read = (text: string): number | undefined => {
+export const read = (text: string, places = 2): number | undefined => {
   const digits = text
     .normalize('NFKC')
     .replace(EASTERN_DIGIT, (digit) => String(digit.charCodeAt(0) % 16))
@@ -141,20 +145,38 @@ export const read = (text: string): number | undefined => {
     .replace(/^\$\s*|\s*[$¢]$/g, '');
   if (!/\d/.test(digits)) return undefined;
   const [plain, grouped] = [PLAIN.exec(digits), GROUPED.exec(digits)];
-  if (grouped && (!plain || grouped[2] === GROUP))
-    return Number(`${grouped[1]!.replace(/\D/g, '')}.${grouped[3] ?? ''}`);
-  return plain ? Number(`${plain[1]}.${plain[2] ?? ''}`) : undefined;
+  if (grouped && plain && grouped[2] !== GROUP) return undefined; // "1.000" could be one, or a thousand
+  const [units, decimals = ''] = grouped ? [grouped[1]!.replace(/\D/g, ''), grouped[3]] : [plain?.[1], plain?.[2]];
+  return units === undefined || decimals.length > places ? undefined : Number(`${units}.${decimals}`);
 };
+
+/** What a field lacks whose text is no amount above 0. */
+export const amountHint = (text: string): string =>
+  text.trim() && read(text) === undefined
+    ? msg(str`Write the amount like ${fixed(1234.5, 2)}`)
+    : msg('Enter an amount');
+
+/** Rounded down, so that the page never offers more than there is. */
+export const wholeCents = (value: Amount): number => Math.floor(Number(value) * 100 + 1e-6) / 100;
+
+const CENT_IN_MICROS = 10_000;
+
+/** Money has six decimals, but people see and enter two. So an amount within a cent of all that there is means all. */
+export const withRest = (amount: number, all: number): number =>
+  amount && Math.round(Math.abs(all - amount) * 1e6) < CENT_IN_MICROS ? all : amount;
+
+/** What stands in a field for all that there is, even if that is less than a cent. `withRest` gives it back. */
+export const typedAll = (all: number): string => typed(all && Math.max(0.01, Number(all.toFixed(2))));
 
 /** Reads a price in cents or percent, or in dollars if it has their sign; undefined if it is none. */
 export const readPrice = (text: string): number | undefined => {
-  const value = read(text.replace(/%\s*$/, ''));
-  const price = value === undefined || text.includes('$') ? value : value / 100;
-  return price === undefined ? undefined : Number(decimal(price));
+  const isInDollars = text.includes('$');
+  const value = read(text.replace(/%\s*$/, ''), isInDollars ? 4 : 2);
+  return value === undefined ? undefined : Number(decimal(isInDollars ? value : value / 100));
 };
 
 export const timeFormat = (options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat =>
-  new Intl.DateTimeFormat(WORDS_LOCALE, options);
+  new Intl.DateTimeFormat(LOCALE, options);
 const day = timeFormat({ day: 'numeric', month: 'short' });
 const dayOfYear = timeFormat({ day: 'numeric', month: 'short', year: 'numeric' });
 const clock = timeFormat({ timeStyle: 'short' });

@@ -27,6 +27,10 @@ export const odds = (price: string | number, inCents: (price: number) => string 
 /** The same for an average: 40.2¢ */
 export const averageOdds = (price: string | number): string => odds(price, average);
 
+/** A price that is entered in cents, with the chosen odds before it: 2.50 (40¢) */
+export const limitOdds = (price: string | number): string =>
+  hasCents() ? cents(price) : `${odds(price)} (${cents(price)})`;
+
 export function oddsChoice(): TemplateResult {
   const names = {
     cents: playCurrency ? msg('Percent') : msg('Cents'),

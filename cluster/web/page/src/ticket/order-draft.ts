@@ -1,8 +1,9 @@
 // What a person has written into the ticket, and the order that it makes.
 import { msg, str } from '@lit/localize';
 import type { Market, NewOrder, Outcome, Side } from '../state/contract';
-import { ask, bid } from '../text/market-words';
-import { cents, decimal, fixed, playCurrency, read, readPrice, shares } from '../text/numbers';
+import { ask, bid, otherSide } from '../text/market-words';
+import { amountHint, cents, decimal, playCurrency, read, readPrice, shares } from '../text/numbers';
+import { exchange } from '../state/exchange';
 import { roomFor } from './price-room';
 import { offersFor } from './estimate';
 
@@ -32,6 +33,26 @@ const onGrid = (value: number, step: number): boolean => Math.abs(value / step -
 export function feeEach({ fee }: Market, price: number, bps = Math.max(fee.taker_bps, fee.maker_bps)): number {
   return (bps / 10_000) * price * (fee.shape === 'price_times_complement' ? 1 - price : 1);
 }
+
+/** What the exchange sets aside for the fee of a share that is bought at `limit` or less. */
+export const largestFeeEach = (market: Market, limit: number): number =>
+  feeEach(market, market.fee.shape === 'price_times_complement' ? Math.min(0.5, limit) : limit);
+
+/** Reads the amount of a bet. The page shows the cash rounded, and who types that figure means the cash. */
+export function readStake(text: string): number | undefined {
+  const [amount, cash] = [read(text), Number(exchange.balances?.cash ?? 0)];
+  return amount && amount === Number(cash.toFixed(2)) ? Math.min(amount, cash) : amount;
+}
+
+/** The account's shares that no open order holds. */
+export function freeShares(market: number, outcome: Outcome): number {
+  const position = exchange.position(market);
+  return position ? Number(position[outcome]) - Number(position[`${outcome}_locked`]) : 0;
+}
+
+/** How many shares of the other side an order can cancel out: the exchange turns each pair of YES and NO into cash. */
+export const oppositeShares = (market: number, { side, outcome }: Pick<NewOrder, 'side' | 'outcome'>): number =>
+  side === 'buy' && !freeShares(market, outcome) ? freeShares(market, otherSide(outcome)) : 0;
 
 /** How far from the best price the last offer is that the amount needs, among those within reach. */
 function depthNeeded({ market, outcome, side, unit, amount }: Draft, best: number): number {
@@ -71,10 +92,9 @@ export function stepPrice({ market, price }: Draft, direction: 1 | -1): string {
 
 /** Returns the order, or what is missing in a few words. */
 export function orderOf({ market, outcome, side, kind, unit, held, ...written }: Draft): NewOrder | string {
-  const amount = read(written.amount);
+  const amount = side === 'buy' && unit === 'money' ? readStake(written.amount) : read(written.amount);
   const price = readPrice(written.price);
-  if (amount === undefined && written.amount.trim()) return msg(str`Write the amount like ${fixed(1234.5, 2)}`);
-  if (!amount) return msg('Enter an amount');
+  if (!amount) return amountHint(written.amount);
   if (price === undefined)
     return written.price.trim() ? msg(str`Write the price like ${cents(0.62)}`) : msg('Set a price');
   const tick = Number(market.tick);
@@ -89,9 +109,8 @@ export function orderOf({ market, outcome, side, kind, unit, held, ...written }:
     time_in_force: kind === 'market' ? 'ioc' : 'gtc',
   } as const;
   if (unit === 'money' && kind === 'market' && side === 'buy') return { ...order, spend: decimal(amount) };
-  const size =
-    unit === 'shares' ? amount : Math.floor(amount / (price + feeEach(market, price)) / LOT + ABOUT_ZERO) * LOT;
-  if (!onGrid(size, LOT)) return msg('Shares have two decimals');
+  const each = price + (side === 'buy' ? largestFeeEach(market, price) : feeEach(market, price));
+  const size = unit === 'shares' ? amount : Math.floor(amount / each / LOT + ABOUT_ZERO) * LOT;
   // The market's minimum does not apply to the sale of a whole position, which a partial fill may have left that small.
   const sellsAll = side === 'sell' && kind === 'market' && Math.abs(size - held) < LOT / 2;
   if (!sellsAll && size + ABOUT_ZERO < Number(market.least_shares))

@@ -9,7 +9,7 @@ import { exchange } from '../state/exchange';
 import { afterBet } from '../play/member-parts';
 import { decimal, read, shortTime, typed } from '../text/numbers';
 import { MISSING } from '../parts/on-demand';
-import { type Draft, firstPrice, type Kind, orderOf, type Unit, withSpareSize } from './order-draft';
+import { type Draft, firstPrice, freeShares, type Kind, orderOf, type Unit, withSpareSize } from './order-draft';
 import { joining, mayJoin } from '../play/play';
 import { go } from '../frame/routes';
 import { delayOf, sentence } from './order-words';
@@ -96,7 +96,8 @@ export class OrderTicket extends View {
   /** Shows the ticket, which is hidden on phones. */
   open(side: Side = 'buy', spend = 0): void {
     this.#use();
-    if (side !== this.side || this.kind !== 'limit' || this.answer) this.#turn(side); // a limit price stays
+    if (side === 'sell' || side !== this.side) this.kind = 'market'; // a draft must not make an order wait unasked
+    if (this.kind !== 'limit' || this.answer) this.#turn(side); // a limit price stays
     if (spend > 0 && side === 'buy') this.#enter({ kind: 'market', unit: 'money', amount: typed(spend) });
     this.#sheet.open();
     this.#keepOpen();
@@ -194,8 +195,7 @@ export class OrderTicket extends View {
   }
 
   get #held(): number {
-    const position = exchange.position(this.market.id);
-    return position ? Number(position[this.outcome]) - Number(position[`${this.outcome}_locked`]) : 0;
+    return freeShares(this.market.id, this.outcome);
   }
 
   get #proposedAmount(): string {

@@ -2,12 +2,11 @@
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Market, NewOrder, PlacedOrder, Preview, Side } from '../state/contract';
-import { betName, sideName } from '../text/market-words';
-import { average, bare, cents, dollars, gain, shares, typed } from '../text/numbers';
-import { type Draft, feeEach, LOT } from './order-draft';
-import { exchange } from '../state/exchange';
+import { betName, otherSide, sideName } from '../text/market-words';
+import { bare, dollars, gain, shares, typed } from '../text/numbers';
+import { type Draft, feeEach, largestFeeEach, LOT, oppositeShares } from './order-draft';
 import { withMarkup } from '../text/language';
-import { averageOdds } from '../text/odds';
+import { averageOdds, limitOdds } from '../text/odds';
 
 const WIDE_TOLERANCE = 0.1;
 /** Any other end of a taker delay is a cancel. */
@@ -21,11 +20,12 @@ export interface Totals {
   total: number;
 }
 
-/** What fills now and what waits in the book, together. */
+/** What fills now and what waits in the book, together. A purchase that waits sets aside its largest possible fee. */
 export function totals(market: Market, order: NewOrder, preview: Preview): Totals {
   const price = Number(order.price);
   const [filled, rests] = [Number(preview.filled), Number(preview.rests)];
-  const restFee = rests * feeEach(market, price, market.fee.maker_bps);
+  const restFee =
+    rests * (order.side === 'buy' ? largestFeeEach(market, price) : feeEach(market, price, market.fee.maker_bps));
   const cost = Number(preview.cost) + rests * price;
   const all = Number(preview.fee) + restFee;
   return {
@@ -63,7 +63,7 @@ function leastOf(market: Market, order: NewOrder, { count, total }: Totals): num
 /** What a purchase wins, or a sale brings. If the worst price allows much less, that is the large figure. */
 export function payoutView({ market, outcome, side }: Draft, order?: NewOrder, sum?: Totals): TemplateResult {
   const { count = 0, total = 0 } = sum ?? {};
-  const [buys, name, paid] = [side === 'buy', betName(market, outcome), exchange.position(market.id)?.average_price];
+  const [buys, name] = [side === 'buy', betName(market, outcome)];
   const expected = buys ? count : total;
   const least = order && sum && leastOf(market, order, sum);
   const view = (title: string, detail: unknown, figure: number): TemplateResult =>
@@ -71,19 +71,22 @@ export function payoutView({ market, outcome, side }: Draft, order?: NewOrder, s
       <dt>${title} <small>${detail}</small></dt>
       <dd class="live">${count ? bare(figure) : '–'}</dd>
     </dl>`;
+  if (count && count <= oppositeShares(market.id, { side, outcome }))
+    return view(msg('You receive'), msg(str`for ${shares(count)} ${sideName(market, otherSide(outcome))}`), count);
   if (least !== undefined && least < expected * (1 - WIDE_TOLERANCE))
     return view(
       buys ? msg(str`If ${name}, you get at least`) : msg('You receive at least'),
       msg(str`About ${bare(expected)} at present prices`),
       least,
     );
-  const gained = buys ? count - total : paid ? total - Number(paid) * count : undefined;
-  const profit = count && gained !== undefined ? html`${withMarkup(str`Profit ${gainView(gained)}`)}` : undefined;
-  if (least !== undefined && !buys)
-    return view(msg('You receive about'), [msg(str`At least ${bare(least)}`), profit && [' · ', profit]], expected);
   if (least !== undefined)
-    return view(msg(str`If ${name}, you get about`), msg(str`At least ${bare(least)}`), expected);
-  return view(buys ? msg(str`If ${name}, you get`) : msg('You receive'), profit ?? '\u00a0', expected);
+    return view(
+      buys ? msg(str`If ${name}, you get about`) : msg('You receive about'),
+      msg(str`At least ${bare(least)}`),
+      expected,
+    );
+  const profit = count && buys ? html`${withMarkup(str`Profit ${gainView(count - total)}`)}` : '\u00a0';
+  return view(buys ? msg(str`If ${name}, you get`) : msg('You receive'), profit, expected);
 }
 
 /** The figures that only the detailed ticket shows. */
@@ -95,28 +98,31 @@ export function detailsView(side: Side, sum?: Totals): TemplateResult {
     </div>
     <div>
       <dt>${msg('Average price')}</dt>
-      <dd>${average(sum?.average ?? 0)}</dd>
+      <dd>${averageOdds(sum?.average ?? 0)}</dd>
     </div>
   </dl>`;
 }
 
+/** `opposite` is what `oppositeShares` was when the order was sent. */
 export function accepted(
-  order: NewOrder,
+  { order, market, opposite = 0 }: { order: NewOrder; market: Market; opposite?: number },
   placed: PlacedOrder,
-  market: Market,
 ): { title: string; text: string; next?: string } {
-  const [name, price] = [sideName(market, order.outcome), cents(order.price)];
+  const [name, price] = [sideName(market, order.outcome), limitOdds(order.price)];
   const end = placed.after_delay;
   const waits = order.time_in_force === 'gtc' && end?.rested !== '0';
   const wasCancelled = Boolean(end?.reason) && !UNFILLED.includes(end!.reason!);
   const rest = order.spend ? 0 : Number(order.shares) - Number(placed.filled);
   if (Number(placed.filled)) {
-    const paid =
+    const pairs = Math.min(opposite, Number(placed.filled));
+    const cost =
       placed.average_price && placed.total
-        ? msg(
-            str`At ${(order.side === 'buy' ? averageOdds : average)(placed.average_price)} on average: ${dollars(placed.total)} with the fee.`,
-          )
+        ? msg(str`At ${averageOdds(placed.average_price)} on average: ${dollars(placed.total)} with the fee.`)
         : msg('The price follows in your history.');
+    const sold = `${shares(pairs)} ${sideName(market, otherSide(order.outcome))}`;
+    const paid = pairs
+      ? `${cost} ${msg(str`That sold your ${sold}, and ${dollars(pairs)} went into your cash.`)}`
+      : cost;
     const [buys, whole] = [order.side === 'buy', `${shares(placed.filled)} ${name}`];
     // Without a total, no share has cost more than the worst price.
     const each = Number(order.price) + feeEach(market, Number(order.price));

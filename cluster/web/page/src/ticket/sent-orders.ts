@@ -7,10 +7,12 @@ import type { Market, NewOrder, PlacedOrder } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { fullNameOf, sideName } from '../text/market-words';
 import { dollars, shares, shortTime } from '../text/numbers';
+import { oppositeShares } from './order-draft';
 import { accepted, sentence } from './order-words';
 import { remainderOf, together } from './remainder';
 import { linkReferrer } from '../portfolio/rewards';
 import { listIn, storedInTab } from '../state/storage';
+import { shieldLastTap } from '../parts/double-tap';
 import { redrawNow } from '../parts/view';
 import { withJitter } from '../state/overload';
 
@@ -26,6 +28,8 @@ export interface SentOrder {
   market: Market;
   account: number;
   key: string;
+  /** The shares of the other side that a purchase sells. */
+  opposite: number;
   /** The answer that has left a remainder. `key` then belongs to the remainder. */
   first?: PlacedOrder;
   firstSentAt: number;
@@ -77,15 +81,16 @@ function save(): void {
 
 function note(sent: SentOrder, state: SentOrder['state'], report?: Report): void {
   if (sent.state !== 'done') Object.assign(sent, { state, report });
+  if (report && sent.isInTicket) shieldLastTap();
   save();
 }
 
 const noteAnswer = (sent: SentOrder, placed: PlacedOrder): void =>
-  note(sent, 'done', accepted(sent.order, together(sent.first, placed), sent.market));
+  note(sent, 'done', accepted(sent, together(sent.first, placed)));
 
 /** If only the remainder has failed, the first answer is the result. */
 const noteFailure = (sent: SentOrder, report: Report): void =>
-  note(sent, 'done', sent.first ? accepted(sent.order, sent.first, sent.market) : report);
+  note(sent, 'done', sent.first ? accepted(sent, sent.first) : report);
 
 export function forgetOrder(sent: SentOrder): void {
   orders = orders.filter((other) => other !== sent);
@@ -96,7 +101,17 @@ export function forgetOrder(sent: SentOrder): void {
 export function sendOrder(order: NewOrder, market: Market, obstacle = ''): SentOrder {
   const times = { firstSentAt: now(), lastSentAt: now() };
   const account = exchange.session?.account ?? 0;
-  const sent: SentOrder = { order, market, account, key: newKey(), ...times, state: 'sending', isInTicket: true };
+  const opposite = oppositeShares(market.id, order);
+  const sent: SentOrder = {
+    order,
+    market,
+    account,
+    opposite,
+    key: newKey(),
+    ...times,
+    state: 'sending',
+    isInTicket: true,
+  };
   orders.push(sent);
   if (obstacle) note(sent, 'done', notPlaced(obstacle));
   else void transmit(sent, true);
@@ -173,7 +188,7 @@ async function lookUp(sent: SentOrder): Promise<void> {
       if (misses < 2 || age < SETTLED_MS) continue;
       await exchange.checkLogin(); // another tab may have changed the account
       if (!mayAsk() || sent.lastSentAt !== lastSentAt) continue;
-      const title = sent.first && Number(sent.first.filled) && accepted(sent.order, sent.first, sent.market).title;
+      const title = sent.first && Number(sent.first.filled) && accepted(sent, sent.first).title;
       if (age > REMEMBERED_MS) note(sent, 'done', { ...NOT_FOUND, title: title || NOT_FOUND.title });
       else noteFailure(sent, notPlaced(msg('The connection broke.')));
     }

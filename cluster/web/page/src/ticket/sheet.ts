@@ -1,6 +1,7 @@
 // On phones the ticket is a sheet from below. It is no popover: Safari before 17 has none, and a dialog would close it.
 import type { LitElement, ReactiveController } from 'lit';
 import { addLayer } from '../frame/history';
+import { shieldLastTap } from '../parts/double-tap';
 
 const BEHIND = '.top, .bottom, demo-strip, .split > div, .buy';
 const phone = matchMedia('(max-width: 759px)');
@@ -35,7 +36,10 @@ export class Sheet implements ReactiveController {
   open(): void {
     if (!this.host.isConnected) return;
     if (!this.isOpen) this.#opener = document.activeElement as HTMLElement;
-    if (!this.isOpen && phone.matches) addLayer({ isOpen: () => this.isOpen, close: this.close });
+    if (!this.isOpen && phone.matches) {
+      addLayer({ isOpen: () => this.isOpen, close: this.close });
+      shieldLastTap();
+    }
     this.#set(phone.matches);
     void this.host.updateComplete.then(() =>
       this.host.querySelector<HTMLElement>(this.isOpen ? '#ticket' : '#amount')?.focus(),

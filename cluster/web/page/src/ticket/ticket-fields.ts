@@ -1,13 +1,13 @@
 // The fields of the order ticket. Each reports what a person has changed.
 import { msg, str } from '@lit/localize';
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Market, Outcome, Side } from '../state/contract';
+import type { Market, OpenOrder, Outcome, Side } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { eventNameOf, nameOf, offerText, priceText, sideName } from '../text/market-words';
-import { cents, dollars, fee, playCurrency, shares, typed } from '../text/numbers';
-import { type Draft, type Kind, stepPrice, type Unit } from './order-draft';
+import { eventNameOf, nameOf, offerText, otherSide, priceText, sideName } from '../text/market-words';
+import { dollars, fee, playCurrency, shares, typed, wholeCents } from '../text/numbers';
+import { type Draft, type Kind, oppositeShares, stepPrice, type Unit } from './order-draft';
 import { choice } from '../parts/tabs';
-import { noteOf, obstacleOf, offerOf, type Ticket } from './ticket-words';
+import { lockedShares, noteOf, obstacleOf, offerOf, type Ticket } from './ticket-words';
 import { now } from '../state/clock';
 import { lazyView } from '../parts/on-demand';
 import { Sheet } from './sheet';
@@ -17,7 +17,8 @@ import { hasRealMoney } from '../wallet/wallet';
 import { translatable } from '../text/translatable';
 import { language, withMarkup } from '../text/language';
 import { live } from 'lit/directives/live.js';
-import { odds } from '../text/odds';
+import { limitOdds, odds } from '../text/odds';
+import '../portfolio/open-orders';
 
 export type Entered = Partial<Pick<Draft, 'kind' | 'unit' | 'amount' | 'price'>>;
 type Enter = (changes: Entered) => void;
@@ -67,17 +68,19 @@ export function amountField(
   enter: Enter,
 ): TemplateResult {
   const [buys, cash] = [side === 'buy', exchange.balances?.cash];
+  const [locked, name] = [lockedShares({ market, outcome }), sideName(market, outcome)];
+  const holding = locked
+    ? msg(str`${shares(held)} of your ${shares(held + locked)} ${name} are free`)
+    : msg(str`You hold ${shares(held)} ${name}`);
   const units = { money: moneyUnit(), shares: msg('Shares') };
   const most: Entered = buys
-    ? { unit: 'money', amount: typed(Math.floor(Number(cash ?? 0) * 100) / 100) }
+    ? { unit: 'money', amount: typed(wholeCents(cash ?? 0)) }
     : { unit: 'shares', amount: typed(held) };
   const quick = quickAmounts((one) => enter({ amount: one }), buys && !cash ? undefined : () => enter(most));
   return html`<div>
     <div class="bar">
       <label for="amount"><b>${msg('Amount')}</b></label>
-      <small
-        >${buys ? cash && msg(str`Cash ${dollars(cash)}`) : msg(str`You hold ${shares(held)} ${sideName(market, outcome)}`)}</small
-      >
+      <small>${buys ? cash && msg(str`Cash ${dollars(cash)}`) : holding}</small>
     </div>
     <div class="amount">
       <input
@@ -101,7 +104,12 @@ export const priceField = (draft: Draft, enter: Enter): TemplateResult =>
         >${draft.side === 'buy' ? msg('pay this or less') : msg('get this or more')}</small
       ></label
     >
-    <button type="button" aria-label=${msg('Lower price')} @click=${() => enter({ price: stepPrice(draft, -1) })}>
+    <button
+      type="button"
+      data-repeats
+      aria-label=${msg('Lower price')}
+      @click=${() => enter({ price: stepPrice(draft, -1) })}
+    >
       −
     </button>
     <input
@@ -112,7 +120,12 @@ export const priceField = (draft: Draft, enter: Enter): TemplateResult =>
       .value=${draft.price}
       @input=${(event: InputEvent) => enter({ price: textOf(event) })}
     />
-    <button type="button" aria-label=${msg('Higher price')} @click=${() => enter({ price: stepPrice(draft, 1) })}>
+    <button
+      type="button"
+      data-repeats
+      aria-label=${msg('Higher price')}
+      @click=${() => enter({ price: stepPrice(draft, 1) })}
+    >
       +
     </button>
   </div>`;
@@ -130,11 +143,33 @@ export const headingView = (market: Market, { isOpen, close }: Sheet): TemplateR
 /** Says how much of a market order can be filled now, if that is not all of it, and offers that amount. */
 function shortageView({ kind, order, preview, sending }: Ticket, enter: Enter): TemplateResult | string {
   if (kind !== 'market' || sending || typeof order === 'string' || !preview || !isShort(order, preview)) return '';
-  const part = order.spend ? Math.floor(Number(preview.total) * 100 + 1e-6) / 100 : Number(preview.filled);
+  const part = order.spend ? wholeCents(preview.total) : Number(preview.filled);
   const words = order.spend ? dollars(part) : msg(str`${shares(part)} shares`);
   return html`<div class="warning bar" role="status">
     <b>${msg(str`Only ${words} can be filled now.`)}</b>
     ${part ? html`<button type="button" @click=${() => enter({ amount: typed(part) })}>${msg(str`Use ${words}`)}</button>` : ''}
+  </div>`;
+}
+
+/** Says that a purchase sells shares of the other side. */
+function oppositeView(ticket: Ticket, count: number): TemplateResult | string {
+  const { market, outcome } = ticket;
+  const pairs = Math.min(count, oppositeShares(market.id, ticket));
+  if (!pairs) return '';
+  const [bought, sold] = [sideName(market, outcome), `${shares(pairs)} ${sideName(market, otherSide(outcome))}`];
+  return html`<p class="warning" role="status">
+    ${msg(str`Buying ${bought} sells your ${sold}. Each pair of both sides becomes ${dollars(1)} in cash.`)}
+  </p>`;
+}
+
+/** The open orders that hold shares which a sale needs. */
+function lockingView({ market, outcome, side, held, order, sending }: Ticket): TemplateResult | string {
+  const isEnough = typeof order === 'string' ? held > 0 : Number(order.shares) <= held;
+  if (side === 'buy' || sending || isEnough || !lockedShares({ market, outcome })) return '';
+  const isLocking = (open: OpenOrder): boolean => open.side === 'sell' && open.outcome === outcome;
+  return html`<div class="warning">
+    <b>${msg('Cancel an order to sell its shares now.')}</b>
+    <open-orders .markets=${[market]} .only=${isLocking}></open-orders>
   </div>`;
 }
 
@@ -144,12 +179,11 @@ export function sendingView(ticket: Ticket, worst: string, enter: Enter): Templa
   const order = typeof ticket.order === 'string' ? undefined : { ...ticket.order, price: worst };
   const sum = order && preview && totals(market, order, preview);
   const [stop, note] = [sending || obstacleOf(ticket), noteOf(ticket)];
-  const worstText = !worst ? '–' : isDetailed || side === 'sell' ? cents(worst) : odds(worst);
-  return html`${shortageView(ticket, enter)} ${isDetailed ? detailsView(side, sum) : ''}
-    ${payoutView(ticket, order, sum)}
-    <p class="worst">
-      ${withMarkup(str`Worst price ${html`<b>${worstText}</b>`} · Fee ${html`<b>${fee(sum?.fee ?? 0)}</b>`}`)}
-    </p>
+  const worstText = !worst ? '–' : isDetailed || side === 'sell' ? limitOdds(worst) : odds(worst);
+  const charge = Number(preview?.rests) && sum?.fee ? msg(str`up to ${fee(sum.fee)}`) : fee(sum?.fee ?? 0);
+  return html`${shortageView(ticket, enter)} ${sending ? '' : oppositeView(ticket, sum?.count ?? 0)}
+    ${lockingView(ticket)} ${isDetailed ? detailsView(side, sum) : ''} ${payoutView(ticket, order, sum)}
+    <p class="worst">${withMarkup(str`Worst price ${html`<b>${worstText}</b>`} · Fee ${html`<b>${charge}</b>`}`)}</p>
     <button class="send" ?disabled=${Boolean(stop)}>${stop || offerOf(ticket, sum?.total ?? 0)}</button>
     <p class="note" role="status">${typeof note === 'string' ? translatable(note) : note}</p>
     ${parlayButton(ticket)}`;

@@ -7,7 +7,7 @@ import { elapsed } from '../state/clock';
 import type { Market, NewOrder, Preview } from '../state/contract';
 import { estimate } from './estimate';
 import { exchange } from '../state/exchange';
-import { type Draft, orderOf } from './order-draft';
+import { type Draft, freeShares, orderOf } from './order-draft';
 import { totals } from './order-words';
 import { untouchedMs } from '../state/attention';
 
@@ -62,7 +62,8 @@ export class TicketPreview {
   #keyOf(order: NewOrder, { state }: Market): string {
     const { session, balances } = exchange;
     const price = this.#followsMarket() || order.price;
-    return JSON.stringify([{ ...order, price }, state, session?.account, balances?.cash, pageApproval()?.expires_at]);
+    const funds = [balances?.cash, freeShares(order.market, order.outcome)];
+    return JSON.stringify([{ ...order, price }, state, session?.account, funds, pageApproval()?.expires_at]);
   }
 
   /** Asks once about each order that the user has entered. A rejection is asked about again at a later touch. */

@@ -5,8 +5,9 @@ import { isBlocked, NEEDS_TERMS } from '../frame/access';
 import type { NewOrder, Preview } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { betName, isOver, sideName } from '../text/market-words';
-import { cents, dollars, playCurrency, shares, shortTime } from '../text/numbers';
-import type { Draft } from './order-draft';
+import { dollars, playCurrency, shares, shortTime } from '../text/numbers';
+import { odds } from '../text/odds';
+import { type Draft, oppositeShares } from './order-draft';
 import { delayOf, isShort, sentence } from './order-words';
 import { mayJoin } from '../play/play';
 import { refusalWords, REJECTIONS } from '../text/rejections';
@@ -33,6 +34,10 @@ export const needsDeposit = ({ side, preview }: Ticket): boolean =>
   side === 'buy' &&
   Boolean(exchange.status?.vault && exchange.session?.address) &&
   (!exchange.session!.account || preview?.code === 'insufficient_funds');
+
+/** The account's shares that its open orders hold. */
+export const lockedShares = ({ market, outcome }: Pick<Draft, 'market' | 'outcome'>): number =>
+  Number(exchange.position(market.id)?.[`${outcome}_locked`] ?? 0);
 
 /** What the button does. */
 export function offerOf(ticket: Ticket, total: number): string {
@@ -63,6 +68,12 @@ export function obstacleOf({ market, outcome, side, kind, held, order, preview }
   if (isOver(market)) return msg('Trading is over');
   if (state === 'halted') return msg('Trading is paused');
   if (state === 'created' || state === 'uncrossing') return msg('Trading has not begun');
+  if (
+    side === 'sell' &&
+    lockedShares({ market, outcome }) &&
+    (typeof order === 'string' ? !held : Number(order.shares) > held)
+  )
+    return msg('An open order holds your shares');
   if (typeof order === 'string')
     return order === msg('Set a price') && kind === 'market'
       ? side === 'buy'
@@ -130,11 +141,11 @@ export function noteOf({ market, kind, order, preview, sending, isDetailed }: Ti
         : msg('Waits in the book until it fills. You can cancel it at any time.')) + ending
     );
   if (!isDetailed)
-    return filled && order.side === 'buy'
+    return filled && order.side === 'buy' && !oppositeShares(market.id, order)
       ? msg('If you are wrong, you lose this amount. You can also sell before the result.')
       : '';
   const [best, last] = [preview.fills[0]?.price, preview.fills.at(-1)?.price];
-  if (best && last && best !== last) return msg(str`Fills now, at prices from ${cents(best)} to ${cents(last)}.`);
+  if (best && last && best !== last) return msg(str`Fills now, at prices from ${odds(best)} to ${odds(last)}.`);
   return filled ? msg('Fills now, from the best price on.') : '';
 }
 

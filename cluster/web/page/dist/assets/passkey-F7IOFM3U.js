@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-GMHNN55A.js";import"./chunk-WZ7RLXP2.js";import"./chunk-6QI4RJLL.js";import"./chunk-5TSUAID4.js";import"./chunk-ZPCDXLJK.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
