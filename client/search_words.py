@@ -9,6 +9,17 @@ from typing import Final
 _AROUND_WORDS: Final = "\"'()[]{},.;:!?«»“”„\u2018\u2019¿¡"
 _BETWEEN_TEAMS: Final = frozenset({"vs", "versus", "@"})
 """Titles write this in several ways, such as "Owls v Foxes", so a search does without it."""
+_SAME_WORDS: Final = (
+    ("bitcoin", "btc"),
+    ("ethereum", "eth"),
+    ("solana", "sol"),
+    ("dogecoin", "doge"),
+    ("football", "soccer", "futbol", "futebol", "축구"),
+    ("basketball", "baloncesto", "basquete", "농구"),
+    ("baseball", "beisbol", "beisebol", "야구"),
+)
+"""Folded names of one thing. The page shows these sports' categories in each of its languages."""
+_OTHER_NAMES: Final = {name: set(names) - {name} for names in _SAME_WORDS for name in names}
 TERMS_RANKED: Final = 10
 _FILLERS: Final = frozenset(
     {"a", "an", "and", "at", "be", "by", "for", "in", "is", "of", "on", "or", "the", "to", "v"}
@@ -43,7 +54,12 @@ def words_of(search: str) -> list[str]:
     """Return the folded words that a search looks for, in any order."""
     words = fold(search).split()
     plain = [word for one in words if (word := one.strip(_AROUND_WORDS))] or words
-    return [one for one in plain if one not in _BETWEEN_TEAMS] or plain
+    return [word for word in plain if not _only_separates(word)] or plain
+
+
+def _only_separates(word: str) -> bool:
+    """Return whether a word is "vs", or only punctuation, as in "Owls - Foxes"."""
+    return word in _BETWEEN_TEAMS or all(unicodedata.category(mark)[0] == "P" for mark in word)
 
 
 def _keystrokes() -> dict[int, str]:
@@ -109,6 +125,8 @@ class Term:
         typed = _as_typed(word)
         spellings = {typed, _without_marks(typed)}
         forms = {f" {one} " for one in _other_forms(typed)}
+        names = {f" {_as_typed(name)} " for name in _OTHER_NAMES.get(word, ())}
+        forms |= names
         self._anywhere = (*spellings, *forms)
         if not word.isascii():  # Chinese has no spaces, and Korean joins words.
             self._as_word = self._anywhere

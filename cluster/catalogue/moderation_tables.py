@@ -141,17 +141,17 @@ def page_of_requests(
     before_ns: int | None = None,
     *,
     subjects: Sequence[str] = (),
-    action: str = "",
+    actions: Sequence[str] = (),
 ) -> list[Request]:
-    """Return the newest requests before a time. Subjects and an action narrow the choice."""
+    """Return the newest requests before a time. Subjects and actions narrow the choice."""
     conditions = ["asked_ns < ?"]
     values: list[object] = [_LATEST_NS if before_ns is None else min(before_ns, _LATEST_NS)]
     if subjects:
         conditions.append(f"subject IN ({', '.join('?' * len(subjects))})")
         values += subjects
-    if action:
-        conditions.append("action = ?")
-        values.append(action)
+    if actions:
+        conditions.append(f"action IN ({', '.join('?' * len(actions))})")
+        values += actions
     condition = f"{' AND '.join(conditions)} ORDER BY asked_ns DESC LIMIT ?"
     return _requests(transaction, condition, (*values, limit))
 

@@ -141,6 +141,19 @@ def all_invitations(transaction: Transaction) -> list[Invitation]:
     return [Invitation(*row) for row in rows]
 
 
+def working_invitations(
+    transaction: Transaction, label_ending: str, offset: int, limit: int
+) -> list[Invitation]:
+    """Return a page of the invitations with which somebody can still join, the newest first."""
+    rows = transaction.rows(
+        f"{_INVITATIONS} WHERE (expires_at = 0 OR expires_at > ?) AND label LIKE ? "  # noqa: S608 - names from the program
+        "AND places > (SELECT COUNT(*) FROM web_play_users WHERE invitation = code) "
+        "ORDER BY created_at DESC, code LIMIT ? OFFSET ?",
+        (now_ms(), f"%{label_ending}", limit, offset),
+    )
+    return [Invitation(*row) for row in rows]
+
+
 def end_invitation(transaction: Transaction, code: str) -> None:
     """Admit nobody else with a code. It ends at the earliest time, whatever a clock says."""
     transaction.execute("UPDATE web_play_invitations SET expires_at = 1 WHERE code = ?", (code,))

@@ -24,7 +24,14 @@ from quorumbook.cluster.web.http.callers import Caller
 from quorumbook.cluster.web.http.headers import combine
 from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer
 from quorumbook.cluster.web.http.shared_answers import Content
-from quorumbook.cluster.web.moderation import members, public_record, questions, requests, webhook
+from quorumbook.cluster.web.moderation import (
+    invitations,
+    members,
+    public_record,
+    questions,
+    requests,
+    webhook,
+)
 from quorumbook.cluster.web.openapi import make_document, with_play_money
 from quorumbook.cluster.web.pages import Pages, file_response
 from quorumbook.cluster.web.parlays import routes as parlays
@@ -78,7 +85,7 @@ _TOPICS: Final = (
     *(statement, account, approvals, money, relays),
     *(privacy, session, series, scores, leaderboard, play, devices, rewards),
     *(settlements, parlays),
-    *(requests, questions, members, webhook, public_record),
+    *(requests, questions, members, invitations, webhook, public_record),
     *(access, breaks, catalogue_editing, development_wallet, operator, revenue, system),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]

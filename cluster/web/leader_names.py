@@ -18,8 +18,21 @@ NAME_CHARACTERS_MAX: Final = 24
 CHANGES_KEPT: Final = 1_000
 _INVISIBLE: Final = frozenset("\u034f\u115f\u1160\u2800\u3164\uffa0")
 """Unicode counts these as printable."""
-_RESERVED: Final = re.compile(r"^thefounder$|(^|\()account[\dlO]+(\)|$)", re.IGNORECASE)
-"""The skeletons of what the page calls people without a name. There, 1 is l and 0 is O."""
+_ROLES: Final = (
+    *("founder", "moderator", "admin", "administrator", "operator"),
+    *("fundador", "fundadora", "moderador", "moderadora", "administrador", "operador"),
+    *("설립자", "창립자", "운영자", "관리자"),
+)
+"""In each language of the page."""
+_ROLE: Final = "|".join(skeleton(role).replace("i", "[il]") for role in _ROLES)
+_RESERVED: Final = re.compile(
+    rf"(^\W{{0,24}}|[(\[])((the|el|la|o|a)?({_ROLE})[\dlO]{{0,24}}|account[\dlO]+)([)\]]|\W{{0,24}}$)",
+    re.IGNORECASE,
+)
+"""The skeletons of roles, and of what the page calls people without a name, alone or in brackets.
+
+In a skeleton, 1 is l and 0 is O.
+"""
 
 Change = tuple[int, bytes]
 """A rising number, and the wallet whose name has changed."""
@@ -47,7 +60,7 @@ def write_name(transaction: Transaction, address: bytes, written: str) -> str:
         message = f"a name has up to {NAME_CHARACTERS_MAX} characters, with a letter or a digit"
         raise invalid("name", message)
     if any(_RESERVED.search(skeleton(one)) for one in (name, name.casefold())):
-        raise invalid("name", "this looks like the founder or like an account's number")
+        raise invalid("name", "this name looks like a role, such as founder, or like an account")
     transaction.lock("web_leaderboard")
     if state_of(transaction, address) != "active":
         raise name_refused()

@@ -182,9 +182,10 @@ def _forget(transaction: Transaction, address: bytes) -> None:
     remove_name(transaction, address, "")
     end_access(transaction, address)
     for statement in (
-        # Its place stays used.
+        # Its place stays used. The label of an invitation for one person may be their name.
         (
-            "UPDATE web_play_invitations SET places = places - 1 "
+            "UPDATE web_play_invitations SET places = places - 1, "
+            "label = CASE WHEN places = 1 THEN '' ELSE label END "
             "WHERE code = (SELECT invitation FROM web_play_users WHERE address = ?)"
         ),
         "UPDATE web_play_users SET invitation = '' WHERE address = ?",

@@ -21,7 +21,7 @@ _LONGEST_WAIT_NS: Final = 2 * CHALLENGE_SECONDS_MAX * NANOSECONDS_PER_SECOND
 
 
 def invitation_label(account: int) -> str:
-    """Return the label of the invitations that a moderator makes on the page."""
+    """Return how the labels of the invitations end that a moderator makes on the page."""
     return f"from account {account}"
 
 
@@ -47,11 +47,10 @@ def end_unfinished_work(
     transaction.lock(tables.SCHEMA)
     if tables.role_of(transaction, address) == "member":
         return
-    statement = "UPDATE web_play_invitations SET expires_at = 1 WHERE label = ?"
-    transaction.execute(statement, (invitation_label(account),))
-    if any(
-        one.asked_by == address for one in tables.page_of_requests(transaction, 1, action="webhook")
-    ):
+    statement = "UPDATE web_play_invitations SET expires_at = 1 WHERE label LIKE ?"
+    transaction.execute(statement, (f"%{invitation_label(account)}",))
+    last_webhooks = tables.page_of_requests(transaction, 1, actions=["webhook"])
+    if any(request.asked_by == address for request in last_webhooks):
         set_webhook(transaction, "", "")
     for one in tables.waiting_requests(transaction):
         if one.asked_by == address and _can_be_dropped(one):

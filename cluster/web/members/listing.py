@@ -16,6 +16,8 @@ from quorumbook.cluster.web.leader_names import name_key
 
 NAMES_SEARCHED: Final = 10_000
 """Among more names than this, a search is sure to find a name only by its beginning."""
+_ACCOUNT: Final = re.compile(r"(?:#|account|.{0,100}\(account)?([0-9]{1,10})\)?")
+"""The keys of "8", and of "Account 8" and "Mona (account 8)", as the page names members."""
 _NO_LIMIT: Final = 1 << 31
 _MEMBERS: Final = """
     SELECT a.account, u.address, COALESCE(l.name, ''), COALESCE(m.role, 'member'),
@@ -99,8 +101,8 @@ def _search(transaction: Transaction, key: str, before: int, limit: int) -> list
         for start in ("", key)
         for (account,) in transaction.rows(_NAMED, (start, NAMES_SEARCHED, pattern))
     }
-    if re.fullmatch("[0-9]{1,10}", key):
-        accounts.add(int(key))
+    if named := _ACCOUNT.fullmatch(key):
+        accounts.add(int(named[1]))
     rows: list[Row] = []
     for places, some in in_lists(sorted((one for one in accounts if one < before), reverse=True)):
         query = _MEMBERS.format(chosen=f"AND a.account IN ({places})")

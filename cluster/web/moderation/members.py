@@ -6,17 +6,13 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.catalogue.member_tables import MemberState
-from quorumbook.cluster.catalogue.moderation_tables import Role, add_request
-from quorumbook.cluster.catalogue.play_tables import add_invitation
-from quorumbook.cluster.catalogue.store import now_ms
+from quorumbook.cluster.catalogue.moderation_tables import Role
 from quorumbook.cluster.web.http.lists import Page, PageQuery, paginate
 from quorumbook.cluster.web.http.problems import invalid
 from quorumbook.cluster.web.members import changes, listing
-from quorumbook.cluster.web.members.allowances import require_invitation_allowed
 from quorumbook.cluster.web.members.changes import Change, Target
-from quorumbook.cluster.web.members.dismissal import invitation_label, require_rights, unsettled_in
+from quorumbook.cluster.web.members.dismissal import unsettled_in
 from quorumbook.cluster.web.moderation.requests import (
     ModerationRequest,
     outcome_of,
@@ -35,11 +31,10 @@ from quorumbook.cluster.web.views.amounts import (
 )
 
 operations: Final = Operations("Moderators")
-_INVITATION_MS: Final = 7 * 86_400_000
 
 
 class MembersQuery(PageQuery, frozen=True):
-    """Which page. `search` is a part of a name, or an account's number."""
+    """Which page. `search` is a part of a name, or an account such as `8` or `Account 8`."""
 
     search: Annotated[str, Meta(max_length=100)] = ""
 
@@ -152,21 +147,6 @@ async def create_recovery_link(call: Call) -> NewLink:
     by = await require_founder(call)
     add = partial(changes.add_recovery_link, by=by, member=await _target(call))
     return NewLink(*await call.services.play.write(add))
-
-
-@operations.post("/v1/moderation/invitations")
-async def create_invitation(call: Call) -> NewLink:
-    """Make a link with which one person can join, within a week."""
-    by, expires_at = await require_moderator(call), now_ms() + _INVITATION_MS
-
-    def add(transaction: Transaction) -> str:
-        require_rights(transaction, by)
-        require_invitation_allowed(transaction, by)
-        add_request(transaction, by, "invite", "", {}, state="done")
-        label = invitation_label(call.caller.account) if by else "from the founder"
-        return add_invitation(transaction, label, 1, expires_at)
-
-    return NewLink(f"/?invitation={await call.services.play.write(add)}", expires_at)
 
 
 @operations.post("/v1/moderation/seasons")

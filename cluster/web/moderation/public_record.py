@@ -165,7 +165,7 @@ async def list_gifts(call: Call, query: RecordQuery) -> Page[Gift]:
 
     def read(transaction: Transaction) -> Page[Gift]:
         name = partial(person_name, call.services, transaction)
-        found = tables.page_of_requests(transaction, PAGE + 1, query.cursor, action="give")
+        found = tables.page_of_requests(transaction, PAGE + 1, query.cursor, actions=["give"])
         gifts = [
             Gift(
                 time=one.asked_ns // MS,

@@ -53,7 +53,8 @@ class EditedField(msgspec.Struct, frozen=True):
 class ModerationRequest(msgspec.Struct, frozen=True):
     """An action of a moderator. `reason` says why it has failed, or what it waits for.
 
-    `member` names the member whom it is about, if any. `is_own` says whether the caller did it.
+    `member` names the member whom it is about, if any, and `title` the question or the season.
+    `is_own` says whether the caller did it.
     """
 
     id: str
@@ -68,6 +69,7 @@ class ModerationRequest(msgspec.Struct, frozen=True):
     changes: tuple[EditedField, ...] = ()
     can_take_back: bool = False
     is_own: bool = False
+    title: str | None = None
 
 
 class ModerationRequests(msgspec.Struct, frozen=True):
@@ -78,11 +80,14 @@ class ModerationRequests(msgspec.Struct, frozen=True):
 
 
 class SubjectQuery(msgspec.Struct):
-    """Which page. A `subject` such as `account 8`, an `event` or an `action` narrows the list."""
+    """Which page. A `subject` such as `account 8`, an `event` or an `action` narrows the list.
+
+    `action` may name several, with commas between them.
+    """
 
     subject: Annotated[str, Meta(pattern="^[a-z0-9 ]{0,60}$")] = ""
     event: Number = 0
-    action: Annotated[str, Meta(pattern="^[a-z_]{0,30}$")] = ""
+    action: Annotated[str, Meta(pattern="^[a-z_,]{0,100}$")] = ""
     cursor: Annotated[int, Meta(ge=0)] | None = None
     limit: Annotated[int, Meta(ge=1, le=_SHOWN)] = _SHOWN
 
@@ -111,8 +116,9 @@ async def list_moderation_requests(call: Call, query: SubjectQuery) -> Moderatio
         subjects = all_subjects(event, services.markets.of_event[event.number])
 
     def read(transaction: Transaction) -> ModerationRequests:
+        actions = query.action.split(",") if query.action else []
         found = tables.page_of_requests(
-            transaction, query.limit + 1, query.cursor, subjects=subjects, action=query.action
+            transaction, query.limit + 1, query.cursor, subjects=subjects, actions=actions
         )
         page = found[: query.limit]
         shown = [one for one in page if not (subjects and _is_of_lost_event(call, one))]
@@ -282,4 +288,17 @@ def _view(call: Call, transaction: Transaction, one: Request) -> ModerationReque
         changes=tuple(EditedField(**change) for change in one.progress.get("changes", ())),
         can_take_back=left_of_gift(transaction, one) > 0,
         is_own=one.asked_by == (call.caller.address or FOUNDER),
+        title=_title(call, one),
     )
+
+
+def _title(call: Call, request: Request) -> str | None:
+    """Return the title of the question or the season that a request is about, if it is known."""
+    if request.subject.startswith("season "):
+        return str(request.arguments["name"])
+    if request.action == "ask":
+        return str(request.arguments["body"]["title"])
+    event = call.services.markets.events.get(request.arguments.get("event", 0))
+    if event is None or _is_of_lost_event(call, request):
+        return None
+    return call.services.catalogue.title(event)

@@ -1,22 +1,27 @@
 """Operations on who may trade."""
 
+from contextlib import suppress
 from typing import Final
 
 import msgspec
 
+from quorumbook.client import ClientError
 from quorumbook.cluster.catalogue.store import now_ms
 from quorumbook.cluster.web.admission.terms import Acceptance, Terms
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.web.http.problems import Problem, explain
 from quorumbook.cluster.web.serving.operations import Call, Operations
+from quorumbook.cluster.web.trading.acting import is_stopped
+from quorumbook.node.domain.codes import Code
 
 operations: Final = Operations("Who may trade")
 
 
 class Standing(msgspec.Struct, frozen=True):
-    """Whether the caller may buy, split, convert and deposit. All else is always allowed.
+    """Whether the caller may buy, split, convert and deposit.
 
     `code` is `ok`, `terms_not_accepted`, `country_blocked`, `country_unknown`, `network_blocked`,
     `wallet_blocked` or `on_break`. Without a login, only country and network are checked.
+    All else is allowed, except with `account_stopped`: a ban or a kill switch also stops sales.
     """
 
     code: str
@@ -43,6 +48,9 @@ async def get_access(call: Call) -> Standing:
     """Get whether the caller may buy and deposit."""
     admission = call.services.admission
     refusal, country = await admission.refusal(call), admission.place_of(call).country or None
+    with suppress(ClientError):  # Without the nodes nobody trades, and the rest is still true.
+        if await is_stopped(call):
+            return Standing("account_stopped", explain(Code.ACCOUNT_STOPPED), country)
     if refusal is None:
         return Standing("ok", "", country)
     return Standing(refusal.code, refusal.message, country)

@@ -17,7 +17,7 @@ operations: Final = Operations("Leaderboard")
 
 
 class LeadersQuery(PageQuery, frozen=True):
-    """Which page, and what counts. `season` is an `id` of GET /v1/play; without it, all time."""
+    """Which page, and what counts. `season` is from GET /v1/play/seasons; without it, all time."""
 
     sort: Literal["profit", "volume"] = "profit"
     season: Annotated[int, Meta(ge=1)] | None = None

@@ -31,8 +31,17 @@ class SeasonView(msgspec.Struct, frozen=True):
     ended_at: int | None
 
 
+class Seasons(msgspec.Struct, frozen=True):
+    """All seasons, the newest first."""
+
+    data: list[SeasonView]
+
+
 class PlayTerms(msgspec.Struct, frozen=True):
-    """Each new user gets the `grant` once, in `currency`. The newest season is first."""
+    """Each new user gets the `grant` once, in `currency`. The newest season is first.
+
+    Strangers can read this, so an invitation-only exchange lists no seasons here.
+    """
 
     currency: str
     grant: str
@@ -95,13 +104,21 @@ class OwnRefunds(msgspec.Struct, frozen=True):
 async def get_play_terms(call: Call) -> PlayTerms:
     """Get the currency, the grant and the seasons. Only on an exchange with play money."""
     currency = await require_play_money(call.services)
-    settings, seasons = await call.services.play.read(
-        lambda one: (read_settings(one), all_seasons(one))
+    settings = await call.services.play.read(read_settings)
+    seasons = [] if settings.invitation_only else (await list_seasons(call)).data
+    return PlayTerms(currency, money_text(settings.grant), settings.invitation_only, seasons)
+
+
+@operations.get("/v1/play/seasons")
+async def list_seasons(call: Call) -> Seasons:
+    """List the seasons of the leaderboard, the newest first."""
+    await require_play_money(call.services)
+    return Seasons(
+        [
+            SeasonView(season.number, season.name, season.began_at, season.ended_at or None)
+            for season in await call.services.play.read(all_seasons)
+        ]
     )
-    shown = [
-        SeasonView(one.number, one.name, one.began_at, one.ended_at or None) for one in seasons
-    ]
-    return PlayTerms(currency, money_text(settings.grant), settings.invitation_only, shown)
 
 
 @operations.post("/v1/play/join")

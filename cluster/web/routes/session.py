@@ -6,9 +6,11 @@ from functools import partial
 from typing import Annotated, Final, Literal
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
+from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.catalogue import key_wallets
+from quorumbook.cluster.catalogue.key_uses import last_uses
 from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
 from quorumbook.cluster.web.login.forkast_texts import revoke_texts
 from quorumbook.cluster.web.login.logins import COOKIE, LOGIN_SECONDS, ApiKey, read_networks
@@ -106,7 +108,11 @@ class KeyRequest(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class KeyView(msgspec.Struct, frozen=True):
-    """An API key."""
+    """An API key.
+
+    `last_used_at` is exact to a minute. It is null if no use is recorded, and missing while the
+    database does not answer.
+    """
 
     id: str
     label: str
@@ -115,6 +121,7 @@ class KeyView(msgspec.Struct, frozen=True):
     created_at: int
     expires_at: int | None
     slot: int
+    last_used_at: int | UnsetType | None = UNSET
 
 
 class NewKey(msgspec.Struct, frozen=True):
@@ -255,7 +262,12 @@ async def list_keys(call: Call) -> Keys:
     only itself.
     """
     caller, keys = call.caller, await call.services.logins.keys_of(call.account)
-    return Keys([_key_view(one) for one in keys if not caller.slot or one.id == caller.key])
+    shown = [key for key in keys if not caller.slot or key.id == caller.key]
+    try:
+        uses = await call.services.store.read(partial(last_uses, [key.id for key in shown]))
+    except DatabaseError:  # The owner must still find a stolen key, to revoke it.
+        return Keys([_key_view(key, UNSET) for key in shown])
+    return Keys([_key_view(key, uses.get(key.id)) for key in shown])
 
 
 @operations.post("/v1/api-keys")
@@ -276,7 +288,7 @@ async def create_key(call: Call, body: KeyRequest) -> NewKey:
     found, secret = await call.services.logins.create_key(
         account, *terms, is_sealed=call.caller.is_sealed
     )
-    return NewKey(_key_view(found), secret)
+    return NewKey(_key_view(found, None), secret)
 
 
 @operations.delete("/v1/api-keys/{key}", Access.READ, takes_budget_keys=True)
@@ -338,7 +350,7 @@ def _shown(caller: Caller) -> Session:
     )
 
 
-def _key_view(key: ApiKey) -> KeyView:
+def _key_view(key: ApiKey, last_used_at: int | UnsetType | None) -> KeyView:
     return KeyView(
         key.id,
         key.label,
@@ -347,4 +359,5 @@ def _key_view(key: ApiKey) -> KeyView:
         key.created_at,
         key.expires_at or None,
         key.slot,
+        last_used_at,
     )

@@ -8,6 +8,7 @@ from urllib.parse import unquote_to_bytes
 import msgspec
 from starlette.types import Receive
 
+from quorumbook.cluster.web.http.field_errors import invalid_field
 from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.problems import Problem, invalid, refused
 from quorumbook.cluster.web.serving.operations import Operation
@@ -145,9 +146,3 @@ def _read_query(pairs: list[tuple[str, str]], kind: Any) -> Any:  # noqa: ANN401
         if name in fields and getattr(found, fields[name].name) is None:
             raise invalid(name, "leave a parameter out instead of `null`")
     return found
-
-
-def invalid_field(error: msgspec.ValidationError) -> Problem:
-    """Return a problem that names the field in a form that programs can use."""
-    message, _, place = str(error).partition(" - at `$")
-    return invalid(place.rstrip("`").lstrip("."), message[:1].lower() + message[1:])

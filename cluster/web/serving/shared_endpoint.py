@@ -32,7 +32,7 @@ SHARED_PATHS: Final = frozenset(
         *("/v1/markets/{market}/trades", "/v1/markets/{market}/candles"),
         *("/v1/candles", "/v1/sparklines", "/v1/fees", "/v1/leaderboard", "/v1/status"),
         *("/v1/scores", "/v1/play", "/v1/play/questions", "/v1/play/questions/{event}/history"),
-        *("/v1/series/{name}/prices", "/v1/parlay-legs"),
+        *("/v1/series/{name}/prices", "/v1/parlay-legs", "/v1/play/seasons"),
     }
 )
 """Every other answer of the APIs is `no-store`."""

@@ -6,10 +6,10 @@ from typing import Annotated, Any, Final, NamedTuple
 import msgspec
 from msgspec import Meta
 
+from quorumbook.cluster.web.http.field_errors import invalid_field
 from quorumbook.cluster.web.http.json_input import JsonDecoder
 from quorumbook.cluster.web.http.problems import Problem, invalid
 from quorumbook.cluster.web.routes import orders, quoting
-from quorumbook.cluster.web.serving.request_input import invalid_field
 from quorumbook.cluster.web.views.amounts import Amount, Price
 from quorumbook.cluster.web.views.order_views import (
     ClientOrderId,

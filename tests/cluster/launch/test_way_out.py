@@ -108,7 +108,7 @@ def freeze(phone: Phone, wallet: ChainWallet, file: Path) -> None:
     phone.sees("If the exchange does not answer within three days", picture="exit")
     assert wallet.sent == []
     phone.tap("Ask for an exit")
-    phone.sees("Your exit waits", "You can do this from", picture="freeze-later")
+    phone.sees("Your exit waits", "Wait until", picture="freeze-later")
     pass_time(wallet.web3, 3 * DAY + 60)
     phone.connect()
     phone.sees("A freeze ends the exchange for everybody", picture="freeze")

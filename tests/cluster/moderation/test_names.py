@@ -46,11 +46,33 @@ def test_look_alike_is_refused_until_the_name_is_free(
 
 def test_names_that_people_can_tell_apart_are_accepted(database: Database) -> None:
     names = ["Alice", "\u0410\u043b\u0438\u0441\u0430", "Bob", "Bob \u2764\ufe0f", "Ian", "Lan"]
-    names += ["Ali", "All", "Rene", "Ren\u00e9", "Accountant", "\u7530\u4e2d", "\u4e2d\u7530"]
+    names += [
+        "Ali",
+        "All",
+        "Rene",
+        "Ren\u00e9",
+        "Accountant",
+        "Badminton",
+        "\u7530\u4e2d",
+        "\u4e2d\u7530",
+    ]
     assert [one for number, one in enumerate(names) if choose(database, number, one) != "ok"] == []
 
 
-@pytest.mark.parametrize("name", ["The Founder", "Account 10", "Kim (\u0430ccount 8)"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        *("The Founder", "Account 10", "Kim (\u0430ccount 8)"),
+        *(
+            "Founder",
+            "Moderator",
+            "M0DERATOR 2",
+            "Kim [admin]",
+            "\u2713 Moderador",
+            "\uad00\ub9ac\uc790",
+        ),
+    ],
+)
 def test_name_cannot_imitate_how_the_record_names_others(database: Database, name: str) -> None:
     assert choose(database, 1, name) == "field_invalid"
 

@@ -11,9 +11,10 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Route, expect
 
 from tests.cluster.moderation.test_questions import bet, cash
-from tests.cluster.play.test_members import change
-from tests.cluster.play.test_page import Phone
+from tests.cluster.play.test_members import account, change
+from tests.cluster.play.test_page import WIDTH, Phone
 from tests.cluster.web.test_page import chromium
+from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.moderators import QUESTIONS, Moderator
 from tests.support.web.passkeys import on_localhost
@@ -21,6 +22,7 @@ from tests.support.web.play_exchange import PlayExchange, play_exchange
 
 __all__ = ["chromium"]
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
+ARE_WHOLE = "tabs => tabs.every((tab) => tab.scrollWidth <= tab.clientWidth)"
 
 
 @pytest.fixture(scope="module")
@@ -84,6 +86,7 @@ def test_question_takes_three_taps_and_is_edited_and_asked_again(
         phone.tap("Ask")
         expect(page.get_by_text("No answer came")).to_be_visible()
         page.unroute(f"**{QUESTIONS}")
+        page.reload()  # The draft has the key of the lost request.
         phone.tap("Ask")
         expect(page).to_have_url(re.compile(f"/events/{number + 1}$"))
         page.goto("/moderate")
@@ -100,6 +103,9 @@ def test_question_with_answers_is_closed_resolved_corrected_and_cancelled(
         page.goto("/moderate/new")
         page.get_by_label("Question", exact=True).fill("Who wins the cup?")
         phone.tap(page.get_by_text("Several answers"))
+        page.get_by_label("Answers, one").fill("\n".join(map(str, range(21))))
+        phone.tap("Ask")
+        expect(page.get_by_text("up to 20 answers, and this one has 21")).to_be_visible()
         page.get_by_label("Answers, one").fill("Sales\n\n<b>Support</b>\n")
         phone.tap(page.get_by_text("More options"))
         page.get_by_label("Time to correct").select_option("1 day")
@@ -121,6 +127,19 @@ def test_question_with_answers_is_closed_resolved_corrected_and_cancelled(
             expect(page.get_by_role("link", name=record)).to_be_visible()
         expect(page.locator("question-tools button")).to_have_text(["Edit", "Ask again"])
         check(phone, tmp_path, "cancelled")
+
+        page.goto("/moderate")
+        phone.tap(page.get_by_text("Results", exact=True))
+        expect(page.get_by_role("link", name='Closed "Who wins')).to_have_count(0)
+        expect(page.locator(".record").get_by_role("link", name="Who wins the cup?")).to_have_text(
+            [re.compile(f"^{verb}") for verb in ("Cancelled", "Corrected", "Resolved")]
+        )
+        for width, language in ((WIDTH, "pt"), (320, "en")):
+            page.set_viewport_size({"width": width, "height": 700})
+            page.goto(f"/moderate?lang={language}")
+            expect(page.locator(".top nav a")).to_have_count(6)
+            page.screenshot(path=tmp_path / f"tabs-{language}.png")
+            assert page.locator(".top nav a").evaluate_all(ARE_WHOLE)
 
 
 def test_member_sees_no_tools_and_downloads_none(
@@ -212,3 +231,57 @@ def test_moderator_keeps_a_draft_takes_a_gift_back_and_is_warned_of_a_colleague(
         expect(page.locator("dialog .warning")).to_contain_text('resolved "Still waiting?": No')
         expect(page.get_by_role("button", name="Confirm")).to_have_count(0)
         check(phone, tmp_path, "meanwhile")
+
+
+def test_founder_decides_who_may_join_and_a_banned_member_is_told(
+    exchange: PlayExchange, chromium: Chromium, tmp_path: Path
+) -> None:
+    founder, carl = Moderator(exchange, "founder").browser, exchange.user()
+    carl("PUT", "/v1/leaderboard/me", {"name": "Carl"})
+    with (
+        phone_of(founder, exchange, chromium) as phone,
+        phone_of(carl, exchange, chromium) as banned,
+    ):
+        page = phone.page
+        page.goto("/members")
+        page.get_by_label("Find a member").fill(f"Account {account(carl)}")
+        expect(page.locator(".members tbody tr")).to_have_text([re.compile("Carl")])
+        banned.page.goto("/")
+        expect(banned.page.locator(".cash")).to_contain_text("1,000.00")
+        change(founder, carl, "ban")
+        wait_until(lambda: carl("GET", "/v1/access").json["code"] == "account_stopped")
+        banned.tap(banned.page.get_by_role("link", name="Leaders"))
+        expect(banned.page.get_by_text("You are banned.", exact=True)).to_be_visible()
+        expect(banned.page.get_by_text("You do not appear while")).to_be_visible()
+        check(banned, tmp_path, "banned")
+
+        expect(page.get_by_text("Everybody can join,")).to_be_visible()
+        phone.tap("Require invitations")
+        phone.tap("Admit only invited people")
+        page.get_by_label("Whom the invitation is for").fill("Dora")
+        phone.tap("Invite one person")
+        link = page.get_by_label("Link to copy").input_value()
+        row = page.get_by_role("listitem").filter(has_text="Dora, from account")
+        row.scroll_into_view_if_needed()
+        check(phone, tmp_path, "invitations")
+        phone.tap(row.get_by_role("button", name="Revoke"))
+        phone.tap("Revoke the invitation")
+        expect(row).to_have_count(0)
+        refusal = exchange.visitor()("POST", "/v1/play/join", {"invitation": link})
+        assert refusal.json["code"] == "invitation_ended"
+        wait_until(lambda: carl("GET", "/v1/status?max_age=5").json["play"]["members_only"])
+        banned.page.goto("/")
+        expect(banned.page.get_by_role("heading", name="For members only")).to_be_visible()
+        expect(banned.page.get_by_text("You are banned.", exact=True)).to_be_visible()
+        phone.tap("Open to everybody")
+        phone.tap("Let everybody join")
+        expect(page.get_by_text("Everybody can join,")).to_be_visible()
+
+        page.get_by_label("Name of the season").fill("Spring")
+        page.keyboard.press("Enter")
+        expect(page.get_by_role("heading", name="Begin the season Spring?")).to_be_visible()
+        assert phone.get("/v1/play/seasons")["data"] == []
+        phone.tap("Confirm")
+        expect(page.locator("season-panel .success")).not_to_be_empty()
+        page.goto("/moderate")
+        expect(page.get_by_text('began the season "Spring"')).to_be_visible()

@@ -168,7 +168,7 @@ def test_leaderboard_has_seasons(exchange: PlayExchange) -> None:
     alice("POST", "/v1/orders", ORDER)
     wait_until(lambda: volume("") > 0)
     number = exchange.terminal("play", "season", "Spring")["number"]
-    (season,) = alice("GET", "/v1/play").json["seasons"]
+    (season,) = alice("GET", "/v1/play/seasons").json["data"]
     assert (season["id"], season["name"], season["ended_at"]) == (number, "Spring", None)
     assert volume(f"season={number}") == 0
 

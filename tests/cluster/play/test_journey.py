@@ -189,6 +189,7 @@ def test_community_runs_its_exchange_on_phones(
     assert ranked == {"Alice": won - paid, "Mona": 0}
     founder.page.get_by_label("Name of the season").fill("Spring")
     founder.tap("Begin the season")
-    wait_until(lambda: bool(bob.get("/v1/play")["seasons"]))
+    confirm(founder)
+    wait_until(lambda: bool(founder.get("/v1/play/seasons")["data"]))
     wait_until(lambda: founder.get("/v1/moderation/requests")["data"][0]["state"] == "done")
     assert cash(bob) == 1_000 - lost, "a banned member gets no top-up"

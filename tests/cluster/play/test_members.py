@@ -216,6 +216,7 @@ def test_each_role_has_only_its_own_rights(exchange: PlayExchange, founder: Brow
         change(moderator, moderator, "give", "1"),
         moderator("POST", f"/v1/moderation/members/{account(member)}/recovery"),
         moderator("POST", "/v1/moderation/seasons", {"name": "Mine"}),
+        moderator("PUT", "/v1/moderation/joining", {"invitation_only": True}),
     ]
     assert {one.json["code"] for one in refused} == {"founder_required"}
     assert change(founder, founder, "dismiss").status == 403
@@ -225,6 +226,28 @@ def test_each_role_has_only_its_own_rights(exchange: PlayExchange, founder: Brow
     wait_until(lambda: cash(member) == "1002.5")
     change(founder, moderator, "ban")
     assert moderator("GET", "/v1/moderation/members").status == 403
+
+
+def test_moderator_sees_and_revokes_only_own_invitations_and_a_dismissal_ends_them(
+    exchange: PlayExchange, founder: Browser
+) -> None:
+    moderator, path = exchange.user(), "/v1/moderation/invitations"
+    change(founder, moderator, "appoint")
+    own = f"from account {account(moderator)}"
+    founders = founder("POST", f"{path}?label={own.replace(' ', '+')}").json["path"]
+    used, _ = (moderator("POST", f"{path}?label={name}").json["path"] for name in ("Ann", "Ben"))
+    await_grant(exchange.visitor(), used)
+
+    def labels(reader: Browser, query: str = "") -> list[str]:
+        return [row["label"] for row in reader("GET", path + query).json["data"]]
+
+    assert labels(moderator) == labels(founder, "?limit=1") == [f"Ben, {own}"]
+    assert labels(founder, "?limit=1&cursor=1") == [f"{own}, from account {account(founder)}"]
+    assert moderator("POST", f"{path}/revoke", {"invitation": founders}).status == 404
+    assert moderator("POST", f"{path}?label=%00").json["field"] == "label"
+    assert founder("POST", f"{path}/revoke", {"invitation": founders}).status == 200
+    change(founder, moderator, "dismiss")
+    assert [label for label in labels(founder) if own in label] == []
 
 
 def test_forgotten_member_has_no_name_login_or_place(

@@ -213,6 +213,7 @@ def test_visitor_without_a_link_is_asked_for_a_code(
     field, alert = phone.page.get_by_label("Invitation code"), phone.page.locator("dialog .note")
     phone.page.goto("/events/1")
     expect(phone.page.get_by_role("heading", name="For members only")).to_be_visible()
+    expect(phone.page.locator(".connection")).to_have_text("")
     phone.check_themes(tmp_path / "stranger")
     phone.tap(phone.page.locator("main").get_by_role("button", name="Join"))
     expect(field).to_be_visible()
@@ -226,8 +227,55 @@ def test_visitor_without_a_link_is_asked_for_a_code(
     phone.tap("Get your play money")
 
     expect(field).to_be_hidden()
+    phone.tap("Buy YES")
     phone.tap("Buy YES for 100.00 acorns")
     phone.expect_bet()
+
+
+def test_joining_asks_for_a_name_and_refuses_one_in_the_pages_language(
+    exchange: PlayExchange, new_phone: NewPhone, tmp_path: Path
+) -> None:
+    play(exchange, "set", "--everybody")
+    exchange.user()("PUT", "/v1/leaderboard/me", {"name": "Taken"})
+    phone = new_phone()
+    page, field = phone.page, phone.page.locator("#member-name")
+    page.goto("/?lang=pt")
+    phone.tap(page.locator(".visitor .main"))
+    field.fill("Taken")
+    page.screenshot(path=tmp_path / "join.png")
+    phone.tap(page.locator("join-dialog button.main"))
+
+    alert = page.locator("dialog[open] [role=alert]")
+    expect(alert).to_have_text("Outra pessoa tem este nome, ou um parecido.")
+    field.fill("Moderator")
+    phone.tap("Salvar")
+    expect(alert).to_have_text(re.compile(r"^Este nome não pode ser usado\.[^(]+$"))
+    field.fill("Bia")
+    phone.tap("Salvar")
+
+    expect(field).to_have_count(0)
+    assert phone.get("/v1/leaderboard/me")["name"] == "Bia"
+
+
+def test_search_field_follows_back(exchange: PlayExchange, new_phone: NewPhone) -> None:
+    play(exchange, "set", "--everybody")
+    phone = new_phone()
+    page, field = phone.page, phone.page.get_by_label("Search events")
+    page.goto("/")
+    phone.tap(page.get_by_role("link", name="Search"))
+    field.fill("ship")
+    expect(page.locator(".card")).to_have_text([re.compile("Will we ship")])
+    phone.tap(page.get_by_role("link", name="Events", exact=True))
+    phone.tap(page.get_by_role("link", name="Search"))
+    field.fill("snow - friday")
+    expect(page.locator(".card")).to_have_text([re.compile("Will it snow")])
+    expect(page.get_by_text("Nothing was found")).to_have_count(0)
+
+    page.go_back()
+    page.go_back()
+
+    expect(page.locator(".card")).to_have_text([re.compile("Will we ship")])
+    expect(field).to_have_value("ship")
 
 
 def test_visitor_who_refuses_the_passkey_can_join_without_one(
@@ -356,7 +404,8 @@ def test_leaderboard_shows_the_season_that_runs_and_offers_the_others(
         )
     )
     play(exchange, "season", "Summer")
-    wait_until(lambda: len(alice("GET", "/v1/play?max_age=5").json["seasons"]) == 2)
+    wait_until(lambda: len(alice("GET", "/v1/play/seasons?max_age=5").json["data"]) == 2)
+    assert alice("GET", "/v1/play").json["seasons"] == alice("GET", "/v1/play/seasons").json["data"]
 
     phone.page.goto("/leaderboard")
     seasons, row = phone.page.get_by_label("Season"), phone.page.get_by_role("row", name="Alice")

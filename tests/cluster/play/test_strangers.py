@@ -79,6 +79,13 @@ def test_no_cache_gives_a_members_answer_to_a_stranger(
     assert QUESTION.encode() not in member("GET", "/events/1").content
 
 
+def test_only_members_read_the_names_of_seasons(shared: PlayExchange, member: Browser) -> None:
+    shared.terminal("play", "season", "Secret project")
+
+    assert b"Secret" not in Browser(shared.url)("GET", "/v1/play").content
+    assert b"Secret" in member("GET", "/v1/play/seasons").content
+
+
 def test_key_of_a_member_reads(shared: PlayExchange, member: Browser) -> None:
     made, bot = (
         member("POST", "/v1/api-keys", {"label": "bot", "scopes": ["read"]}).json,

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -17,6 +18,7 @@ from tests.cluster.web.conftest import Venue
 from tests.cluster.web.test_page import Visitor, chromium, offer, visitor
 from tests.cluster.web.test_page_wallets import SIGN, connect
 from tests.support.agents.conversation import over_stdio
+from tests.support.waiting import wait_until
 from tests.support.web.restricted import restricted_web
 from tests.support.web.web_process import program, status_of
 
@@ -88,6 +90,7 @@ def test_key_from_the_page_trades_until_its_owner_stops_it(
         thread.submit(asyncio.run, buy_twice(entry, market)).result()
     card = page.get_by_role("article", name="scout")
     card.get_by_text("1 refused attempt").click()
+    expect(card).to_contain_text("Tried to buy 50 YES at 50¢")
     expect(card).to_contain_text("That is above its budget.")
     expect(card.locator("dl div", has_text="Budget left")).to_contain_text("$20.00")
     check_looks(page, tmp_path, "agents")
@@ -102,8 +105,12 @@ def test_key_from_the_page_trades_until_its_owner_stops_it(
     assert status_of(program(venue.url, *key.split(":"))) == 401
     expect(page.get_by_role("article")).to_have_count(1)
 
+    page.goto("/agents?lang=pt")
+    page.locator("article summary").click()
+    expect(page.locator("article li")).to_contain_text("Tentou comprar 50")
 
-def test_agent_whose_creation_was_interrupted_gets_its_key_later(visitor: Visitor) -> None:
+
+def test_interrupted_agent_gets_its_key_later_and_loses_it_when_removed(visitor: Visitor) -> None:
     page = visitor.page
     page.goto("/agents")
     page.get_by_role("button", name="Connect a wallet to create an agent").click()
@@ -116,9 +123,43 @@ def test_agent_whose_creation_was_interrupted_gets_its_key_later(visitor: Visito
     card = page.get_by_role("article", name="late")
     expect(card).to_contain_text("It has no key yet.")
     card.get_by_role("button", name="New key").click()
-    assert program(visitor.venue.url, *shown_key(page))("GET", "/v1/balances").json["cash"] == "50"
+    agent = program(visitor.venue.url, *shown_key(page))
+    assert agent("GET", "/v1/balances").json["cash"] == "50"
     card.get_by_role("button", name="Stop").click()
     expect(page.get_by_role("link", name="Cash $1,000.00")).to_be_visible()
+
+    page.set_viewport_size({"width": 390, "height": 844})
+    card.get_by_role("button", name="Remove").click()
+    assert status_of(agent) == 200
+    page.get_by_role("button", name="Remove the agent").click()
+    expect(page.get_by_text("You have no agents yet.")).to_be_visible()
+    wait_until(lambda: status_of(agent) == 401)
+
+
+def test_account_lists_makes_and_revokes_keys_with_their_last_use(
+    visitor: Visitor, tmp_path: Path
+) -> None:
+    venue, page = visitor.venue, visitor.page
+    page.goto("/account")
+    visitor.log_in()
+    expect(page.get_by_text("You have no API keys.")).to_be_visible()
+    page.get_by_role("button", name="New API key").click()
+    page.get_by_label("Name of the key").fill("<b>sheet</b>")
+    page.get_by_role("button", name="Make the key").click()
+    reader = program(venue.url, *page.get_by_label("Key to copy").input_value().split(":"))
+    row = page.get_by_role("listitem").filter(has_text="<b>sheet</b>")
+    expect(row).to_contain_text(re.compile(r"Only reads.*Expires.*No use is recorded", re.DOTALL))
+    check_looks(page, tmp_path, "keys")
+
+    wait_until(lambda: reader("GET", "/v1/api-keys").json["data"][0]["last_used_at"])
+    page.reload()
+    expect(row).to_contain_text("Last used")
+    row.get_by_role("button", name="Revoke").click()
+    check_looks(page, tmp_path, "revoke")
+    page.get_by_role("button", name="Revoke the key").click()
+
+    expect(row).to_have_count(0)
+    wait_until(lambda: status_of(reader) == 401)
 
 
 def test_page_shows_the_terms_first_and_lets_a_blocked_user_sell(

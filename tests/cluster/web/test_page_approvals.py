@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
@@ -79,6 +80,7 @@ def test_wallet_signs_once_before_its_first_order(protected_visitor: Visitor) ->
     page.get_by_role("button", name="Approve in your wallet").click()
     expect(page.get_by_text("$200.00 is left now.")).to_be_visible()
     page.get_by_role("button", name="End it and cancel its orders").click()
+    page.get_by_role("button", name="End the limit").click()
     expect(page.get_by_text("None is set.")).to_be_visible()
 
 
@@ -101,15 +103,55 @@ def test_large_limit_ends_after_a_day_and_a_later_withdrawal_needs_only_the_leas
 
     page.get_by_role("link", name="Portfolio").click()
     page.get_by_role("button", name="End it and cancel its orders").click()
+    page.get_by_role("button", name="End the limit").click()
     expect(page.get_by_text("None is set.")).to_be_visible()
     page.get_by_role("tab", name="Withdraw").click()
     page.get_by_role("button", name="Max").click()
     page.get_by_role("button", name="Withdraw $100.00").click()
     expect(page.locator("dialog[open]")).to_contain_text("could take no more than $1.00")
+    expect(page.get_by_role("heading", name="Allow withdrawals")).to_be_visible()
     page.get_by_role("button", name="Approve in your wallet").click()
     expect(page.get_by_text("$100.00 will be paid out.")).to_be_visible()
     assert_signed_for_a_day(1)
     assert float(page.request.get("/v1/balances").json()["cash"]) == 0
+
+
+def test_lower_limit_cancels_orders_above_it_and_keeps_its_duration(
+    protected_visitor: Visitor, tmp_path: Path
+) -> None:
+    venue, page = protected_visitor.venue, protected_visitor.page
+    page.set_viewport_size({"width": 390, "height": 844})
+    connect(protected_visitor)
+    page.get_by_role("button", name="Deposit $200.00").click()
+    limit, days = page.get_by_label("Limit in USDC a day"), page.get_by_label("Days until it ends")
+    sign = page.get_by_role("button", name="Approve in your wallet")
+    page.get_by_role("button", name="Set a limit", exact=True).click()
+    page.get_by_text("Change the limit").click()
+    for unsignable in ("0.001", "1" + "0" * 24):
+        limit.fill(unsignable)
+        expect(page.locator("dialog[open] button.main")).to_be_disabled()
+    limit.fill("100")
+    days.fill("30")
+    sign.click()
+    expect(page.get_by_text("$100.00 is left now.")).to_be_visible()
+    owner = Browser(venue.url)
+    owner.token = page.request.get("/v1/session").json()["csrf_token"]
+    owner.cookie = "{name}={value}".format(**page.context.cookies()[0])
+    offer(owner, venue.open_market("Sleet"), "yes", "0.45", "200")
+
+    page.get_by_role("button", name="End it and cancel its orders").click()
+    page.keyboard.press("Enter")  # "Back" has the focus.
+    page.get_by_role("button", name="Change or renew").click()
+    expect(days).to_have_value("30")
+    limit.fill("20")
+    expect(page.get_by_label("Cancel my open orders")).to_be_checked()
+    expect(page.get_by_text("They count $90.")).to_be_visible()
+    page.screenshot(path=tmp_path / "lower-limit.png")
+    assert len(owner("GET", "/v1/orders").json["data"]) == 1
+    sign.click()
+
+    expect(page.get_by_text("$20.00 is left now.")).to_be_visible()
+    assert owner("GET", "/v1/orders").json["data"] == []
 
 
 def test_visitor_with_the_test_wallet_is_not_asked(protected_visitor: Visitor) -> None:

@@ -179,6 +179,23 @@ def test_closed_market_keeps_its_closing_time(venue: Venue) -> None:
 
 
 @pytest.mark.slow
+def test_operator_is_asked_before_a_name_leaves_the_leaderboard(visitor: Visitor) -> None:
+    page, trader = visitor.page, visitor.venue.trader()
+    trader("PUT", "/v1/leaderboard/me", {"name": "Rude"})
+    page.set_viewport_size({"width": PHONE, "height": 800})
+    page.goto(type_in(visitor.venue.terminal, "web", "login")["url"])
+    expect(page.get_by_role("button", name="Log out")).to_be_visible()
+    page.goto("/leaderboard")
+    row = page.get_by_role("row", name="Rude")
+
+    row.get_by_role("button", name="Remove").click()
+    expect(page.get_by_role("heading", name="Remove Rude?")).to_be_visible()
+    assert trader("GET", "/v1/leaderboard/me").json["name"] == "Rude"
+    page.get_by_role("button", name="Remove the name").click()
+
+    expect(row).to_have_count(0)
+
+
 def test_operator_page_lists_only_undecided_markets_and_restricted_accounts(
     visitor: Visitor,
 ) -> None:

@@ -11,6 +11,7 @@ from quorumbook.cluster.local.side_processes import stop_side_processes
 from tests.cluster.web.test_order_lookups import buy
 from tests.cluster.web.test_page import Visitor, chromium, visitor
 from tests.support.waiting import wait_until
+from tests.support.web import fetching_wallet
 from tests.support.web.strict_wallet import MAINNET, StrictWallet
 
 pytestmark = pytest.mark.slow
@@ -55,6 +56,22 @@ def test_network_is_added_and_switched_before_the_wallet_signs(visitor: Visitor)
     mint = f"0x40c10f19{wallet.address[2:]:0>64}{5_000_000:064x}"
     wallet.forward(SEND, [{"to": usdc, "data": mint}])
     expect(page.get_by_text("holds 9,805")).to_be_visible()
+
+
+def test_wallet_that_fetches_from_the_page_is_told_what_to_do_and_sends_nothing(
+    visitor: Visitor,
+) -> None:
+    wallet, page = StrictWallet(visitor.venue.url), visitor.page
+    fetching_wallet.install(page.context, wallet.request)
+    page.set_viewport_size({"width": 390, "height": 844})
+    page.goto("/portfolio")
+    page.get_by_role("button", name="Connect wallet").first.click()
+    visitor.choose_wallet("Phone")
+
+    page.get_by_role("button", name="Deposit $200.00").click()
+
+    expect(page.get_by_text("Open the same wallet in another wallet app")).to_be_visible()
+    assert SEND not in wallet.approved
 
 
 def test_any_wallet_sees_its_address_and_moves_its_usdc_in_with_one_tap(visitor: Visitor) -> None:

@@ -36,6 +36,8 @@ async def ranked(search: str, *titles: str) -> list[str]:
     [
         ("lakers vs warriors", [LAKERS]),
         ("Warriors @ Lakers", [LAKERS]),
+        ("Lakers - Warriors", [LAKERS]),
+        ("Lakers \u2013 Warriors", [LAKERS]),
         ("fed rate cuts", [FED]),
         ("fed cutting rates", [FED]),
         ("geng", [GENG]),
@@ -52,6 +54,16 @@ async def ranked(search: str, *titles: str) -> list[str]:
 async def test_all_words_are_found_as_people_type_them(search: str, titles: list[str]) -> None:
     found = await index_of(*TITLES).with_words(range(1, len(TITLES) + 1), words_of(search))
     assert [TITLES[one - 1] for one in found] == titles
+
+
+@in_event_loop
+async def test_other_names_of_a_coin_or_a_sport_find_it() -> None:
+    titles = ("Bitcoin up or down?", "ETH above 5,000?", "Football cup", "Ethics prize")
+    for search, title in zip(("BTC", "ethereum", "soccer"), titles, strict=False):
+        assert await index_of(*titles).with_words(range(1, 5), words_of(search)) == [
+            titles.index(title) + 1
+        ]
+        assert await ranked(search, *titles) == [title]
 
 
 @in_event_loop

@@ -11,6 +11,7 @@ from quorumbook.cluster.web.login.key_quota import NEW_A_DAY
 from quorumbook.cluster.web.login.unused_keys import UNUSED_MS
 from quorumbook.cluster.web.settings import RateSettings, load_settings
 from tests.cluster.web.conftest import Venue
+from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.web_process import OtherWeb, at, new_program, status_of
 
@@ -59,3 +60,24 @@ def test_only_unused_keys_of_the_same_program_are_replaced(venue: Venue, tmp_pat
         refusal = owner("POST", "/v1/api-keys", {"scopes": ["read", "trade"]})
         assert (refusal.status, "revoke one" in refusal.json["message"]) == (429, True)
         assert [*map(status_of, (in_use, with_order, other))] == [200, 200, 200]
+
+
+@pytest.mark.integration
+def test_key_without_a_record_gets_its_last_use_and_is_still_never_replaced(
+    venue: Venue, tmp_path: Path
+) -> None:
+    """Keys of the command line, and all keys after a restore, have no record."""
+    web = OtherWeb(venue.terminal.data, tmp_path, **{"rates.api_keys": 1})
+    address = load_settings(tmp_path / "web.toml").database
+    with web.running(), closing(open_database(address)) as database:
+        owner = at(web.url, venue.trader())
+        bot = new_program(owner)
+        assert bot.key is not None
+        with database.transaction() as transaction:
+            transaction.execute("DELETE FROM web_key_uses WHERE id = ?", (bot.key[0],))
+
+        wait_until(lambda: bot("GET", "/v1/api-keys").json["data"][0]["last_used_at"])
+
+        with database.transaction() as transaction:
+            transaction.execute("UPDATE web_key_uses SET used_at = 1 WHERE id = ?", (bot.key[0],))
+        assert [status_of(new_program(owner)), status_of(bot)] == [200, 200]

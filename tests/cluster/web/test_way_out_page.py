@@ -35,6 +35,7 @@ from tests.cluster.settlement.test_exits import DAY, USDC
 from tests.cluster.settlement.test_vault_version_2 import balance, signed
 from tests.cluster.web.test_page import chromium
 from tests.support.settlement.development_chain import running
+from tests.support.web import fetching_wallet
 from tests.support.web.chain_wallet import ChainWallet
 from tests.support.web.way_out import Phone, hosted, in_thread
 
@@ -57,14 +58,14 @@ def visit(browser: Chromium, vault: Exchange, owner: int) -> tuple[Phone, ChainW
     return Phone(browser, wallet), wallet
 
 
-def test_policy_in_the_file_allows_only_its_own_script_and_its_own_host() -> None:
+def test_policy_in_the_file_allows_only_its_own_script_and_encrypted_connections() -> None:
     page = FILE.read_text()
     (policy,) = re.findall(r'http-equiv="Content-Security-Policy" content="(.*?)"', page)
     (script,) = re.findall(r'<script type="module">(.*?)</script>', page, re.DOTALL)
     digest = base64.b64encode(hashlib.sha256(script.encode()).digest()).decode()
 
     assert policy.startswith(f"default-src 'none'; script-src 'sha256-{digest}';")
-    assert "connect-src 'self';" in policy
+    assert "connect-src 'self' https: wss:;" in policy
 
 
 @pytest.mark.slow
@@ -114,6 +115,31 @@ def test_withdrawals_are_found_without_events_and_the_daily_limit_is_explained(
         phone.tap("Take it out")
         phone.sees("Nothing is left in the vault")
     assert balance(vault, ALICE) == 100_600_000
+
+
+@pytest.mark.slow
+def test_wallet_that_fetches_from_the_page_exits_and_learns_that_its_money_has_arrived(
+    chromium: Chromium, anvil_url: str, tmp_path: Path
+) -> None:
+    vault = in_thread(Exchange, anvil_url, tmp_path)
+    in_thread(vault.settle, trade(1))
+    wallet, phone = ChainWallet(vault.url, secret=development_keys()[ALICE]), Phone(chromium, None)
+    fetching_wallet.install(phone.page.context, wallet.request)
+    phone.page.goto(link(vault.deployed.address))
+    phone.tap("Phone")
+
+    phone.tap("Ask for an exit")
+    phone.sees("Wait until", "Your exit waits", picture="exit-waits")
+    assert phone.page.get_by_role("button", name="Freeze the vault").count() == 0
+
+    # The honest ledger of these tests serves no exits.
+    in_thread(lambda: vault.steal({A: -USDC}, {A: USDC}, ends_exit=True))
+    pass_time(vault.web3, 601)
+    phone.tap("Check again")
+    phone.tap("Claim")
+    phone.sees("Your money has arrived", picture="arrived")
+    assert phone.page.locator("button.main").count() == 0
+    assert balance(vault, ALICE) == USDC
 
 
 @pytest.mark.slow

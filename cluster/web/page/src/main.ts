@@ -9,7 +9,7 @@ import './front/event-list';
 import './event/event-page';
 import { exchange } from './state/exchange';
 import './frame/last-visit';
-import { isStranger, memberNotice, memberPages, membersOnlyView, visitorButtons } from './play/member-parts';
+import { isShutOut, isStranger, memberNotice, memberPages, membersOnlyView, visitorButtons } from './play/member-parts';
 import { moderatorPages } from './moderator/moderator-parts';
 import { minorLinks, navigationView } from './frame/navigation';
 import { historyNotice, logOut } from './frame/notices';
@@ -93,8 +93,9 @@ export class Page extends View {
 
   #connection(): TemplateResult {
     const { state, heard } = exchange.stream;
-    if (state === 'live') delete root.dataset.connection;
+    if (state === 'live' || isShutOut()) delete root.dataset.connection;
     else root.dataset.connection = state;
+    if (isShutOut()) return html`<span class="connection"></span>`; // no prices are shown
     const age = Math.round((elapsed() - heard) / 1000);
     const text = { live: msg('Live'), reconnecting: msg('Reconnecting'), stale: msg(str`Prices ${age} s old`) }[state];
     return html`<span class="connection" role="status">${text}</span>`;

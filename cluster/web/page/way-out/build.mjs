@@ -83,8 +83,9 @@ export async function buildWayOut(target) {
   const script = outputFiles[0].text;
   const styles = transformSync(text('way-out/style.css'), { loader: 'css', minify: true, target }).code;
   const allow = (content) => `'sha256-${createHash('sha256').update(content).digest('base64')}'`;
-  // The policy travels with the file, so on any host the browser lets it load nothing from another one.
-  const policy = `default-src 'none'; script-src ${allow(script)}; style-src ${allow(styles)}; img-src data:; connect-src 'self'; base-uri 'none'; form-action 'none'`;
+  // The policy travels with the file, so on any host it runs no other script than its own. It may connect anywhere,
+  // because some wallet apps ask their node with `fetch` from inside the page.
+  const policy = `default-src 'none'; script-src ${allow(script)}; style-src ${allow(styles)}; img-src data:; connect-src 'self' https: wss:; base-uri 'none'; form-action 'none'`;
   const page = text('way-out/index.html')
     .replace('POLICY', policy)
     .replace('<style>', () => `<style>${styles}`)

@@ -47,6 +47,8 @@ export interface Holdings {
   freezableAt: bigint;
   hasLeft: boolean;
   withdrawals: Withdrawal[];
+  /** Otherwise older withdrawals may be missing. */
+  areAllFound: boolean;
   /** Unknown before a freeze, and until there is a proof. */
   cash?: bigint;
   /** The leaf with the cash, unless the vault has it. */
@@ -90,6 +92,7 @@ export async function readHoldings(
     freezableAt: await vault.read('freezableAt', account),
     hasLeft: (await vault.read<[string, bigint]>('accounts', account))[1] === LEFT,
     withdrawals: await search.unpaid(proofs?.withdrawals),
+    areAllFound: search.isComplete,
     positions: [],
     results: [],
     lacksProofs: false,

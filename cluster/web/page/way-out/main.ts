@@ -166,9 +166,9 @@ function stepView(own: Owner, held: Holdings): TemplateResult {
     : str`This needs a little ETH on ${networkName(place!.chain)} for the fee, and your wallet has none.`;
   return html`<h2>${step.title}</h2>
     ${paragraphs(step.lines)} ${step.kind === 'proofs' ? proofsHelp(own.wanted!, pick) : ''}
-    ${step.button ? html`<button class="main" ?disabled=${Boolean(work) || !count} @click=${() => take(step)}>${step.button}</button>` : ''}
+    ${step.button ? html`<button class=${step.isOptional ? '' : 'main'} ?disabled=${Boolean(work) || !count} @click=${() => take(step)}>${step.button}</button>` : ''}
     ${count ? html`<small>${fee}</small>` : ''}
-    ${own.search.isComplete ? '' : html`<p>${msg('Older withdrawals may be missing. Each check searches further back.')}</p>`}`;
+    ${held.areAllFound ? '' : html`<p>${msg('Older withdrawals may be missing. Each check searches further back.')}</p>`}`;
 }
 
 function vaultView(): TemplateResult {

@@ -57,5 +57,5 @@ export function troubleWords(error: unknown): string {
   if (refusal) return str`The vault refuses this now (${refusal}), so it was not sent.`;
   if (/insufficient funds|gas required exceeds/i.test(message))
     return msg('Your wallet has too little ETH for the network’s fee.');
-  return str`Your wallet or its network has failed (${message}). Try again.`;
+  return msg('Your wallet or its network has failed. Try again, or open the same wallet in another wallet app.');
 }

@@ -27,6 +27,8 @@ export interface Step {
   /** Without them, there is nothing to send now. */
   transactions?: Transaction[];
   button?: string;
+  /** The step is possible, but most owners do not need it. */
+  isOptional?: boolean;
 }
 
 const from = (seconds: bigint): string => str`You can do this from ${date(seconds)}.`;
@@ -134,22 +136,31 @@ function giveBack({ withdrawals }: Holdings): Step | undefined {
   };
 }
 
-function exit({ account, now, hasLeft, withdrawals }: Holdings): Step | undefined {
+function exit({ account, now, hasLeft, withdrawals, areAllFound }: Holdings): Step | undefined {
   // An exit would not speed up a withdrawal that waits for the limit or a pause, and would cancel all orders.
   if (withdrawals.some(({ isCancelled, payableAt }) => !isCancelled && (hasLeft || payableAt <= now))) return undefined;
+  const transactions = [transaction('requestExit', [], 'freezableAt', account)];
+  const ifUnanswered = msg(
+    'If the exchange does not answer within three days, you can freeze the vault and take your money yourself.',
+  );
+  if (!hasLeft) {
+    const effect = msg(
+      'An exchange that still works cancels your orders and withdraws all your cash. You then claim it here, and cannot trade until you deposit again.',
+    );
+    const title = msg('Ask for an exit');
+    return { kind: 'exit', title, lines: [effect, ifUnanswered], transactions, button: title };
+  }
+  const isPaid = areAllFound && !withdrawals.length;
   return {
     kind: 'exit',
-    title: hasLeft ? msg('The exchange has served your exit') : msg('Ask for an exit'),
+    title: isPaid ? msg('Your money has arrived') : msg('The exchange has served your exit'),
     lines: [
-      hasLeft
-        ? msg('It sends the payouts of your positions as their markets end. Ask again only if it has stopped working.')
-        : msg(
-            'An exchange that still works cancels your orders and withdraws all your cash. You then claim it here, and cannot trade until you deposit again.',
-          ),
-      msg('If the exchange does not answer within three days, you can freeze the vault and take your money yourself.'),
+      ...(isPaid ? [msg('The exchange has served your exit, and the vault has paid your cash to your wallet.')] : []),
+      msg('The payouts of open positions follow as their markets end. Ask again only if one does not come.'),
     ],
-    transactions: [transaction('requestExit', [], 'freezableAt', account)],
-    button: msg('Ask for an exit'),
+    transactions,
+    button: msg('Ask again'),
+    isOptional: true,
   };
 }
 
@@ -158,10 +169,16 @@ function freeze({ account, now, freezableAt, lastBatchAt, areKeysChanging }: Hol
   const waits = msg('Your exit waits for the exchange. If it is served, this page shows your withdrawal.');
   if (areKeysChanging)
     return {
-      ...step,
+      kind: 'freeze',
+      title: msg('Wait for the vault’s new signers'),
       lines: [waits, msg('The vault’s signers are being replaced. The three days start again after that.')],
     };
-  if (now < freezableAt) return { ...step, lines: [waits, from(freezableAt)] };
+  if (now < freezableAt)
+    return {
+      kind: 'freeze',
+      title: str`Wait until ${date(freezableAt)}`,
+      lines: [waits, msg('If it is not served by then, you can freeze the vault here.')],
+    };
   const effect =
     now < lastBatchAt + EXIT_DELAY
       ? str`The exchange has settled recently, so this only blocks settlements that ignore your exit. Repeat it from ${date(lastBatchAt + EXIT_DELAY)}.`

@@ -1412,6 +1412,23 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/play/seasons': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List the seasons of the leaderboard, the newest first */
+    get: operations['list_seasons'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/play/join': {
     parameters: {
       query?: never;
@@ -1956,23 +1973,6 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
-  '/v1/moderation/invitations': {
-    parameters: {
-      query?: never;
-      header?: never;
-      path?: never;
-      cookie?: never;
-    };
-    get?: never;
-    put?: never;
-    /** Make a link with which one person can join, within a week */
-    post: operations['create_invitation'];
-    delete?: never;
-    options?: never;
-    head?: never;
-    patch?: never;
-    trace?: never;
-  };
   '/v1/moderation/seasons': {
     parameters: {
       query?: never;
@@ -1984,6 +1984,58 @@ export interface paths {
     put?: never;
     /** Begin a season of the leaderboard, and end the one before. Only a founder may do this */
     post: operations['begin_season'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/joining': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    /** Change who may join. Only a founder may do this */
+    put: operations['change_joining'];
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/invitations': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List the invitations that still work, the newest first. Only a founder sees all */
+    get: operations['list_invitations'];
+    put?: never;
+    /** Make a link with which one person can join, within a week */
+    post: operations['create_invitation'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/moderation/invitations/revoke': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /** Revoke an invitation. Those who have used it stay. Only a founder revokes those of others */
+    post: operations['revoke_invitation'];
     delete?: never;
     options?: never;
     head?: never;
@@ -3678,6 +3730,9 @@ export interface components {
     /**
      * KeyView
      * @description An API key.
+     *
+     *     `last_used_at` is exact to a minute. It is null if no use is recorded, and missing while the
+     *     database does not answer.
      */
     KeyView: {
       id: string;
@@ -3687,6 +3742,7 @@ export interface components {
       created_at: number;
       expires_at: number | null;
       slot: number;
+      last_used_at?: number | null;
     };
     /**
      * KeyRequest
@@ -3804,6 +3860,8 @@ export interface components {
     /**
      * PlayTerms
      * @description Each new user gets the `grant` once, in `currency`. The newest season is first.
+     *
+     *     Strangers can read this, so an invitation-only exchange lists no seasons here.
      */
     PlayTerms: {
       currency: string;
@@ -3820,6 +3878,13 @@ export interface components {
       name: string;
       began_at: number;
       ended_at: number | null;
+    };
+    /**
+     * Seasons
+     * @description All seasons, the newest first.
+     */
+    Seasons: {
+      data: components['schemas']['SeasonView'][];
     };
     /**
      * JoinRequest
@@ -4165,7 +4230,8 @@ export interface components {
      * ModerationRequest
      * @description An action of a moderator. `reason` says why it has failed, or what it waits for.
      *
-     *     `member` names the member whom it is about, if any. `is_own` says whether the caller did it.
+     *     `member` names the member whom it is about, if any, and `title` the question or the season.
+     *     `is_own` says whether the caller did it.
      */
     ModerationRequest: {
       id: string;
@@ -4185,6 +4251,8 @@ export interface components {
       can_take_back: boolean;
       /** @default false */
       is_own: boolean;
+      /** @default null */
+      title: string | null;
     };
     /**
      * EditedField
@@ -4352,6 +4420,40 @@ export interface components {
       top_up?: boolean;
     };
     /**
+     * Joining
+     * @description With `invitation_only`, a new member needs an invitation, and strangers read nothing.
+     */
+    Joining: {
+      invitation_only: boolean;
+    };
+    /**
+     * Page[InvitationView]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_InvitationView_: {
+      data: components['schemas']['InvitationView'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * InvitationView
+     * @description An invitation with which somebody can still join. `expires_at` is null for never.
+     */
+    InvitationView: {
+      code: string;
+      label: string;
+      places: number;
+      used: number;
+      expires_at: number | null;
+    };
+    /**
+     * InvitationCode
+     * @description The code of an invitation, or its link.
+     */
+    InvitationCode: {
+      invitation: string;
+    };
+    /**
      * WebhookView
      * @description Where messages go, and why the last one has failed. Both may be empty.
      */
@@ -4463,10 +4565,11 @@ export interface components {
     };
     /**
      * Standing
-     * @description Whether the caller may buy, split, convert and deposit. All else is always allowed.
+     * @description Whether the caller may buy, split, convert and deposit.
      *
      *     `code` is `ok`, `terms_not_accepted`, `country_blocked`, `country_unknown`, `network_blocked`,
      *     `wallet_blocked` or `on_break`. Without a login, only country and network are checked.
+     *     All else is allowed, except with `account_stopped`: a ban or a kill switch also stops sales.
      */
     Standing: {
       code: string;
@@ -8317,6 +8420,37 @@ export interface operations {
       };
     };
   };
+  list_seasons: {
+    parameters: {
+      query?: {
+        max_age?: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Seasons'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
   join: {
     parameters: {
       query?: never;
@@ -9372,9 +9506,115 @@ export interface operations {
       };
     };
   };
-  create_invitation: {
+  begin_season: {
     parameters: {
       query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['NewSeason'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ModerationRequest'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  change_joining: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['Joining'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Joining'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_invitations: {
+    parameters: {
+      query?: {
+        cursor?: number;
+        limit?: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_InvitationView_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  create_invitation: {
+    parameters: {
+      query?: {
+        label?: string;
+      };
       header?: {
         /** @description The same request with the same key runs once */
         'Idempotency-Key'?: string;
@@ -9404,7 +9644,7 @@ export interface operations {
       };
     };
   };
-  begin_season: {
+  revoke_invitation: {
     parameters: {
       query?: never;
       header?: {
@@ -9416,7 +9656,7 @@ export interface operations {
     };
     requestBody: {
       content: {
-        'application/json': components['schemas']['NewSeason'];
+        'application/json': components['schemas']['InvitationCode'];
       };
     };
     responses: {
@@ -9426,7 +9666,7 @@ export interface operations {
           [name: string]: unknown;
         };
         content: {
-          'application/json': components['schemas']['ModerationRequest'];
+          'application/json': components['schemas']['Ended'];
         };
       };
       /** @description Not done */

@@ -1,4 +1,4 @@
-// A user's own account: other devices with play money; a break and the statement with real money.
+// A user's own account: API keys; other devices with play money; a break and the statement with real money.
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
@@ -17,6 +17,7 @@ import { View } from '../parts/view';
 import { hasPasskeys, logIn, newPasskeyWallet } from '../wallet/wallet';
 import { withMarkup } from '../text/language';
 import { oddsChoice } from '../text/odds';
+import './api-keys';
 import './public-positions';
 
 const DAY_MS = 86_400_000;
@@ -37,11 +38,12 @@ export class AccountPage extends View {
     entitle(msg('Your account'));
     const { account, address } = exchange.session ?? {};
     const logIn = (): boolean => this.dispatchEvent(new Event('connect', { bubbles: true }));
+    const keys = account ? html`<api-keys class="panel stack"></api-keys>` : '';
     const parts = playCurrency
-      ? html`<device-panel class="panel stack"></device-panel>`
+      ? html`<device-panel class="panel stack"></device-panel>${keys}`
       : html`${account && exchange.status?.history ? html`<statement-panel class="panel stack"></statement-panel>` : ''}
           <break-panel class="panel stack"></break-panel>
-          ${account ? html`<public-positions class="panel stack"></public-positions>` : ''}`;
+          ${account ? html`<public-positions class="panel stack"></public-positions>` : ''} ${keys}`;
     return html`<section class="stack narrow">
       <h1>${msg('Your account')}</h1>
       <p class="panel bar odds"><b>${msg('Format of odds')}</b>${oddsChoice()}</p>

@@ -2,8 +2,10 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get, getShared, post, put, reason, remove } from '../state/api';
-import type { Leader, List, PlayTerms, Schemas } from '../state/contract';
+import type { Leader, List, Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
+import { isStopped } from '../frame/access';
+import { askFirst } from '../parts/confirmation';
 import { Loading } from '../parts/loading';
 import { giftList } from '../moderator/moderator-parts';
 import { bare, date, gain, playCurrency } from '../text/numbers';
@@ -27,10 +29,10 @@ export class LeaderboardPage extends View {
   #hasChanged = false; // who has joined or left must see that at once
   #account?: number | null;
   #timer?: ReturnType<typeof setInterval>;
-  #seasons: PlayTerms['seasons'] = [];
+  #seasons: Schemas['SeasonView'][] = [];
   #season?: number; // 0 is all time
   readonly #leaders = new Loading(async () => {
-    if (playCurrency) this.#seasons = (await getShared<PlayTerms>('/v1/play', 5)).seasons;
+    if (playCurrency) this.#seasons = (await getShared<Schemas['Seasons']>('/v1/play/seasons', 5)).data;
     const season = (this.#season ??= this.#seasons.find(({ ended_at: end }) => !end)?.id);
     const query = `sort=${this.sort}&limit=${SHOWN}${season ? `&season=${season}` : ''}`;
     return getShared<List<Leader>>(`/v1/leaderboard?${query}`, this.#hasChanged && isInUse() ? 0 : 5);
@@ -73,6 +75,7 @@ export class LeaderboardPage extends View {
             ${msg('Profit counts when shares are sold or paid out, after fees. It includes a trader’s agents.')}
             ${playCurrency && msg(str`Amounts are in ${playCurrency}.`)}
           </p>
+          ${this.trouble && !this.#account ? html`<p class="failure" role="alert">${this.trouble}</p>` : ''}
           ${this.#leaders.show(({ data }) => this.#table(data))}
         </section>
         ${this.#account ? giftList() : ''}
@@ -117,13 +120,12 @@ export class LeaderboardPage extends View {
       <tbody>
         ${leaders.map(({ rank, name, profit, volume }) => {
           const { text, tone } = gain(profit, bare);
-          const takeOff = () => this.#change(post('/v1/operator/leaderboard/remove', { name }));
           return html`<tr>
             <td>${rank}</td>
             <td>
               <b><bdi>${name}</bdi></b>
               ${name === this.#own.value?.name ? html`<span class="soft">${msg('(you)')}</span>` : ''}
-              ${isOperator ? html`<button class="plain link" @click=${takeOff}>${msg('Remove')}</button>` : ''}
+              ${isOperator ? html`<button class="plain link" @click=${() => this.#takeOff(name)}>${msg('Remove')}</button>` : ''}
             </td>
             <td class=${tone}>${text}</td>
             <td>${bare(volume)}</td>
@@ -133,7 +135,17 @@ export class LeaderboardPage extends View {
     </table>`;
   }
 
+  async #takeOff(name: string): Promise<void> {
+    const question = {
+      title: msg(str`Remove ${name}?`),
+      effect: msg('The name is deleted. Its trader keeps the account, and can choose a name again.'),
+      action: msg('Remove the name'),
+    };
+    if (await askFirst(question)) await this.#change(post('/v1/operator/leaderboard/remove', { name }));
+  }
+
   #form(name: string | null): TemplateResult {
+    if (playCurrency && isStopped()) return html`<p>${msg('You do not appear while you are banned.')}</p>`;
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
       void this.#change(put(OWN, { name: this.querySelector<HTMLInputElement>('#name')!.value }));

@@ -1,10 +1,10 @@
 import { msg, str } from '@lit/localize';
 import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { type Agent, agents, type AgentTerms, isRunning, nameOf, startAgent } from './agents';
-import { loadApprovals } from '../wallet/approvals';
+import { type Agent, agents, type AgentTerms, isRunning, nameOf, startAgent, vacancy } from './agents';
+import { isBudget, loadApprovals } from '../wallet/approvals';
 import { exchange } from '../state/exchange';
-import { currencyName, dollars, read, typed } from '../text/numbers';
+import { amountHint, currencyName, dollars, read, typed } from '../text/numbers';
 import { chainApprovalView } from '../wallet/chain-approvals';
 import { View } from '../parts/view';
 import { currentWallet, walletTrouble } from '../wallet/wallet';
@@ -40,9 +40,10 @@ export class AgentForm extends View {
     if (!name) return msg('Enter a name');
     if (/^\d+$/.test(name)) return msg('Use a letter in the name');
     if (agents()?.some((one) => isRunning(one) && nameOf(one) === name)) return msg('An agent has this name');
-    if (!amount) return msg('Enter an amount');
+    if (!amount) return amountHint(this.amount);
     if (amount > Number(exchange.balances?.cash ?? Infinity)) return msg('Not enough cash');
     if (!hours || hours > HOURS_MAX) return msg(str`Enter up to ${HOURS_MAX} hours`);
+    if (!isBudget(amount) || (budget && !isBudget(budget))) return msg('This amount is too small or too large.');
     return budget ? { name, amount, hours, budget } : msg('Enter a budget');
   }
 
@@ -88,7 +89,7 @@ export class AgentForm extends View {
     this.waits = msg('Confirm in your wallet');
     this.trouble = '';
     try {
-      const ended = agents()?.find((one) => one.slot === this.ended?.slot); // with the keys that it has now
+      const ended = agents()?.find((one) => one.slot === this.ended?.slot) ?? vacancy(); // with the keys that it has now
       const sent = (): void => void (this.waits = msg('The network confirms, as for a deposit'));
       const detail = await startAgent(currentWallet()!, terms, ended, sent);
       this.name = '';

@@ -5,7 +5,9 @@ import { keyed } from 'lit/directives/keyed.js';
 import { repeat } from 'lit/directives/repeat.js';
 import './agent-form';
 import './agent-setup';
-import { type Agent, agents, isRunning, nameOf, type NewKey, replaceKey } from './agents';
+import { type Agent, agents, hasShares, isRunning, nameOf, type NewKey, removeAgent, replaceKey } from './agents';
+import { attemptWords, reasonWords } from './refusal-words';
+import { askFirst } from '../parts/confirmation';
 import { get, reason } from '../state/api';
 import { approvals, endApproval, loadApprovals } from '../wallet/approvals';
 import type { Schemas } from '../state/contract';
@@ -21,16 +23,6 @@ import { withMarkup } from '../text/language';
 type Refusal = Schemas['RefusedAttempt'];
 
 const EVERY_MS = 3_000;
-const REASONS: Record<string, string> = {
-  agent_spend_exceeded: msg('That is above its budget.'),
-  agent_order_too_large: msg('That is above its largest order.'),
-  agent_market_not_allowed: msg('It may not trade in that market.'),
-  agent_may_only_tighten: msg('It cannot raise its own limits.'),
-  approval_ended: msg('It had ended.'),
-  insufficient_funds: msg('It has not enough cash.'),
-  owner_required: msg('An agent may only trade.'),
-  terms_not_accepted: msg('You have not accepted the exchange’s current terms. Any market’s order form shows them.'),
-};
 
 /** The user's agents with their results, and the form for a new one. */
 @customElement('agents-page')
@@ -166,14 +158,25 @@ export class AgentsPage extends View {
       this.querySelector<HTMLElement>('#agent-amount')?.focus();
     };
     const newKey = async (): Promise<void> => {
-      if (agent.keys.length && !confirm(msg(str`The key that ${name} has now will stop working.`))) return;
+      const effect = msg(str`The key that ${name} has now will stop working.`);
+      if (agent.keys.length && !(await askFirst({ title: msg('New key'), effect, action: msg('Replace the key') })))
+        return;
       this.made = await replaceKey(agent, name);
     };
     const stop = async (): Promise<void> => {
       await endApproval(slot);
       if (this.made?.slot === slot) this.made = undefined;
     };
-    if (!isRunning(agent)) return html`<button @click=${again}>${msg('Start again')}</button>`;
+    const dismiss = async (): Promise<void> => {
+      const rest = hasShares(agent) ? msg('Its card stays until its shares have paid out to you.') : '';
+      const effect = `${msg('Its key is revoked, so it can no longer read anything.')} ${rest}`;
+      if (!(await askFirst({ title: msg(str`Remove ${name}?`), effect, action: msg('Remove the agent') }))) return;
+      await removeAgent(agent);
+      if (this.ended?.slot === slot) this.ended = undefined;
+    };
+    if (!isRunning(agent))
+      return html`<button @click=${again}>${msg('Start again')}</button>
+        ${agent.keys.length ? html`<button ?disabled=${this.busy === slot} @click=${() => this.#run(slot, dismiss)}>${msg('Remove')}</button>` : ''}`;
     return html`<button ?disabled=${this.busy === slot} @click=${() => this.#run(slot, newKey)}>
         ${msg('New key')}
       </button>
@@ -193,8 +196,9 @@ export class AgentsPage extends View {
         : html`<p>
             <b>${msg('It has no key yet.')}</b> ${msg('Choose “New key” to finish, or “Stop” to get its cash back.')}
           </p>`;
-    return Number(agent.subaccount.positions_value) || Number(agent.subaccount.shares_without_bid)
+    return hasShares(agent)
       ? html`<p>
+          ${agent.keys.length ? '' : html`<b>${msg('It has no key any more.')}</b>`}
           ${msg('Its shares pay out to you when their markets resolve. Start it again to have it sell them.')}
         </p>`
       : '';
@@ -209,10 +213,10 @@ export class AgentsPage extends View {
       </summary>
       <ul>
         ${refusals.map(
-          ({ at, action, code, message }) =>
+          (refusal) =>
             html`<li>
-              <small>${when(at)}</small><br />${msg(str`Tried to ${action}.`)}
-              ${html`<b>${REASONS[code] ?? sentence(message)}</b>`}
+              <small>${when(refusal.at)}</small><br />${attemptWords(refusal)}
+              ${html`<b>${sentence(reasonWords(refusal))}</b>`}
             </li>`,
         )}
       </ul>

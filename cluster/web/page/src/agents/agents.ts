@@ -26,15 +26,36 @@ export interface NewKey {
 }
 
 const HOUR_MS = 3_600_000;
+const SUBACCOUNTS_MAX = 64;
 const LAST_NAME = 'agent-name'; // for an agent whose creation was interrupted before it had a key
 
 export const isRunning = (agent: Agent): boolean => agent.state !== 'ended';
 
+export const hasShares = ({ subaccount }: Agent): boolean =>
+  Boolean(Number(subaccount.positions_value) || Number(subaccount.shares_without_bid));
+
+/** The exchange keeps every subaccount. An agent is gone once it has ended, and has no key and no money. */
+const isGone = (agent: Agent): boolean =>
+  !isRunning(agent) && !agent.keys.length && !hasShares(agent) && !Number(agent.subaccount.cash);
+
+const allAgents = (): Agent[] | undefined =>
+  (approvals()?.data as Agent[] | undefined)?.filter((approval) => approval.subaccount);
+
 /** The user's agents, those that run first. */
 export const agents = (): Agent[] | undefined =>
-  (approvals()?.data as Agent[] | undefined)
-    ?.filter((one) => one.subaccount)
+  allAgents()
+    ?.filter((agent) => !isGone(agent))
     .sort((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || b.expires_at - a.expires_at);
+
+/** A removed agent whose subaccount a new one must take, because no other is left. */
+export const vacancy = (): Agent | undefined =>
+  (allAgents()?.length ?? 0) >= SUBACCOUNTS_MAX ? allAgents()!.find(isGone) : undefined;
+
+/** Revokes the keys of an agent that has ended. */
+export async function removeAgent({ keys }: Agent): Promise<void> {
+  for (const { id } of keys) await remove(`/v1/api-keys/${id}`);
+  await loadApprovals();
+}
 
 export const nameOf = (agent: Agent): string =>
   agent.keys[0]?.label || (isRunning(agent) && stored[LAST_NAME]) || msg(str`Agent ${agent.slot}`);

@@ -6,6 +6,7 @@ import { elapsed } from '../state/clock';
 import type { Card, List, Schemas } from '../state/contract';
 import { count, playCurrency } from '../text/numbers';
 import { redraw } from '../parts/view';
+import { personName } from '../text/people';
 import { withMarkup } from '../text/language';
 
 type People = Schemas['QuestionPeople'];
@@ -37,5 +38,5 @@ export function peopleView({ id, series }: Card): TemplateResult | undefined {
       ? msg('1 bettor')
       : msg(str`${count(bettors) + (hasMore ? '+' : '')} bettors`)
     : msg('No bets yet');
-  return html`${number}${asker && html` · ${withMarkup(str`by ${html`<bdi>${asker}</bdi>`}`)}`}`;
+  return html`${number}${asker && html` · ${withMarkup(str`by ${html`<bdi>${personName(asker)}</bdi>`}`)}`}`;
 }

@@ -6,7 +6,8 @@ import { Failure, get, post, reason } from '../state/api';
 import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { Loading } from '../parts/loading';
-import { View } from '../parts/view';
+import { redrawNow, View } from '../parts/view';
+import { playCurrency } from '../text/numbers';
 
 export const NEEDS_TERMS = 'terms_not_accepted';
 
@@ -25,17 +26,27 @@ let standing = '';
 /** Why the user may not buy, as the server has last said. */
 export const accessCode = (): string => (isBlocked(standing) || standing === NEEDS_TERMS ? standing : '');
 
+/** Whether a ban or a kill switch stops all of this user's orders, also sales. */
+export const isStopped = (): boolean => standing === 'account_stopped';
+
+const stopWords = (): [string, string] =>
+  playCurrency
+    ? [
+        msg('You are banned.'),
+        msg('You cannot buy or sell until a moderator lifts the ban. You keep your cash and shares.'),
+      ]
+    : [msg('Your account is blocked.'), msg('You cannot buy or sell. Contact this exchange to find out why.')];
+
 /** Stands above every page while its user is blocked. */
 @customElement('access-notice')
 export class AccessNotice extends View {
-  @state() private code = '';
   #askedFor?: string | null;
+  #latest = 0;
 
   protected override firstUpdated(): void {
-    addEventListener('access-changed', () => {
-      this.#askedFor = undefined;
-      this.requestUpdate();
-    });
+    addEventListener('access-changed', () => this.#ask());
+    // A ban shows without a reload. The stream does not report it.
+    addEventListener('routed', () => playCurrency && exchange.session?.account && this.#ask());
   }
 
   protected override updated(): void {
@@ -43,18 +54,27 @@ export class AccessNotice extends View {
     if (address === this.#askedFor) return;
     this.#askedFor = address;
     standing = '';
+    this.#ask();
+  }
+
+  #ask(): void {
+    const mine = ++this.#latest;
     get<Schemas['Standing']>('/v1/access').then(
-      ({ code }) => address === this.#askedFor && (standing = this.code = code),
+      ({ code }) => {
+        if (mine !== this.#latest) return;
+        standing = code;
+        redrawNow();
+      },
       () => undefined, // an order's preview says it too
     );
   }
 
   protected override render(): TemplateResult | typeof nothing {
-    if (!isBlocked(this.code)) return nothing;
-    return html`<p class="restriction" role="status">
-      ${html`<b>${BLOCKED[this.code]}</b>`}
-      ${msg('You can still cancel orders, sell your shares and withdraw your cash.')}
-    </p>`;
+    if (!isBlocked(standing) && !isStopped()) return nothing;
+    const [title, rest] = isStopped()
+      ? stopWords()
+      : [BLOCKED[standing], msg('You can still cancel orders, sell your shares and withdraw your cash.')];
+    return html`<p class="restriction" role="status">${html`<b>${title}</b>`} ${rest}</p>`;
   }
 }
 

@@ -9,6 +9,7 @@ import { Loading } from '../parts/loading';
 import { moderatorBar } from '../moderator/moderator-parts';
 import { dollars, playCurrency } from '../text/numbers';
 import { changeParameters, entitle, parameter, parts } from '../frame/routes';
+import { currentVisit } from '../frame/history';
 import { site } from '../frame/site';
 import { choice } from '../parts/tabs';
 import { View } from '../parts/view';
@@ -46,10 +47,12 @@ export class EventList extends View {
   #timer?: ReturnType<typeof setInterval>;
   #looks = 0;
   #hasNews = false;
+  #visit = currentVisit();
   readonly #list = new CardList(queryOf, keyOf);
   readonly #categories = new Loading(async () => (await getShared<Schemas['Categories']>('/v1/categories', 30)).data);
   readonly #open = (): void => {
     if (!['events', 'search'].includes(parts()[0] ?? 'events') || parts()[1]) return; // another page takes over
+    if (this.#visit !== currentVisit()) this.#showSearch();
     this.#hasNews = false;
     this.#list.open();
     void this.#categories.start();
@@ -60,7 +63,16 @@ export class EventList extends View {
     void this.#categories.start();
   };
 
+  /** Only another visit changes the field, so that no letter is lost while somebody types. */
+  #showSearch(): void {
+    this.#visit = currentVisit();
+    clearTimeout(this.#typing);
+    const field = this.querySelector('input');
+    if (field) field.value = parameter('search');
+  }
+
   protected override firstUpdated(): void {
+    this.#showSearch();
     if (this.isSearch && !parameter('search')) this.querySelector('input')!.focus();
   }
 
@@ -130,13 +142,7 @@ export class EventList extends View {
             ${site.description || (playCurrency ? msg(str`Bet ${playCurrency} on the answer you believe.`) : msg(str`Buy shares in the answer you believe. Each pays ${dollars(1)} if you are right.`))}
           </p>
         </div>
-        <input
-          type="search"
-          placeholder=${msg('Search')}
-          aria-label=${msg('Search events')}
-          value=${parameter('search')}
-          @input=${search}
-        />
+        <input type="search" placeholder=${msg('Search')} aria-label=${msg('Search events')} @input=${search} />
         <div class="scroll" tabindex="-1">
           ${named.length ? choice('category', msg('Category'), categories, parameter('category'), (category) => changeParameters({ category })) : ''}
         </div>

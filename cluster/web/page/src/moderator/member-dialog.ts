@@ -4,6 +4,7 @@ import { customElement, state } from 'lit/decorators.js';
 import { ActingView } from '../parts/acting-view';
 import { Failure, newKey, post } from '../state/api';
 import type { Schemas } from '../state/contract';
+import { draftOf, keepDraft } from '../state/storage';
 import { bare, date, decimal, dollars, gain, playCurrency, read } from '../text/numbers';
 import '../parts/one-time-link';
 
@@ -38,18 +39,19 @@ export const nameOf = (name: string | null, account: number): string => name ?? 
 export const partnerView = ({ name, partner, percent }: Partner): TemplateResult =>
   html`<bdi>${nameOf(name, partner)}</bdi> (${percent}%)`;
 
-/** The keys of requests without a clear answer. Another tap repeats the key, so that nothing runs twice. */
-const unanswered = new Map<string, string>();
-
-/** Sends a request for the granter. Returns `done`, or that it waits. */
+/**
+ * Sends a request for the granter. Returns `done`, or that it waits. The tab keeps the key of a request without a clear
+ * answer. Another tap repeats it, also after a reload, so that nothing runs twice.
+ */
 export async function sendOnce(path: string, body: object, done: string): Promise<string> {
-  const request = path + JSON.stringify(body);
-  if (!unanswered.has(request)) unanswered.set(request, newKey());
-  const answer = await post<Schemas['ModerationRequest']>(path, body, unanswered.get(request)).catch((error) => {
-    if (error instanceof Failure && error.code === 'request_failed') unanswered.delete(request);
+  const request = `request ${path} ${JSON.stringify(body)}`;
+  const key = draftOf<{ key: string }>(request)?.key ?? newKey();
+  keepDraft(request, { key });
+  const answer = await post<Schemas['ModerationRequest']>(path, body, key).catch((error) => {
+    if (error instanceof Failure && error.code === 'request_failed') keepDraft(request);
     throw error;
   });
-  unanswered.delete(request);
+  keepDraft(request);
   return answer.state === 'done' ? done : 'This is saved, and will finish by itself. Do not repeat it.';
 }
 

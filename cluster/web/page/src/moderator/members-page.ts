@@ -2,7 +2,9 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { ActingView } from '../parts/acting-view';
-import { get, post } from '../state/api';
+import { askFirst } from '../parts/confirmation';
+import './invitation-panel';
+import { get } from '../state/api';
 import type { List, Schemas } from '../state/contract';
 import { Loading } from '../parts/loading';
 import { type Member, MemberDialog, nameOf, partnerView, sendOnce } from './member-dialog';
@@ -63,7 +65,7 @@ export class MembersPage extends View {
       />
       <p class="success" role="status">${this.news}</p>
       ${this.#members.show((page) => this.#list(page))} ${this.#partners.show(() => html``, 0)}
-      <invitation-panel class="panel stack"></invitation-panel>
+      <invitation-panel class="panel stack" .isFounder=${this.isFounder}></invitation-panel>
       ${this.isFounder ? html`<season-panel></season-panel>` : ''}
     </section>`;
   }
@@ -114,20 +116,6 @@ export class MembersPage extends View {
   }
 }
 
-@customElement('invitation-panel')
-export class InvitationPanel extends ActingView {
-  @state() private link?: Schemas['NewLink'];
-
-  protected override render(): TemplateResult {
-    const invite = async (): Promise<void> => {
-      this.link = await post('/v1/moderation/invitations', {});
-    };
-    return html`<h2>Invitations</h2>
-      ${this.link ? html`<one-time-link .link=${this.link}></one-time-link>` : ''}
-      ${this.button(this.link ? 'Invite another person' : 'Invite one person', invite)} ${this.alert()}`;
-  }
-}
-
 @customElement('season-panel')
 export class SeasonPanel extends ActingView {
   @state() private news = '';
@@ -135,6 +123,8 @@ export class SeasonPanel extends ActingView {
   protected override render(): TemplateResult {
     const begin = async (): Promise<void> => {
       const body = { name: this.field('season').value, top_up: this.field('top-up').checked };
+      const effect = `The present season ends, and the leaderboard starts from zero. ${body.top_up ? 'Everybody is topped up. ' : ''}You cannot undo this.`;
+      if (!(await askFirst({ title: `Begin the season ${body.name}?`, effect, action: 'Confirm' }))) return;
       this.news = '';
       this.news = await sendOnce('/v1/moderation/seasons', body, `The season ${body.name} has begun.`);
       this.querySelector('form')!.reset();

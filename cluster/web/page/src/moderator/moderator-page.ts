@@ -6,6 +6,7 @@ import { get, put, reason } from '../state/api';
 import type { Card, Event as Happening, List, Schemas } from '../state/contract';
 import { withImpliedProposals } from '../event/event-result';
 import { RELOAD_MS } from '../state/exchange';
+import { askFirst } from '../parts/confirmation';
 import { Loading } from '../parts/loading';
 import { titleOf } from '../text/market-words';
 import { sendOnce } from './member-dialog';
@@ -20,7 +21,8 @@ import { choice } from '../parts/tabs';
 import { View } from '../parts/view';
 
 const WEBHOOK = '/v1/moderation/webhook';
-const FILTERS = { '': 'All', give: 'Gifts', resolve: 'Results', edit: 'Edits' };
+/** By the actions that each shows. */
+const FILTERS = { '': 'All', 'give,take_back': 'Gifts', 'resolve,correct,cancel,suspend': 'Results', edit: 'Edits' };
 const PAGE = 20;
 
 /** The questions whose betting has ended and that have no valid result yet, the oldest first. */
@@ -155,10 +157,15 @@ export class ModeratorOverview extends View {
       <p role="status">${this.note || (trouble && sentence(trouble))}</p>
       <p class="tools">
         <button>Connect</button>
-        ${host && html`<button type="button" @click=${() => this.#connect('')}>Disconnect</button>`}
+        ${host && html`<button type="button" @click=${this.#disconnect}>Disconnect</button>`}
       </p>
     </form>`;
   }
+
+  readonly #disconnect = async (): Promise<void> => {
+    const effect = 'Its address is deleted here, and the channel gets no more news.';
+    if (await askFirst({ title: 'Disconnect the webhook?', effect, action: 'Confirm' })) await this.#connect('');
+  };
 
   async #connect(url: string): Promise<void> {
     this.note = await put(WEBHOOK, { url }).then(

@@ -17,28 +17,38 @@ const USE_UP_THE_KEY = [
   'changed_meanwhile',
   'not_found',
 ];
+/** For actions that have no summary, or none yet. The member, question or season follows. */
 const WORDS: Record<string, string> = {
-  ask: 'new question',
+  ask: 'sent the new question',
+  edit: 'asked to edit',
+  close: 'asked to close betting on',
+  resolve: 'asked to resolve',
+  correct: 'asked to correct the result of',
+  cancel: 'asked to cancel',
   ban: 'banned',
   unban: 'ended the ban of',
   give: 'gave play money to',
-  take_back: 'takes a gift back from',
-  suspend: 'stops the result of',
+  take_back: 'asked to take a gift back from',
+  suspend: 'asked to stop the result of',
   forget: 'deleted',
   appoint: 'appointed',
   dismiss: 'dismissed',
   recover: 'made a recovery link for',
-  become_founder: 'became a founder:',
-  begin_season: 'began a season',
-  top_up: 'topped everybody up',
+  become_founder: 'became a founder',
+  begin_season: 'began the season',
+  top_up: 'topped everybody up, and began the season',
   invite: 'made an invitation',
+  revoke_invitation: 'revoked an invitation',
+  require_invitations: 'admitted only invited people',
+  admit_everybody: 'let everybody join',
 };
 
 /** The requests of one form. After a lost answer, the next tap repeats the key, so nothing happens twice. */
 export class Sender {
   isBusy = false;
   note = '';
-  #key = newKey();
+  /** A form whose draft outlasts a reload keeps this with it. */
+  key = newKey();
 
   /** Returns the request once the granter has taken it; nothing after a failure, which `note` explains. */
   async send(path: string, body: object): Promise<Request | undefined> {
@@ -46,23 +56,23 @@ export class Sender {
     this.#show('', true);
     let request: Request;
     try {
-      request = await post<Request>(`/v1/moderation/questions${path}`, body, this.#key);
+      request = await post<Request>(`/v1/moderation/questions${path}`, body, this.key);
     } catch (error) {
       return void this.#fail(error);
     }
-    this.#key = newKey();
     while (request.state === 'waiting' && !request.summary) {
       this.#show('Saved. It happens as soon as the exchange is ready. You need not send it again.', true);
       await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
       request = await get<Request>(`/v1/moderation/requests/${request.id}`).catch(() => request);
     }
+    this.key = newKey(); // only now, because a reload during the wait restores the draft
     this.#show(request.state === 'failed' ? sentence(request.reason) : '');
     return request.state === 'failed' ? undefined : request;
   }
 
   #fail(error: unknown): void {
     const { status, code } = error instanceof Failure ? error : { status: 'unknown', code: '' };
-    if (USE_UP_THE_KEY.includes(code)) this.#key = newKey();
+    if (USE_UP_THE_KEY.includes(code)) this.key = newKey();
     if (code === 'idempotency_key_reused') this.#show('Your first try has arrived. Check it before you send this.');
     else if (status === 'unknown') this.#show('No answer came. Tap again: it will not happen twice.');
     else this.#show(sentence(reason(error)));
@@ -80,8 +90,13 @@ export const sentence = (text: string): string =>
 export const requestsOf = async (event: number): Promise<Request[]> =>
   (await get<Schemas['ModerationRequests']>(`/v1/moderation/requests?event=${event}`)).data;
 
-export const summaryOf = (one: Request): string =>
-  one.summary || `${WORDS[one.action] ?? one.action} ${one.member ?? one.subject.replace(/ texts$/, '')}`.trim();
+function objectOf({ member, title, subject }: Request): string {
+  if (title) return `"${title}"`;
+  return member ?? subject.replace(/^event (\d+).*/, 'question $1');
+}
+
+export const summaryOf = (request: Request): string =>
+  request.summary || `${WORDS[request.action] ?? request.action.replaceAll('_', ' ')} ${objectOf(request)}`.trim();
 
 export function requestView(one: Request, buttons: TemplateResult | string = ''): TemplateResult {
   const what = sentence(summaryOf(one)).slice(0, -1);

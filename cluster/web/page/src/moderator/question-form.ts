@@ -5,7 +5,7 @@ import { now } from '../state/clock';
 import type { Event as Happening, Schemas } from '../state/contract';
 import { isOver, titleOf } from '../text/market-words';
 import { Sender, sentence } from './moderator-requests';
-import { playCurrency } from '../text/numbers';
+import { count, playCurrency, read } from '../text/numbers';
 import { draftOf, keepDraft } from '../state/storage';
 import { choice } from '../parts/tabs';
 import { View } from '../parts/view';
@@ -13,6 +13,8 @@ import { View } from '../parts/view';
 const ENDS_MINUTES = { '10 min': 10, '1 hour': 60, '1 day': 1_440, '1 week': 10_080 };
 const WINDOWS_SECONDS = { '1 minute': 60, '5 minutes': 300, '1 hour': 3_600, '1 day': 86_400 };
 const PICTURE_PIXELS = 320;
+const ANSWERS_MAX = 20;
+const LIQUIDITY_MAX = 10_000_000;
 
 /** A time as a field for date and time has it. */
 const localTime = (time: number): string =>
@@ -71,12 +73,14 @@ export class QuestionForm extends View {
     keepDraft(this.#draftName, {
       ...Object.fromEntries(new FormData(this.querySelector('form')!)),
       picture: this.picture,
+      key: this.#sender.key,
     });
 
   protected override firstUpdated(): void {
-    const { kind, picture, ...texts } = draftOf<Record<string, string>>(this.#draftName) ?? {};
+    const { kind, picture, key, ...texts } = draftOf<Record<string, string>>(this.#draftName) ?? {};
     if (kind === 'single' || kind === 'several') this.kind = kind;
     this.picture = picture ?? this.picture;
+    this.#sender.key = key ?? this.#sender.key;
     for (const field of this.querySelectorAll<HTMLInputElement>('[name]:not([type=radio], [type=checkbox])'))
       field.value = texts[field.name] ?? field.value;
   }
@@ -186,20 +190,16 @@ export class QuestionForm extends View {
     return html`<label ?hidden=${!isSingle}
         >Starting chance of YES, in percent<input
           name="chance"
-          type="number"
+          inputmode="numeric"
           required
-          min="2"
-          max="98"
           value="50"
           ?disabled=${!isSingle}
       /></label>
       <label
         >Liquidity in ${playCurrency}: with more, bets move the price less<input
           name="liquidity"
-          type="number"
+          inputmode="numeric"
           required
-          min="10"
-          max="10000000"
           value="2000"
       /></label>
       <label
@@ -228,6 +228,11 @@ export class QuestionForm extends View {
   readonly #submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const fields = Object.fromEntries(new FormData(event.currentTarget as HTMLFormElement)) as Record<string, string>;
+    const mistake = this.edits ? '' : mistakeIn(fields);
+    if (mistake) {
+      this.#sender.note = mistake;
+      return this.requestUpdate();
+    }
     const { title, description, category, ends = this.#first.ends } = fields;
     const texts = Object.entries({ title, description, category, picture: this.picture });
     const first: Record<string, string> = this.edits ? this.#first : {};
@@ -236,8 +241,10 @@ export class QuestionForm extends View {
       ...(ends !== first.ends && { closes_at: ends ? new Date(ends).getTime() : 0 }),
       ...(this.edits ? { ...this.#editedAnswers(fields), hide_earlier: 'hide' in fields } : newTerms(fields)),
     };
+    this.#keep();
     const detail = await this.#sender.send(this.edits ? `/${this.about!.id}/edit` : '', body);
     if (detail) keepDraft(this.#draftName);
+    else this.#keep(); // a failure may have used up the key
     if (detail && this.isConnected) this.dispatchEvent(new CustomEvent('sent', { detail }));
   };
 
@@ -247,12 +254,31 @@ export class QuestionForm extends View {
   }
 }
 
-const newTerms = ({ answers = '', chance, liquidity, window }: Record<string, string>): object => ({
-  answers: answers
+const linesOf = (text = ''): string[] =>
+  text
     .split('\n')
     .map((line) => line.trim())
-    .filter(Boolean),
-  ...(chance && { chance: Number(chance) }),
-  liquidity: Number(liquidity),
+    .filter(Boolean);
+
+function isWholeWithin(text: string, least: number, most: number): boolean {
+  const value = read(text) ?? NaN;
+  return Number.isInteger(value) && value >= least && value <= most;
+}
+
+/** What is wrong with the terms of a new question, if anything. */
+function mistakeIn({ answers, chance, liquidity = '' }: Record<string, string>): string {
+  const given = linesOf(answers).length;
+  if (given > ANSWERS_MAX) return `A question can have up to ${ANSWERS_MAX} answers, and this one has ${given}.`;
+  if (chance && !isWholeWithin(chance, 2, 98))
+    return 'Under More options, give a starting chance in whole percent, from 2 to 98.';
+  if (!isWholeWithin(liquidity, 10, LIQUIDITY_MAX))
+    return `Under More options, give the liquidity as a whole number, from 10 to ${count(LIQUIDITY_MAX)}.`;
+  return '';
+}
+
+const newTerms = ({ answers, chance, liquidity = '', window }: Record<string, string>): object => ({
+  answers: linesOf(answers),
+  ...(chance && { chance: read(chance) }),
+  liquidity: read(liquidity),
   challenge_seconds: Number(window),
 });

@@ -8,6 +8,7 @@ import { chainApprovalView, isApprovalOnItsWay } from '../wallet/chain-approvals
 import { currentWallet } from '../wallet/wallet';
 import { dollars, hour, shares, shortAddress, shortTime } from '../text/numbers';
 import { exchange } from '../state/exchange';
+import { askFirst } from '../parts/confirmation';
 import { steps } from './transfers';
 
 const PAID_SHOWN = 3;
@@ -39,7 +40,12 @@ export function limitView(failed: (error: unknown) => void): TemplateResult | st
     </div>`;
   if (!approval && !required) return '';
   const days = ((approval?.period_seconds ?? 0) * 1_000) / DAY_MS;
-  const end = (): void => void endApproval(0).catch(failed);
+  const question = {
+    title: msg('End your trading limit?'),
+    effect: `${required ? msg('Your open orders are cancelled.') : ''} ${msg('Your wallet must sign again to set a new one.')}`,
+    action: msg('End the limit'),
+  };
+  const end = async (): Promise<unknown> => (await askFirst(question)) && endApproval(0).catch(failed);
   return html`<div class="under">
     <h2>${msg('Trading limit')}</h2>
     <p>

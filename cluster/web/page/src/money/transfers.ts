@@ -8,6 +8,7 @@ import { exchange } from '../state/exchange';
 import { chainIdOf, isOn, prepareWallet } from '../wallet/network';
 import { listIn, stored } from '../state/storage';
 import { signsByCode, type Wallet } from '../wallet/wallet';
+import { requireChainAccess } from '../wallet/wallet-failure';
 import { type Log, minedCount, readChain, type Receipt, receiptOf, Unconfirmed } from './receipts';
 import { decimal } from '../text/numbers';
 import { elapsed } from '../state/clock';
@@ -131,6 +132,7 @@ async function sendDeposit(wallet: Wallet, amount: string, confirmed: () => void
     post<Schemas['Transactions']>('/v1/deposits/prepare', { amount }),
   );
   await prepareWallet(wallet, exchange.session!.address!, chain);
+  await requireChainAccess(wallet);
   const find = await finderOf(wallet, 'deposit');
   return transact(wallet, chain, transactions, confirmed).catch(async (error) => {
     const hash = error instanceof Unconfirmed && (await find?.());

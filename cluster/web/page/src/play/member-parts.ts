@@ -1,6 +1,7 @@
 // Where the page shows what belongs to a member's account. Everybody downloads this file.
 import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
+import { isStopped } from '../frame/access';
 import { exchange } from '../state/exchange';
 import { showLinkCodes } from '../state/link-codes';
 import { isModerator, role } from '../moderator/moderator-parts';
@@ -22,15 +23,22 @@ export const visitorButtons = (): TemplateResult =>
     ><button class="main" @click=${join}>${msg('Join')}</button></span
   >`;
 
-/** Whether an invitation-only exchange shows this visitor nothing. A link to log in still works. */
+/** Whether an invitation-only exchange shows this visitor no questions and no prices. */
+export const isShutOut = (): boolean => Boolean(exchange.status?.play?.members_only) && (mayJoin() || isStopped());
+
+/** Whether that holds for a page. A link to log in still works, and a banned member sees their own account. */
 export const isStranger = (page: string): boolean =>
-  Boolean(exchange.status?.play?.members_only) && mayJoin() && !['login', 'operator'].includes(page);
+  isShutOut() && !['login', 'operator', ...(isStopped() ? ['account', 'portfolio'] : [])].includes(page);
 
 /** In place of every page, for a stranger. */
 export const membersOnlyView = (): TemplateResult =>
   html`<h1>${msg('For members only')}</h1>
-    <p>${msg('Join with an invitation, or log in, to see the questions and bet.')}</p>
-    <p>${visitorButtons()}</p>`;
+    ${
+      isStopped()
+        ? ''
+        : html`<p>${msg('Join with an invitation, or log in, to see the questions and bet.')}</p>
+            <p>${visitorButtons()}</p>`
+    }`;
 
 /** At the top of every page. */
 export function memberNotice(): string {

@@ -3,7 +3,7 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { withTerms } from '../frame/access';
-import { Failure, get, post } from '../state/api';
+import { Failure, get, post, put } from '../state/api';
 import { elapsed } from '../state/clock';
 import type { PlayTerms, Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
@@ -126,7 +126,10 @@ export class JoinDialog extends View {
   @state() trouble = '';
   @state() isMember = false;
   @state() private waits = ''; // the name of the button that was pressed
+  /** Set once the account is open, but its name was not saved. */
+  @state() private lacksName = false;
   #showsCode = false;
+  #name = '';
 
   protected override firstUpdated(): void {
     this.querySelector('dialog')!.showModal();
@@ -141,13 +144,43 @@ export class JoinDialog extends View {
         <h2 id="join">${mayBeNew ? msg(str`Join ${site.name}`) : msg(str`Log in to ${site.name}`)}</h2>
         <button class="close" aria-label=${msg('Close')} @click=${this.#close}>✕</button>
       </div>
-      ${mayBeNew ? terms.show(({ grant }) => html`<p><b>${msg('New here?')}</b> ${msg(str`You get ${dollars(grant)} of play money. It costs nothing.`)}</p>`, 1) : ''}
-      ${mayBeNew && this.#showsCode ? this.#codeField() : ''}
+      ${this.lacksName ? this.#nameAgain() : this.#ways(hasKey, mayBeNew)}
+    </dialog>`;
+  }
+
+  #ways(hasKey: boolean, mayBeNew: boolean): TemplateResult {
+    return html`${mayBeNew ? terms.show(({ grant }) => html`<p><b>${msg('New here?')}</b> ${msg(str`You get ${dollars(grant)} of play money. It costs nothing.`)}</p>`, 1) : ''}
+      ${mayBeNew && this.#showsCode ? this.#codeField() : ''} ${mayBeNew ? this.#nameField() : ''}
       <p class="note" role="alert">${this.trouble}</p>
       ${hasKey ? this.#withoutAccount() : html`${mayBeNew ? this.#signUp() : ''}${this.#logIn()}`}
       <small>${OTHER_DEVICE}</small>
-      ${mayBeNew ? '' : html`<button @click=${() => (this.isMember = false)}>${msg('Join as a new member')}</button>`}
-    </dialog>`;
+      ${mayBeNew ? '' : html`<button @click=${() => (this.isMember = false)}>${msg('Join as a new member')}</button>`}`;
+  }
+
+  #nameField(): TemplateResult {
+    const keep = ({ target }: InputEvent): string => (this.#name = (target as HTMLInputElement).value.trim());
+    return html`<p>
+      <label for="member-name"><b>${msg('Your name on the public leaderboard (optional)')}</b></label>
+      <input type="text" id="member-name" maxlength="24" autocomplete="nickname" .value=${this.#name} @input=${keep} />
+    </p>`;
+  }
+
+  #nameAgain(): TemplateResult {
+    return html`<p>${msg('You have joined, but your name was not saved.')}</p>
+      ${this.#nameField()}
+      <p class="note" role="alert">${this.trouble}</p>
+      <button class="main" @click=${() => this.#saveName()}>${msg('Save')}</button>
+      <button @click=${this.#close}>${msg('Go on without a name')}</button>`;
+  }
+
+  /** Closes the dialog, unless the name that was entered is refused. */
+  async #saveName(): Promise<void> {
+    try {
+      if (this.#name) await put('/v1/leaderboard/me', { name: this.#name });
+      this.#close();
+    } catch (error) {
+      [this.lacksName, this.trouble] = [true, sentence(walletTrouble(error))];
+    }
   }
 
   #codeField(): TemplateResult {
@@ -190,10 +223,13 @@ export class JoinDialog extends View {
     const press = async (): Promise<void> => {
       if (isNew && !exchange.session?.address && lacksInvitation()) {
         this.trouble = msg('You need an invitation to join.');
-        return this.querySelector('input')?.focus();
+        return this.querySelector<HTMLElement>('#invitation')?.focus();
       }
       [this.waits, this.trouble] = [name, ''];
-      await enter(wallet, isNew).then(this.#close, (error) => (this.trouble = sentence(walletTrouble(error))));
+      await enter(wallet, isNew).then(
+        isNew ? () => this.#saveName() : this.#close,
+        (error) => (this.trouble = sentence(walletTrouble(error))),
+      );
       this.waits = '';
     };
     return html`<button class=${isMain ? 'main' : ''} ?disabled=${Boolean(this.waits)} @click=${press}>

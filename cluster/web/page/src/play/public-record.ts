@@ -6,6 +6,7 @@ import { get, getShared } from '../state/api';
 import type { Event, Schemas } from '../state/contract';
 import { sideName } from '../text/market-words';
 import { closing, count, dollars, duration, shares, shortTime } from '../text/numbers';
+import { personName } from '../text/people';
 import { PagedList } from '../parts/paged-list';
 import { View } from '../parts/view';
 import { isInUse } from '../state/attention';
@@ -34,7 +35,7 @@ const VERBS: Record<string, string> = {
 /** One field of an edit, before and after. `answer` is the place of an edited answer, from 1. */
 export function editView({ field, before, after }: Schemas['EditedField'], answer = 0): TemplateResult {
   const write = (text: string | null, alt: string): TemplateResult | string => {
-    if (!text) return text === null ? '(hidden)' : '(none)';
+    if (!text) return text === null ? msg('(hidden)') : msg('(none)');
     if (field === 'picture') return html`<img class="picture" src="/v1/pictures/${text}" alt=${alt} />`;
     return field === 'closes_at' ? closing(Number(text)) : text;
   };
@@ -81,8 +82,7 @@ export class QuestionHistory extends View {
     const { time, by, action, market, winner, changes, hides_earlier: hides, held, returned, kept, terms } = entry;
     const { markets, kind } = this.about;
     const find = (id: number | null) => markets.find((one) => one.id === id);
-    const of = (id: number | null): string =>
-      markets.length > 1 && id ? ` ${withMarkup(str`of ${find(id)?.name}`)}` : '';
+    const of = (id: number | null): string => (markets.length > 1 && id ? ` ${msg(str`of ${find(id)?.name}`)}` : '');
     const answer =
       kind === 'independent' ? sideName(find(market) ?? markets[0], winner ? 'yes' : 'no') : find(winner)?.name;
     const stake = held?.map(
@@ -90,7 +90,7 @@ export class QuestionHistory extends View {
     );
     return html`<li>
       <p>
-        <b><bdi>${by}</bdi></b>
+        <b><bdi>${personName(by)}</bdi></b>
         ${VERBS[action] ?? action}${market ? ` (${find(market)?.name})` : ''}${winner === null || action === 'suspend' ? '' : html`: <b>${answer}</b>`}${hides ? msg(', and hid its earlier texts') : ''}
       </p>
       ${changes.map((one) => editView(one, markets.findIndex(({ id }) => id === one.market) + 1))}
@@ -121,7 +121,7 @@ export class GiftList extends View {
         ({ time, by, to, amount, taken_back: back }) =>
           html`<li>
             <p>
-              ${withMarkup(str`${html`<bdi>${by}</bdi>`} gave ${html`<b>${dollars(amount)}</b>`} to ${html`<bdi>${to}</bdi>`}`)}
+              ${withMarkup(str`${html`<bdi>${personName(by)}</bdi>`} gave ${html`<b>${dollars(amount)}</b>`} to ${html`<bdi>${personName(to)}</bdi>`}`)}
             </p>
             <small>${shortTime(time)}${Number(back) ? ` · ${msg(str`${dollars(back)} taken back`)}` : ''}</small>
           </li>`,

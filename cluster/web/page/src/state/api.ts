@@ -2,7 +2,7 @@
 import { msg } from '@lit/localize';
 import { elapsed, isClockSet, now, sleep } from './clock';
 import type { Schemas } from './contract';
-import { refusalWords, REJECTIONS } from '../text/rejections';
+import { refusalWords, REJECTIONS, staffWords } from '../text/rejections';
 import { visible } from '../text/visible-text';
 import { noteDelay, withJitter } from './overload';
 
@@ -34,6 +34,8 @@ const CANCEL_PAUSE_MS = 300;
 export const BUSY = ['overloaded', 'too_many_requests', 'http_429', 'http_503'];
 let cancelledAllAt = -Infinity;
 const OLD_LOGIN = ['login_required', 'csrf_token_invalid'];
+const OF_BANS = ['account_stopped', 'members_only'];
+const OF_STAFF = /^\/v1\/(moderation|operator)\//;
 let token = '';
 let checkLogin = async (): Promise<boolean> => false;
 
@@ -126,7 +128,8 @@ async function requestOnce<T>(
     .then((text) => JSON.parse(text, writes ? undefined : visible))
     .catch(() => null);
   if (response.ok && answer) return answer;
-  throw failureOf(response, answer, lost);
+  if (OF_BANS.includes(answer?.code)) dispatchEvent(new Event('access-changed'));
+  throw failureOf(response, answer, lost, OF_STAFF.test(path) ? staffWords : refusalWords);
 }
 
 /** A proxy in between may answer in its own words. */
@@ -134,11 +137,12 @@ function failureOf(
   { status, headers }: Response,
   answer: Schemas['ProblemAnswer'] | null,
   lost: Failure['status'],
+  words: typeof refusalWords,
 ): Failure {
   const waitMs = answer?.retry_after_ms ?? (Number(headers.get('Retry-After')) * 1_000 || 0);
   const kind = (['rejected', 'refused', 'unknown'] as const).find((one) => one === answer?.status);
   if (answer && kind)
-    return new Failure(kind, answer.code, refusalWords(answer.code, answer.message), waitMs, answer.field);
+    return new Failure(kind, answer.code, words(answer.code, answer.message, answer.field), waitMs, answer.field);
   if (status === 429) return new Failure('refused', 'http_429', REJECTIONS.too_many_requests!, waitMs);
   return new Failure(lost, `http_${status}`, msg('The exchange did not answer.'), waitMs);
 }
@@ -173,6 +177,6 @@ export const post = <T>(path: string, body: object, key?: string, tappedAt?: num
 export const put = <T>(path: string, body: object): Promise<T> => request<T>('PUT', path, body);
 export const remove = <T>(path: string): Promise<T> => request<T>('DELETE', path);
 
-/** The words for an error of any kind. */
+/** The words for an error of any kind. The browser's own errors, such as a TypeError, have no words for users. */
 export const reason = (error: unknown): string =>
-  (error instanceof Error && error.message) || msg('Something went wrong.');
+  (error instanceof Error && error.name === 'Error' && error.message) || msg('Something went wrong.');

@@ -1,5 +1,5 @@
 // Why the exchange said no, in a trader's words. The API's own messages are written for programmers.
-import { msg } from '@lit/localize';
+import { msg, str } from '@lit/localize';
 import { language } from './language';
 
 const PAUSED = msg('Trading is paused for the moment. Your shares and cash are safe.');
@@ -8,6 +8,7 @@ const TOO_FAST = msg('That was too many requests in a short time. Wait a moment,
 const NO_ANSWER = msg('The exchange does not answer at the moment. Try again shortly.');
 const LOG_IN = msg('Your login has ended. Log in again.');
 const ABOVE_LIMIT = msg('This is above the trading limit that you have set. Raise it in your portfolio.');
+const TOO_MANY_AGENTS = msg('You have as many agents as an account may have. Start an ended one again.');
 const SIGN_AGAIN = msg('This signature is too old or was used before. Please sign again.');
 
 /** By the API's code. */
@@ -99,15 +100,38 @@ export const REJECTIONS: Record<string, string> = {
   history_unavailable: msg('Past trades cannot be shown at the moment.'),
   request_too_late: msg('The connection was too slow, so this was not done.'),
   login_required: LOG_IN,
+  login_revoked: LOG_IN,
+  csrf_token_invalid: LOG_IN,
+  wallet_login_required: LOG_IN,
+  members_only: msg('Only members can see this.'),
+  server_stopping: NO_ANSWER,
+  request_timeout: NO_ANSWER,
+  body_incomplete: msg('The connection broke.'),
+  too_many_in_flight: TOO_FAST,
+  too_many_joined: TOO_FAST,
+  withdrawal_rate_exceeded: TOO_FAST,
+  outcome_unknown: msg('It is not known yet whether this has worked.'),
+  signature_invalid: msg('The signature is not valid.'),
+  origin_not_allowed: msg('This exchange takes no logins at this address. Use its own address.'),
+  terms_not_accepted: msg('Accept the exchange’s terms before you buy.'),
+  settlers_silent: ONLY_CANCELS,
+  too_many_subaccounts: TOO_MANY_AGENTS,
+  too_many_agents: TOO_MANY_AGENTS,
 };
 
 const NO_GAS = msg('The exchange cannot pay the network’s fee for this.');
 const CANNOT_BUY = msg('You can only sell');
 
-/** For other languages. The server's English says more about these, such as an amount, so it follows in brackets. */
+const CHECK_ADDRESS = msg('Check the address.');
+
+/** The server's English about these is written for users too, and may say more. Other languages get these words. */
 const SUMMARIES: Record<string, string> = {
   below_relay_minimum: msg('Less than the minimum'),
   relay_blocked: NO_GAS,
+  relay_refused: NO_GAS,
+  recipient_invalid: CHECK_ADDRESS,
+  wallet_holds_less: msg('More than your wallet holds'),
+  authorization_invalid: SIGN_AGAIN,
   relay_budget_used: NO_GAS,
   relay_limit_reached: NO_GAS,
   relayer_missing: NO_GAS,
@@ -120,17 +144,39 @@ const SUMMARIES: Record<string, string> = {
   on_break: CANNOT_BUY,
   authorization_expired: SIGN_AGAIN,
   chain_unavailable: NO_ANSWER,
-  terms_not_accepted: msg('Accept the exchange’s terms before you buy.'),
-  signature_invalid: msg('The signature is not valid.'),
   field_invalid: msg('Check what you have entered.'),
   not_found: msg('Not found'),
-  outcome_unknown: msg('It is not known yet whether this has worked.'),
+  withdrawal_too_small: msg('Less than the minimum'),
+  break_is_longer: msg('Your break already lasts longer than that.'),
+  name_taken: msg('Somebody else has this name, or one that looks like it.'),
+  invitation_required: msg('You need an invitation to join.'),
+  invitation_unknown: msg('There is no invitation with this code.'),
+  invitation_ended: msg('This invitation has ended. Ask for a new one.'),
+  invitation_used: msg('This invitation is used up. Ask for a new one.'),
+  link_unknown: msg('This link is incomplete, or a newer one has replaced it.'),
+  link_used: msg('This link has been used. Ask for a new one.'),
+  link_ended: msg('This link has expired. Ask for a new one.'),
+  wallet_ended: msg('This key has ended. Its account has moved to another device, or was deleted.'),
+  wallet_in_use: msg('This key has another account. Use a new passkey, or another browser.'),
+  too_many_devices: msg('This account has too many devices. Ask the founder for a recovery link.'),
 };
 
-/** What the page says for an error of the API. */
-export function refusalWords(code: string, message: string): string {
-  return (
-    REJECTIONS[code] ??
-    (language === 'en' ? message : `${SUMMARIES[code] ?? msg('Something went wrong.')} (${message})`)
-  );
+/** The same for `field_invalid`, by the field. */
+const FIELDS: Record<string, string> = {
+  name: msg(
+    'This name cannot be used. It needs up to 24 visible characters, and must not look like a role or an account’s number.',
+  ),
+  to: CHECK_ADDRESS,
+};
+
+/** What the page says for an error of the API. It never shows words that were written for programmers. */
+export function refusalWords(code: string, message: string, field = ''): string {
+  if (REJECTIONS[code]) return REJECTIONS[code];
+  // The code lets the exchange's staff find the cause.
+  if (!SUMMARIES[code]) return msg(str`The exchange has not done this (code ${code}).`);
+  return language === 'en' ? message : (code === 'field_invalid' && FIELDS[field]) || SUMMARIES[code];
 }
+
+/** The same on the pages of moderators and operators. They are English, and the server writes for their readers. */
+export const staffWords = (code: string, message: string): string =>
+  (code !== 'account_stopped' && REJECTIONS[code]) || message;

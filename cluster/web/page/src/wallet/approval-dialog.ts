@@ -1,15 +1,24 @@
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { approvals, approve, DAY_MS, pageApproval, pageTerms, PROPOSED } from './approvals';
-import { currencyName, dollars, read, shortTime, typed } from '../text/numbers';
+import { approvals, approve, DAY_MS, isBudget, loadApprovals, pageApproval, pageTerms, PROPOSED } from './approvals';
+import { amountHint, currencyName, dollars, read, shortTime, typed } from '../text/numbers';
 import { View } from '../parts/view';
 import { currentWallet, isTestWallet, passkeyWallet, signsByCode, walletTrouble } from './wallet';
 import { chainApprovalView, isApprovalOnItsWay } from './chain-approvals';
 import { translatable } from '../text/translatable';
 import { now } from '../state/clock';
 import { exchange } from '../state/exchange';
-import { LEAST_BUDGET, type Need, proposedBudget, proposedDays } from './limit-proposal';
+import { reason, remove } from '../state/api';
+import {
+  daysFor,
+  LEAST_BUDGET,
+  type Need,
+  proposedBudget,
+  proposedDays,
+  rememberDays,
+  WITHDRAWAL,
+} from './limit-proposal';
 
 const DAYS_MAX = 3_650;
 
@@ -36,6 +45,8 @@ export class ApprovalDialog extends View {
   @state() private days?: string;
   @state() private waits = '';
   @state() private trouble = '';
+  @state() private cancelsOrders = true;
+  isForWithdrawal = false;
   closed: (isApproved: boolean) => void = () => undefined;
   #isApproved = false;
   #isForTrade = false;
@@ -47,11 +58,18 @@ export class ApprovalDialog extends View {
   }
 
   get #days(): string {
-    return this.days ?? String(proposedDays(read(this.budget) ?? 0));
+    return this.days ?? typed(daysFor(read(this.budget) ?? 0));
+  }
+
+  /** What the open orders count, if the entered limit has no room for them. They would fill in spite of it. */
+  get #ordersAbove(): number {
+    const [spent, reserved] = [Number(pageApproval()?.spent ?? 0), Number(pageApproval()?.reserved ?? 0)];
+    return spent + reserved > (read(this.budget) ?? Infinity) ? reserved : 0;
   }
 
   protected override firstUpdated(): void {
     this.querySelector('dialog')!.showModal();
+    loadApprovals().catch(() => undefined); // orders may have been placed since they were read
   }
 
   protected override render(): TemplateResult {
@@ -61,10 +79,12 @@ export class ApprovalDialog extends View {
       : isApprovalOnItsWay()
         ? msg('The network confirms, as for a deposit')
         : !budget
-          ? msg('Enter an amount')
-          : !days || days > DAYS_MAX
-            ? msg(str`Enter up to ${DAYS_MAX} days`)
-            : '';
+          ? amountHint(this.budget)
+          : !isBudget(budget)
+            ? msg('This amount is too small or too large.')
+            : !days || days > DAYS_MAX
+              ? msg(str`Enter up to ${DAYS_MAX} days`)
+              : '';
     const field = (name: 'budget' | 'days', label: string): TemplateResult =>
       html`<label for="approval-${name}"><b>${label}</b></label>
         <input
@@ -79,7 +99,7 @@ export class ApprovalDialog extends View {
     return html`<dialog class="panel" aria-labelledby="approval" @close=${this.#leave}>
       <form class="money" @submit=${this.#submit}>
         <div class="bar">
-          <h2 id="approval">${msg('Set your trading limit')}</h2>
+          <h2 id="approval">${this.isForWithdrawal ? msg('Allow withdrawals') : msg('Set your trading limit')}</h2>
           <button type="button" class="close" aria-label=${msg('Close')} @click=${this.#close}>✕</button>
         </div>
         <p>${translatable(riskWords(budget ?? 0, Math.min(days ?? 0, DAYS_MAX)))}</p>
@@ -92,7 +112,7 @@ export class ApprovalDialog extends View {
             ${signsByCode() ? '' : msg('Signing costs nothing.')}
           </small>
         </details>
-        ${chainApprovalView()}
+        ${this.#ordersChoice()} ${chainApprovalView()}
         <div>
           <button class="main" ?disabled=${Boolean(this.waits || stop)}>
             ${this.waits || stop || msg('Approve in your wallet')}
@@ -101,6 +121,22 @@ export class ApprovalDialog extends View {
         </div>
       </form>
     </dialog>`;
+  }
+
+  #ordersChoice(): TemplateResult | string {
+    if (!this.#ordersAbove) return '';
+    return html`<label class="option"
+      ><input
+        type="checkbox"
+        .checked=${this.cancelsOrders}
+        ?disabled=${Boolean(this.waits)}
+        @change=${() => (this.cancelsOrders = !this.cancelsOrders)}
+      /><span
+        ><b>${msg('Cancel my open orders')}</b><br /><small
+          >${msg(str`They count ${dollars(this.#ordersAbove)}, and would still fill above this limit.`)}</small
+        ></span
+      ></label
+    >`;
   }
 
   readonly #close = (): void => this.querySelector('dialog')!.close();
@@ -114,11 +150,28 @@ export class ApprovalDialog extends View {
     event.preventDefault();
     this.waits = msg('Confirm in your wallet');
     this.trouble = '';
+    const cancels = this.cancelsOrders && this.#ordersAbove > 0;
+    let cancelling: Promise<string> | undefined;
+    /** Returns why it has failed. It runs once the wallet has agreed, because a refusal must change nothing. */
+    const cancelOrders = (): Promise<string> =>
+      (cancelling ??= (
+        cancels ? remove('/v1/orders').then(() => loadApprovals().catch(() => undefined)) : Promise.resolve()
+      ).then(
+        () => '',
+        (error) =>
+          `${msg('Your limit is set, but your orders are not cancelled yet. Cancel them in your portfolio.')} ${reason(error)}`,
+      ));
+    const sent = (): void => {
+      this.waits = msg('The network confirms, as for a deposit');
+      void cancelOrders(); // the user may close the page during this wait
+    };
     try {
-      const terms = pageTerms(read(this.budget)!, read(this.#days)!);
-      await approve(currentWallet()!, terms, () => (this.waits = msg('The network confirms, as for a deposit')));
+      const days = read(this.#days)!;
+      const terms = pageTerms(read(this.budget)!, days);
+      rememberDays(await approve(currentWallet()!, terms, sent), days);
       this.#isApproved = true;
-      if (this.isConnected) this.#close();
+      this.trouble = await cancelOrders();
+      if (this.isConnected && !this.trouble) this.#close();
     } catch (error) {
       this.trouble = walletTrouble(error);
     }
@@ -127,10 +180,11 @@ export class ApprovalDialog extends View {
 }
 
 /** Opens the dialog, and returns whether the wallet has approved when it closes. */
-export const askApproval = (need?: Need): Promise<boolean> =>
+export const askApproval = (need?: Need, isForWithdrawal = false): Promise<boolean> =>
   new Promise((resolve) => {
     const dialog = new ApprovalDialog();
     dialog.closed = resolve;
+    dialog.isForWithdrawal = isForWithdrawal;
     if (need) dialog.propose(need);
     document.body.append(dialog);
   });
@@ -143,7 +197,7 @@ export const askApproval = (need?: Need): Promise<boolean> =>
 export async function obtainApproval(need?: Need): Promise<boolean> {
   const wallet = currentWallet();
   if (!wallet || wallet === passkeyWallet || signsByCode() || (approvals()?.required && !isTestWallet(wallet)))
-    return askApproval(need);
+    return askApproval(need, need === WITHDRAWAL || !approvals()?.required);
   const budget = need ? proposedBudget(need) : PROPOSED.budget;
   await approve(wallet, pageTerms(budget, proposedDays(budget)));
   return true;

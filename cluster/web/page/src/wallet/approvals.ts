@@ -22,6 +22,10 @@ type Prepared = Schemas['PreparedApproval'] & { typed_data: { message: Record<st
 export const PROPOSED = { budget: 500, days: 90 };
 export const DAY_MS = 86_400_000;
 
+/** Whether an entered amount can be signed as it is: in whole cents, and not above a billion. */
+export const isBudget = (amount: number): boolean =>
+  amount >= 0.01 && amount <= 1e9 && Number(amount.toFixed(2)) === amount;
+
 const SIGNED_PATIENCE_MS = 30_000;
 
 let known: { account: number; value: Approvals; request: number } | undefined;

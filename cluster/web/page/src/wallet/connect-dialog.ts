@@ -1,6 +1,7 @@
 import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
+import { parts } from '../frame/routes';
 import { obtainApproval } from './approval-dialog';
 import { loadApprovals, pageApproval } from './approvals';
 import { exchange } from '../state/exchange';
@@ -59,13 +60,15 @@ export class ConnectDialog extends View {
   @state() private trouble = '';
 
   #account?: number | null;
+  #showedLimit = false;
 
   /** This part is on every page, so it reads the approvals of whoever logs in. That deletes old withdrawal keys. */
   protected override updated(): void {
     const account = exchange.session?.account;
-    if (account && account !== this.#account)
+    const showsLimit = parts()[0] === 'portfolio'; // bets on other pages have used some of it
+    if (account && (account !== this.#account || (showsLimit && !this.#showedLimit)))
       loadApprovals().catch(() => setTimeout(() => (this.#account = undefined), withJitter(ASK_AGAIN_MS)));
-    this.#account = account;
+    [this.#account, this.#showedLimit] = [account, showsLimit];
   }
 
   open(): void {

@@ -2,7 +2,9 @@
 import type { Market, NewOrder } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { feeEach } from '../ticket/order-draft';
-import { approvals, budgetFor, PROPOSED } from './approvals';
+import { now } from '../state/clock';
+import { listIn, stored } from '../state/storage';
+import { type Approval, approvals, budgetFor, DAY_MS, pageApproval, PROPOSED } from './approvals';
 
 /** What a trade takes of the limit: its stake, and the most that the sale of its shares can count. A sale has no stake. */
 export interface Need {
@@ -45,3 +47,18 @@ export function proposedBudget(need: Need): number {
 /** A limit above the usual one ends after 24 hours, so that a thief can use it only once. So does one for a withdrawal. */
 export const proposedDays = (budget: number): number =>
   budget > PROPOSED.budget || budget === LEAST_BUDGET ? 1 : PROPOSED.days;
+
+/** An approval knows only its end, so the browser keeps how long it was meant to last. */
+export const rememberDays = ({ expires_at: end }: Approval, days: number): void =>
+  void (stored.limitDays = JSON.stringify([end, days]));
+
+/** The duration for an entered limit: that of the present limit, unless a higher one should end sooner. */
+export function daysFor(budget: number): number {
+  const present = pageApproval();
+  // The limit for a withdrawal says nothing about how long its owner wants to trade.
+  if (!present || (Number(present.budget) === LEAST_BUDGET && budget !== LEAST_BUDGET)) return proposedDays(budget);
+  const [end, signedDays] = listIn<number>(stored.limitDays);
+  const days =
+    end === present.expires_at ? signedDays! : Math.max(1, Math.round((present.expires_at - now()) / DAY_MS));
+  return budget > Number(present.budget) ? Math.min(days, proposedDays(budget)) : days;
+}

@@ -6,13 +6,14 @@ import { Abandoned } from '../money/receipts';
 import { redrawNow } from '../parts/view';
 import { ABANDONED } from './network';
 import type { Wallet, WalletCall } from './wallet';
+import { callProvider } from './wallet-failure';
 
 const PROMPTS = /^(eth_(requestAccounts|sendTransaction|signTypedData)|wallet_)/;
 let abandon: (() => void) | undefined;
 
 /** Passes a call to a wallet app. */
 export function askWallet(provider: Wallet, call: WalletCall): Promise<unknown> {
-  const answer = provider.request(call);
+  const answer = callProvider(provider, call);
   if (!PROMPTS.test(call.method)) return answer;
   let own: () => void;
   const abandoned = new Promise((_, reject) => {

@@ -1,9 +1,9 @@
 // Wallets in the browser (EIP-1193, found by EIP-6963), passkeys, the test wallet of development chains, and logging in.
 import { msg } from '@lit/localize';
-import { Failure, post } from '../state/api';
+import { Failure, post, reason } from '../state/api';
 import type { Schemas, Session } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { ALREADY_ASKED, codeOf, isOn, REFUSED_BY_USER, useNetwork } from './network';
+import { ABANDONED, codeOf, isOn, useNetwork } from './network';
 import { askWallet } from './prompts';
 import { onDemand } from '../parts/on-demand';
 import { canStore, stored } from '../state/storage';
@@ -159,13 +159,10 @@ export const hasCode = async (wallet: Wallet, address: string): Promise<boolean>
 
 /** What went wrong in a wallet, in one sentence. */
 export function walletTrouble(error: unknown): string {
-  const [code, { message }] = [codeOf(error), (error ?? {}) as { message?: string }];
-  if (code === 'chain_unavailable') return msg('The exchange cannot reach the network at the moment. Try again later.');
-  if (code === REFUSED_BY_USER) return msg('You refused in your wallet. No money was moved.');
-  if (code === ALREADY_ASKED) return msg('Your wallet already waits for your answer. Open it.');
-  if (/insufficient funds|gas required exceeds/i.test(message ?? ''))
-    return msg('Your wallet has too little ETH for the network’s fee. No money was moved.');
-  return message || msg('The wallet did not answer.');
+  if (codeOf(error) === 'chain_unavailable')
+    return msg('The exchange cannot reach the network at the moment. Try again later.');
+  if (codeOf(error) === ABANDONED) return msg('The wallet did not answer.');
+  return reason(error);
 }
 
 export const hasPasskey = (): boolean => currentWallet() === passkeyWallet;

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-SHAEVN7H.js";import"./chunk-R6M4SMDG.js";import"./chunk-6QI4RJLL.js";import"./chunk-RMJZZPJO.js";import"./chunk-TFBKVSUY.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
