@@ -1,7 +1,8 @@
 // What an agent has tried in vain, and why, in the page's language.
 import { msg, str } from '@lit/localize';
 import type { Schemas } from '../state/contract';
-import { cents, dollars, shares } from '../text/numbers';
+import { dollars, shares } from '../text/numbers';
+import { limitOdds } from '../text/odds';
 import { refusalWords } from '../text/rejections';
 
 type Refusal = Schemas['RefusedAttempt'];
@@ -37,8 +38,8 @@ export function attemptWords({ action }: Refusal): string {
   const name = outcome === 'yes' ? msg('YES') : msg('NO');
   const what = isAmount ? `${name} (${dollars(size)})` : `${shares(size)} ${name}`;
   return side === 'buy'
-    ? msg(str`Tried to buy ${what} at ${cents(price)} in market ${market}.`)
-    : msg(str`Tried to sell ${what} at ${cents(price)} in market ${market}.`);
+    ? msg(str`Tried to buy ${what} at ${limitOdds(price)} in market ${market}.`)
+    : msg(str`Tried to sell ${what} at ${limitOdds(price)} in market ${market}.`);
 }
 
 export const reasonWords = ({ code, message }: Refusal): string => REASONS[code] ?? refusalWords(code, message);

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-PF5HL7QJ.js";import"./chunk-CPNNNEKH.js";import"./chunk-6QI4RJLL.js";import"./chunk-VJZBCRWG.js";import"./chunk-T3U6CBFE.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
