@@ -26,6 +26,10 @@ _UNTUNED: Final = {
     "max_wal_size": "1GB",
 }
 """The values of a new server."""
+_LOG_BYTES: Final = 1 << 16
+# A refused client is FATAL too, but its line has a user and a database after the process ID.
+_FATAL: Final = re.compile(r"\] (?:FATAL|PANIC):  .*(?:\n.*\] (?:DETAIL|HINT):  .*)*")
+_MESSAGE: Final = re.compile(r"\] [A-Z]+:  (.*)")
 
 
 class Timeline(NamedTuple):
@@ -46,6 +50,7 @@ class LocalServer:
         self.version: Final = settings.parent.name
         self.port = DATABASE_PORT
         self.sockets = root / "run/postgresql"
+        self.log = root / f"var/log/postgresql/postgresql-{self.version}-main.log"
         self.permit: Final = root / "run/quorumbook-database/may-run"
         """With a standby, the server starts only while this file exists. A reboot deletes it."""
 
@@ -68,6 +73,15 @@ class LocalServer:
             system = int.from_bytes(control.read(8), sys.byteorder, signed=True)
         numbers = (int(one.stem, 16) for one in data.glob(f"pg_wal/{'[0-9A-F]' * 8}.history"))
         return Timeline(str(system), max(numbers, default=1))
+
+    def last_fatal_error(self) -> str:
+        """Return the last FATAL or PANIC near the end of the log, with its details; else ""."""
+        if not self.log.exists():
+            return ""
+        with acting_as(self._owner()), self.log.open("rb") as log:
+            log.seek(max(0, log.seek(0, os.SEEK_END) - _LOG_BYTES))
+            found = _FATAL.findall(log.read().decode(errors="replace"))
+        return " ".join(_MESSAGE.findall(found[-1])) if found else ""
 
     def control(self, *words: str) -> None:
         """Run systemctl on its unit."""

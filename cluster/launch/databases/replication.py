@@ -1,6 +1,5 @@
 """PostgreSQL's streaming replication between two servers. Each step is for one of them."""
 
-import re
 import shutil
 import socket
 from collections.abc import Iterable
@@ -9,6 +8,7 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import DatabaseError, WaitLimits, open_database
+from quorumbook.cluster.launch.databases.standby_limits import raise_limits, restart_if_too_low
 from quorumbook.cluster.launch.kept_secrets import read_kept
 from quorumbook.cluster.launch.machine import Machine
 from quorumbook.cluster.launch.waiting import FixedTextError
@@ -24,7 +24,6 @@ ANSWER_SECONDS: Final = 3
 ROLE: Final = role_name(STANDBY)
 """Also the name of the slot, which makes the primary keep the log that its standby lacks."""
 SETTINGS: Final = "conf.d/quorumbook-standby.conf"
-_CONNECTIONS: Final = re.compile(r"(?m)(?<=^max_connections = )\d+$")
 _DUMP_KEY: Final = "quorumbook-dump.key"
 """In the data folder, so that the standby gets it with its copy. Both can load either's dumps."""
 _PASSWORD_FILE: Final = "quorumbook-standby.pgpass"  # noqa: S105 - the name of a file
@@ -105,6 +104,14 @@ class Pair(NamedTuple):
         place = {"host": str(host), "port": self.server.port, "connect_timeout": ANSWER_SECONDS}
         address = make_conninfo(user=ROLE, dbname="postgres", **place)
         return bool(pq.PGconn.ping(address.encode()) != pq.Ping.NO_RESPONSE)
+
+
+def match_primary(pair: Pair) -> list[str]:
+    """Restart a standby with the settings that its primary has raised, and return their names."""
+    server = pair.server
+    if not server.is_standby:
+        return []
+    return restart_if_too_low(server, is_running=pair.runs(server.sockets))
 
 
 def pair_of(machine: Machine, hosts: Hosts) -> Pair:
@@ -227,7 +234,6 @@ def follow(pair: Pair) -> None:
     if data.is_symlink() or data.is_mount():
         raise FixedTextError("PostgreSQL's data folder must be a plain folder inside its disk")
     server.control("stop")
-    _match_connections(pair)
     _drop_slot(pair)
     shutil.rmtree(old, ignore_errors=True)
     if data.exists():
@@ -247,21 +253,8 @@ def follow(pair: Pair) -> None:
     )
     copy.rename(data)
     sync_folder(data.parent)
+    raise_limits(server)
     server.control("start")
-
-
-def _match_connections(pair: Pair) -> None:
-    """Allow as many connections as the primary, which keeps those of removed web processes.
-
-    With fewer, PostgreSQL refuses to start as a standby.
-    """
-    with closing(open_database(pair.address(pair.other))) as primary, primary.transaction() as one:
-        ((wanted,),) = one.rows("SELECT current_setting('max_connections')::int")
-    file = pair.server.settings / "conf.d/quorumbook.conf"
-    if file.exists():
-        text = pair.server.read(file).decode()
-        raised = _CONNECTIONS.sub(lambda found: str(max(int(found[0]), wanted)), text)
-        pair.server.write(file, raised)
 
 
 def _drop_slot(pair: Pair) -> None:

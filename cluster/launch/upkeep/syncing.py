@@ -298,6 +298,12 @@ class _Sync:
             server.control("try-restart")
             unfinished.unlink()
             self._person.tell("PostgreSQL has new settings for this machine, and was restarted.")
+        if hosts.standby and server.is_standby:
+            raised = replication.match_primary(replication.pair_of(machine, hosts))
+            if raised:
+                self._person.tell(
+                    f"The standby was restarted with the primary's {', '.join(raised)}."
+                )
 
     def _migrate_existing_database(self) -> None:
         machine, hosts = self._machine, self._file.hosts

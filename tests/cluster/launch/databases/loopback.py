@@ -39,7 +39,7 @@ class LoopbackServer(LocalServer):
         programs = find_programs() or pytest.skip("PostgreSQL is not installed")
         root = Path(tempfile.mkdtemp(prefix="quorumbook-pg-", dir="/tmp"))
         super().__init__(root / f"etc/postgresql/{programs.parent.name}/main", root)
-        self.port, self.has_gate = port, False
+        self.port, self.has_gate, self.log = port, False, root / "log"
         data = root / f"var/lib/postgresql/{self.version}/main"
         for folder in (self.settings / "conf.d", self.sockets, self.permit.parent, data.parent):
             folder.mkdir(parents=True)
@@ -50,6 +50,7 @@ class LoopbackServer(LocalServer):
             f"ssl_cert_file = '{self.settings}/server.crt'\n"
             f"ssl_key_file = '{self.settings}/server.key'\ninclude_dir = 'conf.d'\n"
             "min_wal_size = 2MB\nmax_wal_size = 4MB\nwal_retrieve_retry_interval = 100ms\n"
+            "log_line_prefix = '%m [%p] %q%u@%d '\n"
         )
         rules = "local all all trust\nhost postgres program all trust\n"
         (self.settings / "pg_hba.conf").write_text(rules)
@@ -67,7 +68,7 @@ class LoopbackServer(LocalServer):
 
     def start(self) -> None:
         """Start, with or without a permit."""
-        self.run("pg_ctl", "start", "-st600", "-D", str(self.settings), "-l", f"{self.root}/log")
+        self.run("pg_ctl", "start", "-st600", "-D", str(self.settings), "-l", str(self.log))
 
     def stop(self, mode: str = "immediate") -> None:
         """Stop it, if it runs."""

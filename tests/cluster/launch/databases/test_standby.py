@@ -2,7 +2,7 @@
 
 import shutil
 import socket
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing
 from pathlib import Path
 
@@ -124,6 +124,78 @@ def test_promotion_is_refused_unless_the_primary_stays_silent_and_a_person_agree
     with pytest.raises(DeploymentError, match="may be the one that is cut off"):
         next(promote(site.pairs[1], site.file, refuse))
     assert standby.is_standby
+
+
+RAISED = {
+    "max_connections": 120,
+    "max_worker_processes": 16,
+    "max_wal_senders": 12,
+    "max_prepared_transactions": 5,
+    "max_locks_per_transaction": 200,
+}
+
+
+def raise_on_primary(
+    site: Site, settings: dict[str, int], note: str, then: Callable[[], None] = lambda: None
+) -> None:
+    """Return when the standby has received a write that follows the new settings."""
+    primary, standby = site.servers
+    for name, value in settings.items():
+        primary.sql(f"ALTER SYSTEM SET {name} = {value}")
+    primary.control("restart")
+    write(site, note)
+    then()
+    written = primary.sql("SELECT pg_current_wal_flush_lsn()")
+    wait_until(lambda: standby.sql(f"SELECT pg_last_wal_receive_lsn() >= '{written}'") == "t")
+
+
+def test_standby_takes_over_each_setting_that_the_primary_has_raised(site: Site) -> None:
+    standby, own = site.servers[1], site.servers[1].settings / "conf.d/quorumbook.conf"
+    standby.write(own, "max_connections = 100 # as installed\n")
+    assert replication.match_primary(site.pairs[1]) == []
+    raise_on_primary(site, RAISED, "after")
+    wait_until(lambda: standby.sql("SELECT pg_is_wal_replay_paused()") == "t")
+
+    assert replication.match_primary(site.pairs[1]) == [*RAISED]
+
+    wait_until(lambda: notes(standby) == ["after"])
+    assert own.read_text() == "max_connections = 120\n"
+    assert (
+        replication.match_primary(site.pairs[1]) == replication.match_primary(site.pairs[0]) == []
+    )
+
+
+def test_promotion_replays_a_raised_setting_that_the_standby_has_not_reached(site: Site) -> None:
+    standby = site.servers[1]
+    standby.sql("ALTER SYSTEM SET recovery_min_apply_delay = '1h'")
+    standby.stop("fast")
+    write(site, "before")
+    raise_on_primary(site, {"max_worker_processes": 16}, "after", then=standby.start)
+    assert notes(standby) == []
+    fail_over(site)
+    assert (standby.is_standby, notes(standby)) == (False, ["after", "before"])
+
+
+def test_setting_that_cannot_be_raised_is_named_and_the_standby_keeps_running(site: Site) -> None:
+    standby, main = site.servers[1], site.servers[1].settings / "postgresql.conf"
+    standby.write(standby.settings / "tuned", "max_wal_senders = 10\n")
+    standby.write(main, f"{main.read_text()}include = 'tuned'\n")
+    raise_on_primary(site, {"max_wal_senders": 12}, "after")
+    wait_until(lambda: standby.sql("SELECT pg_is_wal_replay_paused()") == "t")
+    site.servers[0].stop()
+    with pytest.raises(DeploymentError, match="needs max_wal_senders = 12"):
+        next(promote(site.pairs[1], site.file, lambda _: None))
+    assert notes(standby) == []
+
+    standby.sql("SELECT pg_wal_replay_resume()")  # PostgreSQL shuts down.
+    wait_until(lambda: not (standby.data / "postmaster.pid").exists())
+    with pytest.raises(DeploymentError, match=r"in its log is: .* max_wal_senders = 10 is a lower"):
+        next(promote(site.pairs[1], site.file, lambda _: None))
+
+    standby.write(standby.settings / "tuned", "")
+    standby.start()
+    fail_over(site)
+    assert notes(standby) == ["after"]
 
 
 def test_programs_never_choose_the_old_primary_although_both_take_writes(site: Site) -> None:
