@@ -12,9 +12,14 @@ from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.catalogue.tables import Kind, Subjects
+from quorumbook.cluster.catalogue.tables import Kind, Subjects, own_entry
 from quorumbook.cluster.markets.model import EventPlan, MarketPlan
-from quorumbook.cluster.markets.safeguards import is_sold_with, key_with_rule, with_safeguards
+from quorumbook.cluster.markets.safeguards import (
+    is_sold_with,
+    key_with_rule,
+    sold_rules,
+    with_safeguards,
+)
 from quorumbook.cluster.markets.texts import add_texts, planned_entry, show_repair
 from quorumbook.cluster.parsing.titles import name_key
 from quorumbook.cluster.venue.market_rules import give_grid, market_with_rules
@@ -44,11 +49,13 @@ class Listing:
     """Whether the event was found by its name, not by its key."""
     safeguarded: set[str] = field(default_factory=set)
     """The markets that were created with the terms of `safeguards.py`."""
+    without_line: set[str] = field(default_factory=set)
+    """Those of them whose rules were written before rules named the threshold and the tie."""
 
     @property
     def sold(self) -> EventPlan:
         """Return the plan with the terms that the markets which exist were created with."""
-        return with_safeguards(self.plan, self.safeguarded)
+        return with_safeguards(self.plan, self.safeguarded, self.without_line)
 
     @property
     def missing(self) -> list[MarketPlan]:
@@ -82,6 +89,10 @@ async def survey(client: Client, plan: EventPlan, event: EventRecord | None = No
             terms = market.rule and await client.queries.market_terms(found.number)
             if terms and is_sold_with(terms.key, listing.event.name, found.name):
                 listing.safeguarded.add(market.name)
+                has_terms = market.name not in listing.unfinished or any(terms.rules_hash)
+                earlier = sold_rules(plan, market, names_line=False)
+                if has_terms and terms.rules_hash == rules_hash(earlier):
+                    listing.without_line.add(market.name)
     return listing
 
 
@@ -131,10 +142,20 @@ def describe(
     transaction: Transaction, cluster_id: bytes, listing: Listing, pictures: dict[str, bytes]
 ) -> None:
     """Write the texts that the catalogue lacks, for an event whose markets exist."""
-    plan, event = listing.sold, listing.event
+    event = listing.event
     assert event is not None
     records = {one.number: one for one in listing.markets.values()}
     subjects = Subjects(cluster_id, {event.number: event}, records)
+    for begun in listing.plan.markets:
+        # An earlier release may have written the texts, and ended before the log had their hash.
+        if begun.name in listing.unfinished and begun.name in listing.safeguarded:
+            entry = own_entry(
+                transaction, Kind.MARKET, listing.markets[begun.name].number, subjects
+            )
+            earlier = sold_rules(listing.plan, begun, names_line=False)
+            if entry.get("title") and entry["rules"] == earlier:
+                listing.without_line.add(begun.name)
+    plan = listing.sold
     for market in (None, *plan.markets):
         key = (Kind.EVENT.value, event.number)
         if market is not None:

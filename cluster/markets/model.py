@@ -156,6 +156,8 @@ class MarketPlan:
     match: Match | None = None
     spans: Mapping[str, str] = field(default_factory=dict, compare=False)
     """The times that count from the reading of the file, such as "in 30d", by column."""
+    lacks_line: bool = field(default=True, compare=False)
+    """Whether the rules still need the sentences that name the threshold and the tie."""
     omitted: frozenset[str] = field(default=frozenset(), compare=False)
     """The columns that its row leaves open, of those whose default is chosen at the listing."""
 

@@ -21,6 +21,7 @@ from quorumbook.cluster.parsing.titles import name_key
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 HALF: Final = PRICE_SCALE // 2
+TIE_WORDS: Final = {0: "NO wins", PRICE_SCALE: "YES wins", HALF: "both sides pay 0.50"}
 _UNITS: Final = (("day", 86_400), ("hour", 3_600), ("minute", 60), ("second", 1))
 
 
@@ -38,11 +39,18 @@ def pays_half_if_unmoved(rule: Rule) -> bool:
     return bool(rule.give_up_ns) and rule.above is None and not rule.is_tie_given
 
 
-def with_safeguards(event: EventPlan, names: Collection[str] | None = None) -> EventPlan:
-    """Return an event in which the markets with these names, or all, have and state the terms."""
+def with_safeguards(
+    event: EventPlan, names: Collection[str] | None = None, without_line: Collection[str] = ()
+) -> EventPlan:
+    """Return an event in which the markets with these names, or all, have and state the terms.
+
+    Those in `without_line` were listed before rules named the threshold and the tie.
+    """
     markets = tuple(
-        _stated(one, is_exclusive=event.exclusive) if names is None or one.name in names else one
-        for one in event.markets
+        _stated(market, is_exclusive=event.exclusive, names_line=market.name not in without_line)
+        if names is None or market.name in names
+        else market
+        for market in event.markets
     )
     # The page shows a text that the event and its markets share only once.
     pairs = zip(event.markets, markets, strict=True)
@@ -51,10 +59,31 @@ def with_safeguards(event: EventPlan, names: Collection[str] | None = None) -> E
     return replace(event, markets=markets, texts=replace(event.texts, rules=rules))
 
 
-def _stated(market: MarketPlan, *, is_exclusive: bool) -> MarketPlan:
+def sold_rules(event: EventPlan, market: MarketPlan, *, names_line: bool) -> str:
+    """Return the rules of one market with the terms."""
+    return _stated(market, is_exclusive=event.exclusive, names_line=names_line).texts.rules
+
+
+def _line_words(rule: Rule) -> str:
+    tie = TIE_WORDS[rule.tie_price]
+    if rule.above is None:
+        return (
+            "YES wins if the source's value at the end is above its value at the start, and NO "
+            f"wins if it is below. If they are equal, {tie}."
+        )
+    line = f"{rule.above.normalize():,f}"
+    return (
+        f"YES wins if the source's value is above {line}, and NO wins if it is below. If it is "
+        f"exactly {line}, {tie}."
+    )
+
+
+def _stated(market: MarketPlan, *, is_exclusive: bool, names_line: bool) -> MarketPlan:
     if market.rule is None:
         return market
     rule, sentences = safeguarded(market.rule, is_exclusive=is_exclusive), []
+    if names_line and market.lacks_line:
+        sentences.append(_line_words(rule))
     if pays_half_if_unmoved(rule):
         sentences.append(
             "A source that has not moved decides nothing: if it has the same round or update at "

@@ -21,6 +21,7 @@ from quorumbook.cluster.markets.model import (
     Terms,
     Texts,
 )
+from quorumbook.cluster.markets.safeguards import TIE_WORDS
 from quorumbook.cluster.output.times import at_text
 from quorumbook.cluster.parsing.written_durations import duration_text, written_duration
 from quorumbook.cluster.parsing.written_times import moment_of, nanoseconds_of
@@ -31,7 +32,6 @@ _MONDAY: Final = datetime(1970, 1, 5, tzinfo=UTC)
 _EVENT_NAME: Final = re.compile(r"(\S+) (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ)/([1-9]\d{0,8}[smhd])")
 _MARKET_END: Final = re.compile(r" up| >(0|-?(?:0(?=\.)|[1-9]\d*)(?:\.\d+)?)|")
 _PLACEHOLDER: Final = re.compile(r"\{(start|end|above)(?::([^{}]*))?\}")
-_TIES: Final = {0: "NO wins", PRICE_SCALE: "YES wins", PRICE_SCALE // 2: "both sides pay 0.50"}
 
 
 def is_period(name: str) -> bool:
@@ -155,6 +155,7 @@ class Series:
             texts=texts,
             rule=rule,
             place=self.place,
+            lacks_line=bool(self.texts.rules),
         )
 
     def _usual_rules(self, period: Period, above: Decimal | None, tie: int) -> str:
@@ -163,7 +164,7 @@ class Series:
         return (
             f"YES wins if the value of {self.texts.source or 'the source'} at "
             f"{end} is above {mark}, and NO wins if it is below. If they are "
-            f"equal, {_TIES[tie]}. If the source fails, the result is delayed."
+            f"equal, {TIE_WORDS[tie]}. If the source fails, the result is delayed."
         )
 
     def _filled(
