@@ -81,6 +81,8 @@ class MakerStatus:
     house: HouseStatus = field(default_factory=HouseStatus)
     unquoted_leagues: list[str] = field(default_factory=list)
     """Each with its table's name, as in "football PL"."""
+    credits_left: dict[str, int] = field(default_factory=dict)
+    """By table, what its source of odds says that the key may still spend."""
 
 
 @dataclass(slots=True)
@@ -244,6 +246,11 @@ class Maker:
         failing = list(self._matches.troubles.values())
         failing += [one for feed in self._odds.values() for one in feed.troubles()]
         self._status.matches_without_odds = sum(len(one.doubts) for one in self._odds.values())
+        self._status.credits_left = {
+            table: feed.credits_left
+            for table, feed in self._odds.items()
+            if feed.credits_left is not None
+        }
         self._status.unquoted_leagues = [
             f"{table} {league}".strip()
             for table, feed in self._odds.items()

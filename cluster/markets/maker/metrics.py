@@ -65,6 +65,12 @@ class MakerMetrics:
                 "league",
                 dict.fromkeys(now.unquoted_leagues, 1),
             ),
+            (
+                "odds_credits_left",
+                "What the key for a table's outside odds may still spend, if their source says so",
+                "table",
+                now.credits_left,
+            ),
             ("loss_today_micro_usdc", "Its loss since 00:00 UTC", now.loss_today),
             ("stopped", "1 while the daily loss limit stops it", now.is_stopped),
         )

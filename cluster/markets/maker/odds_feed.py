@@ -43,6 +43,8 @@ class OddsFeed:
         """For each coming or running match without usable odds, the reason."""
         self.unquoted: dict[str, str] = {}
         """For each league in which no match has usable odds, the reason of one."""
+        self.credits_left: int | None = None
+        """What the key of the odds may still spend, if their source says so."""
         self._leagues = LeagueOdds(sources, table.odds, table.ahead_ns)
         self._books = OutsideBooks(sources, table.odds)
         self._markets: list[Line] = []
@@ -116,6 +118,8 @@ class OddsFeed:
         wanted = self.board.leagues_in_use(asked_ns) if self.board.lines_ns else None
         self.board.take_lines(await self._leagues.read(wanted, notes), asked_ns, notes)
         self._asked = wanted
+        if notes.credits_left is not None:
+            self.credits_left = notes.credits_left
 
     async def _read_markets(self) -> None:
         self._markets = await self._leagues.read(None, AnswerNotes())

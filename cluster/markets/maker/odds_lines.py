@@ -15,10 +15,15 @@ from quorumbook.cluster.markets.matches.addresses import urls_around
 from quorumbook.cluster.markets.matches.fixture import AWAY, HOME, Fixture
 from quorumbook.cluster.markets.matches.odds_source import OddsSource
 from quorumbook.cluster.markets.matches.pairing import APART_MAX_NS, plain_name
+from quorumbook.cluster.markets.matches.polymarket_format import (
+    FIRST_VERSION,
+    VERSION_POINTER,
+    token_pointer,
+)
 from quorumbook.cluster.markets.matches.provider import ODDS
 from quorumbook.cluster.markets.matches.similar_names import are_similar
 from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
-from quorumbook.cluster.markets.resolvers.json_fields import number_at, text_at
+from quorumbook.cluster.markets.resolvers.json_fields import number_at, text_at, text_if_any
 from quorumbook.cluster.markets.resolvers.list_entries import (
     pages_of,
     time_at,
@@ -53,6 +58,8 @@ class Line(NamedTuple):
     """As the feed of matches names it, if the source was asked for one league."""
     token: str = ""
     """Names the order book of the source's first team."""
+    version: str = ""
+    """Of a market in Polymarket's format."""
 
     @property
     def title(self) -> str:
@@ -97,15 +104,30 @@ def read_lines(pages: Iterable[object], odds: OddsSource) -> list[Line]:
                 failure = error
     if failure and not lines:
         raise failure
-    return list(dict.fromkeys(lines))  # Pages can overlap.
+    return _without_twins(list(dict.fromkeys(lines)))  # Pages can overlap.
+
+
+def _without_twins(lines: list[Line]) -> list[Line]:
+    """Keep one version of a match that is listed in two: the first, unless only the other has odds.
+
+    Two entries of one version stay, so that the pairing refuses them.
+    """
+    versions: dict[tuple[frozenset[str], int], str] = {}
+    for line in sorted(lines, key=lambda line: (not line.chances, line.version != FIRST_VERSION)):
+        versions.setdefault((frozenset(line.names), line.starts_ns), line.version)
+    return [
+        line for line in lines if versions[frozenset(line.names), line.starts_ns] == line.version
+    ]
 
 
 def _line(entry: object, odds: OddsSource) -> Line:
     provider = odds.provider
     home, away = (text_at(entry, provider.pointers[side]) for side in (HOME, AWAY))
     line = Line((home, away), time_at(entry, provider, "starts"))
+    if odds.is_polymarket:
+        line = line._replace(version=text_if_any(entry, VERSION_POINTER) or FIRST_VERSION)
     if odds.books_url:
-        token = text_at(entry, provider.pointers["token"])
+        token = text_at(entry, token_pointer(provider.pointers["token"], line.version))
         return line._replace(token=token, fault="its order book is not read yet")
     try:
         # An empty time of update counts as very old.

@@ -7,6 +7,8 @@ all outcomes equally for a match that is abandoned, and treat a tie as `draws` s
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
+from quorumbook.cluster.markets.matches.polymarket_format import is_polymarket
+
 WINNER: Final = "winner"
 HALF: Final = "half"
 REFUND: Final = "refund"
@@ -66,7 +68,5 @@ def parse_source_rules(table: Mapping[str, object]) -> SourceRules:
     for key, value in given.items():
         if value not in (WINNER, HALF, REFUND):
             raise ValueError(f'`pays`: {key} is "{WINNER}", "{HALF}" or "{REFUND}"')
-    # Files from before this key are recognised by the pointers that only Polymarket has.
-    pointers = (str(table.get(one)) for one in ("home_odds", "token"))
-    is_polymarket = any(one.startswith(("/outcomePrices/", "/clobTokenIds/")) for one in pointers)
-    return (_OF_POLYMARKET if is_polymarket else SourceRules())._replace(**given)
+    # Files from before this key have no `pays`.
+    return (_OF_POLYMARKET if is_polymarket(table) else SourceRules())._replace(**given)

@@ -1,11 +1,12 @@
 """The table `[matches.odds]`: where the maker reads outside odds, and how it quotes around them."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final, TypeVar
 
 from quorumbook.cluster.markets import cells
 from quorumbook.cluster.markets.matches.odds_rules import SourceRules, parse_source_rules
+from quorumbook.cluster.markets.matches.polymarket_format import is_polymarket, with_both_versions
 from quorumbook.cluster.markets.matches.provider import Provider, parse_list
 from quorumbook.cluster.markets.secret_addresses import VARIABLE
 from quorumbook.cluster.markets.source import check_url
@@ -47,6 +48,8 @@ class OddsSource:
     """Where the order books are, if the list only names each match's token."""
     depth: int = 0
     """The shares that each side of a book must offer."""
+    is_polymarket: bool = False
+    """Whether its entries are markets in Polymarket's format, which have a version."""
 
 
 def parse_odds_source(table: object) -> OddsSource:
@@ -59,6 +62,8 @@ def parse_odds_source(table: object) -> OddsSource:
     else:
         provider = parse_list(table, _NEEDED, _OPTIONAL, ("format", "books", *_OTHER))
         form = str(table.get("format", "")).casefold()
+    if is_polymarket(table):
+        provider = replace(provider, list_url=with_both_versions(provider.list_url))
     if form not in {"decimal", "american", "probability"}:
         raise ValueError(
             '`format` is "decimal" for odds like 2.50, "american" for +150, '
@@ -90,6 +95,7 @@ def parse_odds_source(table: object) -> OddsSource:
         _leagues(table, provider.list_url),
         _read(table, "books", _books_url, ""),
         _read(table, "depth", _depth, 200),
+        is_polymarket(table),
     )
 
 

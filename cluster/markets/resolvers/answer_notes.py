@@ -16,16 +16,21 @@ class AnswerNotes:
     """For how long a cache may serve one. Even a new copy then hides the next changes."""
     credits: int = 0
     """What they have cost. An answer that does not say so counts as one."""
+    credits_left: int | None = None
+    """What the key may still spend, if the source says so."""
 
     def forget(self) -> None:
         """Begin again."""
         self.age_seconds = self.cached_seconds = self.credits = 0
+        self.credits_left = None
 
     def take(self, headers: Mapping[str, str]) -> None:
         """Add one answer."""
         self.age_seconds = max(self.age_seconds, _number(headers.get("age", ""), 0))
         self.cached_seconds = max(self.cached_seconds, self.age_seconds, _lifetime(headers))
         self.credits += _number(headers.get("x-requests-last", ""), 1)
+        if (left := _number(headers.get("x-requests-remaining", ""), -1)) >= 0:
+            self.credits_left = left
 
 
 def _lifetime(headers: Mapping[str, str]) -> int:

@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import re
 import time
 from collections import defaultdict
 from collections.abc import AsyncIterator
@@ -39,6 +40,8 @@ _BUSY_SECONDS: Final = 10.0
 """The pause after HTTP 429 that names none."""
 _TURN_SECONDS: Final = 1.0
 """So long a request waits for the one before it, whose answer may ask for a pause."""
+_ERROR_CODE: Final = re.compile(rb'"error_code"\s*:\s*"([A-Z_]{1,60})"')
+"""The Odds API answers 401 both to a wrong key and when the credits are used up."""
 _KEPT: Final = 4_096
 _GONE: Final = {HTTPStatus.MOVED_PERMANENTLY, HTTPStatus.PERMANENT_REDIRECT, HTTPStatus.GONE}
 _DENIED: Final = {401, 402, 403, 407, 429, 451}
@@ -148,7 +151,8 @@ class JsonReader:
             answer = await _send(request)
             if answer.status == HTTPStatus.OK:
                 return answer
-            text, wait_s = f"answers HTTP {answer.status}", retry_after_s(answer.headers)
+            text = f"answers HTTP {answer.status}{_error_code(answer)}"
+            wait_s = retry_after_s(answer.headers)
             if wait_s is None and answer.status == HTTPStatus.TOO_MANY_REQUESTS:
                 wait_s = _BUSY_SECONDS
             if wait_s:
@@ -166,6 +170,12 @@ async def _send(request: Request) -> Answer:
             raise BrokenSourceError(f"answers with more than {BYTES_MAX >> 20} MiB") from error
         kind = NoAccessError if error.failure in _OWN_FAILURES else NoAnswerError
         raise kind(str(error)) from error
+
+
+def _error_code(answer: Answer) -> str:
+    """Return the code in a refusal, in brackets. Its other texts could repeat the key."""
+    found = _ERROR_CODE.search(answer.content)
+    return f" ({found[1].decode()})" if found else ""
 
 
 def _refusal(source: JsonAddress, status: int, text: str) -> SourceFailedError:

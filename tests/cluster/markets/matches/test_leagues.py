@@ -86,14 +86,21 @@ async def test_football_example_sends_each_key_to_its_own_provider_and_names_a_b
             assert "apiKey" not in request.query
             return matches.answer(request)
         if request.query["apiKey"] != key or "X-Auth-Token" in request.headers:
-            return web.Response(status=401)
+            refusal = {
+                "message": f"{request.query['apiKey']} is wrong",
+                "error_code": "INVALID_KEY",
+            }
+            return web.json_response(refusal, status=401)
         return [line | {"bookmakers": [{"markets": [market]}]}] * ("/soccer_epl/" in request.path)
 
     world.answer = answer
     (table,) = world.file(with_keys((EXAMPLES / "football.toml").read_text(), "URL")).matches
     assert table.variables == {"QUORUMBOOK_FEED_FOOTBALL", "QUORUMBOOK_FEED_ODDS_API"}
     monkeypatch.setenv("QUORUMBOOK_FEED_FOOTBALL", TOKEN)
-    for given, reason in (("", "needs the variable QUORUMBOOK_FEED_ODDS_API"), ("9z9z", "401")):
+    for given, reason in (
+        ("", "needs the variable QUORUMBOOK_FEED_ODDS_API"),
+        ("9z9z", r"401 \(INVALID_KEY\)"),
+    ):
         monkeypatch.setenv("QUORUMBOOK_FEED_ODDS_API", given)
         with pytest.raises(MarketsFileError, match=reason) as failure:
             await current_pairings(table)

@@ -4,6 +4,7 @@ import re
 import time
 from pathlib import Path
 from typing import Any
+from urllib.parse import parse_qs, urlsplit
 
 import orjson
 import pytest
@@ -62,6 +63,46 @@ def test_book_gives_the_middle_at_its_depth_or_a_reason(given: object, outcome: 
     (line,) = read_lines([document({"markets": [MARKET | {"gameStartTime": at(9)}]})], odds)
     line = OutsideBooks(Sources(), odds).line_with(line, document(given), BEGINS * 10**9)
     assert str(outcome) in line.fault if isinstance(outcome, str) else line.chances[0] == outcome
+
+
+@pytest.mark.parametrize("name", ["mlb", "mlb-live", "riot"])
+def test_shipped_feed_and_an_earlier_copy_ask_for_both_versions(name: str, tmp_path: Path) -> None:
+    shipped = re.sub(r"(?m)^picture .*", "", (EXAMPLES / f"{name}.toml").read_text())
+    for text in (shipped, shipped.replace("&version=v1&version=v2", "")):
+        (file := tmp_path / "feed.toml").write_text(text)
+        odds = read_markets_file(file).matches[0].odds
+        assert odds is not None
+        query = parse_qs(urlsplit(odds.provider.page_address(odds.provider.list_url, 1).url).query)
+        assert (query["version"], query["limit"]) == (["v1", "v2"], ["100"])
+
+
+def test_book_of_version_2_is_under_its_position_and_a_twin_counts_once() -> None:
+    odds = read_markets_file(SHIPPED).matches[0].odds
+    assert odds is not None
+    first = MARKET | {"gameStartTime": at(9)}
+    second = first | {"version": "v2", "positionIds": ["901", "902"]}
+    for listed, tokens in (
+        ([second], ["901"]),
+        ([second, first], [TOKEN]),
+        ([second, first | {"gameStartTime": at(99_999)}], ["901", TOKEN]),
+    ):
+        assert [line.token for line in read_lines([document({"markets": listed})], odds)] == tokens
+
+
+def test_twin_with_odds_is_preferred() -> None:
+    odds = read_markets_file(EXAMPLES / "mlb.toml").matches[0].odds
+    assert odds is not None
+    empty = MARKET | {"gameStartTime": at(9), "outcomePrices": '["0.5", "0.5"]'}
+    quoted = {"version": "v2", "outcomePrices": '["0.7", "0.3"]', "bestBid": 0.69, "bestAsk": 0.71}
+    (line,) = read_lines([document({"markets": [empty, empty | quoted]})], odds)
+    assert line.chances == pytest.approx((0.7, 0.3))
+
+
+def test_notes_have_the_credits_that_were_left_at_the_last_answer() -> None:
+    notes = AnswerNotes()
+    for headers in ({"x-requests-remaining": "3"}, {"x-requests-remaining": "0"}, {}):
+        notes.take(headers)
+    assert notes.credits_left == 0
 
 
 def recorded(bids: str, asks: str, tick: str, last: str) -> dict[str, Any]:
