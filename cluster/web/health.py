@@ -50,6 +50,7 @@ def checks_of(services: Services) -> dict[str, bool]:
         "copy": permissions.is_durable and not permissions.copy_failure,
         "history": not services.past.mismatch,
         "capacity": not services.overload.is_reported,
+        "clock": not services.own_clock.trouble,
         **({} if block_list is None else {"block_list": not block_list.failure}),
     }
 
@@ -74,6 +75,11 @@ class WebMetrics(Collector):
                 "permissions_age_seconds",
                 "Time since API keys and logins were compared with the database",
                 max(0.0, time.time() - services.permissions.compared_at / 1_000),
+            ),
+            (
+                "clock_offset_seconds",
+                "How far the machine's clock is ahead of the exchange's time",
+                services.own_clock.offset_seconds,
             ),
         )
         requests = CounterMetricFamily(
@@ -210,7 +216,9 @@ def health_routes(services: Services) -> list[Route]:
         if services.is_draining:
             is_ready, status = False, "draining"
         body: dict[str, object] = {"status": status, "checks": checks}
-        if not checks["capacity"]:
+        if not checks["clock"]:
+            body["message"] = services.own_clock.trouble
+        elif not checks["capacity"]:
             body["message"] = "overloaded: some reads or new orders are refused"
         return JSONResponse(body, 200 if is_ready else 503, _UNCACHED)
 

@@ -66,6 +66,7 @@ from quorumbook.cluster.web.venue.history_threads import HistoryThreads, asker
 from quorumbook.cluster.web.venue.kept_feeds import KeptFeeds
 from quorumbook.cluster.web.venue.market_feed import follow_market
 from quorumbook.cluster.web.venue.markets import Markets
+from quorumbook.cluster.web.venue.own_clock import OwnClock
 from quorumbook.cluster.web.venue.owners import Owners
 from quorumbook.cluster.web.venue.past import LIMITS as HISTORY_LIMITS
 from quorumbook.cluster.web.venue.past import Past
@@ -123,6 +124,7 @@ class Services:
         self.unsent_orders: Final = UnsentOrders(self.overload.order_refusal)
         client = self._own_client = self._client()
         self.exchange: Final = Exchange(self._client, client)
+        self.own_clock: Final = OwnClock(client.queries)
         self.followers: Final = Followers(self.nodes, client, self._reader_at)
         self.owners: Final = Owners(self._reader(), clock, client)
         self.shares: Final = Shares(settings.rates, self.owners.last_address_of, clock)
@@ -195,6 +197,7 @@ class Services:
             self.admission,
             self.rewards,
             self.history_lag,
+            self.own_clock,
         ):
             self.keep_running(part.run())
         if self.chain is not None:

@@ -612,6 +612,14 @@ groups:
           summary: "The market maker lacks cash, or is stopped by a limit, in {{ $value }} markets"
           runbook_url: docs/exchange/market-maker.md#when-the-maker-fails
 
+      - alert: QuorumbookOddsCreditsLow
+        expr: predict_linear(quorumbook_maker_odds_credits_left[6h], 2 * 86400) <= 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The credits for the outside odds of {{ $labels.table }} last less than two days"
+          runbook_url: docs/exchange/outside-odds.md
+
       - alert: QuorumbookLeagueWithoutOdds
         expr: quorumbook_maker_league_without_odds == 1
         for: 2m
@@ -655,12 +663,20 @@ groups:
           runbook_url: docs/on-call/runbook.md#a-web-process-fails
 
       - alert: QuorumbookWebCheckFails
-        expr: quorumbook_web_check_ok{check!~"database|capacity"} == 0
+        expr: quorumbook_web_check_ok{check!~"database|capacity|clock"} == 0
         for: 2m
         labels: { severity: warning }
         annotations:
           summary: "The check {{ $labels.check }} fails in web process {{ $labels.instance }}"
           runbook_url: docs/on-call/runbook.md#a-web-process-fails
+
+      - alert: QuorumbookWebClockWrong
+        expr: abs(quorumbook_web_clock_offset_seconds) > 2
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The clock of web process {{ $labels.instance }} differs from the exchange's by {{ $value | humanizeDuration }}"
+          runbook_url: docs/on-call/runbook.md#a-clock-is-wrong
 
       - alert: QuorumbookWebOverloaded
         expr: quorumbook_web_check_ok{check="capacity"} == 0

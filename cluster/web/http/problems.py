@@ -13,6 +13,7 @@ from quorumbook.client import (
     OutcomeUnknownError,
     QueryRefusedError,
     RejectedError,
+    SessionLostError,
     SessionOverError,
 )
 from quorumbook.client.explanations import EXPLANATIONS
@@ -134,7 +135,10 @@ def problem_of(error: ClientError) -> Problem:
     if isinstance(error, ArgumentError):
         return invalid(error.name, str(error))
     if isinstance(error, OutcomeUnknownError):
-        message = "no answer came in time: repeat the request with the same idempotency key"
+        cause = "no answer came in time"
+        if isinstance(error, SessionLostError):
+            cause = "the exchange has ended this server's session, and GET /healthz may say why"
+        message = f"{cause}: repeat the request with the same idempotency key"
         return Problem(504, "outcome_unknown", message, status=UNKNOWN)
     if isinstance(error, QueryRefusedError) and error.reason is Refusal.NOT_FOUND:
         return not_found("thing")

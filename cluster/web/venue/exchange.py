@@ -81,6 +81,8 @@ class Exchange:
             session = self.client.session
             if session.failure is None and session.number:
                 return
+            if session.failure is not None:
+                _log.warning("exchange_session_lost", reason=str(session.failure))
             await self.client.open()
             _log.info("exchange_open", session=session.number)
 

@@ -193,6 +193,7 @@ CASES: Final[dict[str, Case]] = {
     },
     "QuorumbookWebDown": {f"up{{{_WEB}}}": gauge(1, 0)},
     "QuorumbookWebCheckFails": {f'quorumbook_web_check_ok{{{_WEB},check="copy"}}': gauge(1, 0)},
+    "QuorumbookWebClockWrong": {f"quorumbook_web_clock_offset_seconds{{{_WEB}}}": gauge(1, -120)},
     "QuorumbookWebOverloaded": {f'quorumbook_web_check_ok{{{_WEB},check="capacity"}}': gauge(1, 0)},
     "QuorumbookWebWithoutDatabase": {
         f'quorumbook_web_check_ok{{{_WEB},check="database"}}': gauge(1, 0)
@@ -301,6 +302,9 @@ CASES: Final[dict[str, Case]] = {
     },
     "QuorumbookMakerDown": {f"up{{{_MAKER}}}": gauge(1, 0)},
     "QuorumbookMakerRejected": {f"quorumbook_maker_hindered_markets{{{_MAKER}}}": gauge(0, 3)},
+    "QuorumbookOddsCreditsLow": {
+        f'quorumbook_maker_odds_credits_left{{{_MAKER},table="football"}}': gauge(500, 20)
+    },
     "QuorumbookLeagueWithoutOdds": {
         f'quorumbook_maker_league_without_odds{{{_MAKER},league="football PL"}}': gauge(0, 1)
     },

@@ -1,0 +1,40 @@
+"""A web process names a clock that differs from the exchange's time."""
+
+from pathlib import Path
+from urllib.request import urlopen
+
+import pytest
+
+from tests.cluster.web.conftest import Venue
+from tests.support.waiting import wait_until
+from tests.support.web.browser import Browser
+from tests.support.web.web_process import OtherWeb, checks_of
+
+pytestmark = pytest.mark.slow
+SHIFTED = """\
+import time
+right_ns = time.time_ns
+time.time_ns = lambda: right_ns() + {} * 10**9
+time.time = lambda: time.time_ns() / 1e9
+"""
+
+
+@pytest.mark.parametrize(("seconds", "direction"), [(120, "ahead of"), (-120, "behind")])
+def test_wrong_clock_shows_in_health_metrics_and_log(
+    venue: Venue, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, seconds: int, direction: str
+) -> None:
+    (tmp_path / "sitecustomize.py").write_text(SHIFTED.format(seconds))
+    monkeypatch.setenv("PYTHONPATH", str(tmp_path), prepend=":")
+    other = OtherWeb(venue.terminal.data, tmp_path / "web")
+    with other.running():
+        wait_until(lambda: not checks_of(other.url)["clock"])
+        health = Browser(other.url)("GET", "/healthz")
+        with urlopen(f"{other.url}/metrics") as page:  # noqa: S310 - the test's own process
+            metrics = page.read().decode()
+        wait_until(lambda: "clock_wrong" in (other.folder / "output.log").read_text())
+
+    assert (health.status, health.json["status"]) == (200, "degraded")
+    assert f"seconds {direction} the exchange's" in health.json["message"]
+    offset = metrics.partition("\nquorumbook_web_clock_offset_seconds ")[2].split()[0]
+    assert 2 < float(offset) * 120 / seconds <= 120
+    assert checks_of(venue.url)["clock"]
