@@ -106,7 +106,8 @@ def set_times(market: int, *, data: Path, **chosen: int | None) -> Result:
 def set_grid(market: int, *, tick: int | None, data: Path, **chosen: int | None) -> Result:
     """Set the valid prices and sizes of orders in MARKET.
 
-    Open orders that no longer fit are cancelled. Settings that you leave out stay as they are.
+    Open orders at prices that are no longer valid are cancelled. A minimum applies only to new
+    orders, so smaller open ones stay. Settings that you leave out stay as they are.
 
     Example: quorumbook market grid 1 --tick 0.01 --edge 0.04 --edge-tick 0.001 --min-shares 5
     """

@@ -145,9 +145,14 @@ async def _read_vault(
         int.from_bytes(one, "big") for one in await chain.call(vault.address, questions)
     )
     place = "0x" + vault.address.hex()
-    for name, amount in await chain.run(
-        find_stray(await chain.usdc(vault.address), place, address)
-    ):
+    strays = await chain.run(find_stray(await chain.usdc(vault.address), place, address))
+    if strays.first_block:
+        warnings.append(
+            "USDC that were sent straight to the vault were searched only from block "
+            f"{strays.first_block} on. For a deposit that is missing for longer, look at the "
+            "wallet's transfers in a block explorer"
+        )
+    for name, amount in strays.transfers:
         warnings.append(
             f"{usdc(amount)} USDC were sent straight to the vault, in {name}. That is not a "
             "deposit: the money is lost, because nobody can credit or return it"

@@ -43,7 +43,7 @@ async def find_events(services: Services, query: EventsQuery, wanted: Wanted) ->
     """Return events that pass all filters. Raises Problem, ClientError."""
     await _load(services, Kind.EVENT, query)
     named, title = await _named(services, Kind.EVENT, query), query.title_search.casefold()
-    only_active = query.active is None and query.closed is not True and not named
+    only_active = query.active is None and True not in query.closed_states and not named
     ranges = ((query.volume_min, query.volume_max), (query.liquidity_min, query.liquidity_max))
 
     async def passing(rows: list[Row]) -> list[Row]:
@@ -87,7 +87,7 @@ async def _load(services: Services, kind: Kind, query: ListQuery) -> None:
         await services.load(
             kind, await map_in_parts(partial(services.catalogue.number, kind), names)
         )
-    elif query.closed:
+    elif True in query.closed_states:
         await services.load_recent()
 
 
@@ -101,7 +101,7 @@ async def _in_order(
         places = await order.places(services, kind, set.intersection(*named))
     else:
         places = await services.kept_lists.get(
-            (kind, order.fields, bool(query.closed)),
+            (kind, order.fields, True in query.closed_states),
             lambda: order.places(services, kind, held(services, kind)),
         )
     is_absent = "v1" not in query.version or any(getattr(query, one) for one in ABSENT)
@@ -160,14 +160,14 @@ async def _filter(
             ("starts_at_ns", "start_time"),
         )
     }
-    closed = False if query.closed is None and not is_lookup else query.closed
+    closed = query.closed_states or {False, is_lookup}
     # ccxt asks for closed events with `active=false&closed=true`.
-    active = None if query.closed and not query.active else query.active
+    active = None if query.closed_states == {True} and not query.active else query.active
     passes_tags = _tag_filter(query)
     rows = [
         one
         for one in rows
-        if closed in {None, one.is_closed}
+        if one.is_closed in closed
         and active in {None, one.is_active}
         and _is_within(one.lots / SHARE, volume)
         and _is_within(one.liquidity / (SHARE * PRICE_SCALE), liquidity)

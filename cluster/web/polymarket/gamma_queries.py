@@ -61,7 +61,7 @@ class ListQuery(Absent, frozen=True, kw_only=True):
     id: tuple[str, ...] = ()
     slug: tuple[str, ...] = ()
     active: bool | None = None
-    closed: bool | None = None
+    closed: Annotated[str, Meta(pattern="^([Tt]rue|TRUE|[Ff]alse|FALSE|[01]|any)$")] = ""
     version: tuple[Literal["v1", "v2"], ...] = ("v1",)
     tag_id: tuple[str, ...] = ()
     tag_slug: str = ""
@@ -79,6 +79,13 @@ class ListQuery(Absent, frozen=True, kw_only=True):
     limit: Limit | None = None
     offset: Offset = 0
     after_cursor: str = ""
+
+    @property
+    def closed_states(self) -> set[bool]:
+        """Whether the wanted rows are closed: both for `any`, and nothing if it is not given."""
+        if self.closed == "any":
+            return {True, False}
+        return {self.closed.lower() in {"true", "1"}} if self.closed else set()
 
 
 class EventsQuery(ListQuery, frozen=True, kw_only=True):

@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Awaitable, Callable, Mapping
+from contextlib import suppress
 from functools import partial
 from hashlib import sha1
 from typing import Annotated, Any, Final, TypeVar
@@ -10,7 +11,7 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.web.fairness.long_work import gather_in_parts, next_turn
-from quorumbook.cluster.web.http.problems import invalid
+from quorumbook.cluster.web.http.problems import Problem, invalid
 from quorumbook.cluster.web.polymarket.identifiers import (
     Token,
     condition_text,
@@ -150,9 +151,10 @@ async def get_book(call: Call, query: TokenQuery) -> BookSummary:
 
 @operations.post("/polymarket/books", Access.PUBLIC, Weight.READ)
 async def get_books(call: Call, body: Tokens) -> list[BookSummary]:
-    """Get several order books."""
+    """Get several order books. Unknown tokens are left out, as in all answers for several."""
     call.use(Quota.READS, len(body) // TOKENS_A_READ)
-    return await gather_in_parts(lambda one: book_of(call.services, one.token_id), body, 1)
+    known = await _only_known(call.services, body)
+    return await gather_in_parts(lambda one: book_of(call.services, one.token_id), known, 1)
 
 
 @operations.get("/polymarket/tick-size")
@@ -222,7 +224,7 @@ async def get_price(call: Call, query: PriceQuery) -> Price:
 async def get_prices(call: Call, body: Tokens) -> dict[str, dict[str, str]]:
     """Get the same for several tokens and sides. Without a side, a token has both."""
     found: dict[str, dict[str, str]] = {}
-    for one in body:
+    for one in await _only_known(call.services, body):
         await next_turn()
         for side in [one.side] if one.side else SIDES:
             price = await _price(call.services, one.token_id, side)
@@ -325,9 +327,19 @@ def _tokens(query: TokensQuery) -> list[BookParams]:
 async def _each(
     call: Call, tokens: list[BookParams], one: Callable[[Services, str], Awaitable[_Answer]]
 ) -> dict[str, _Answer]:
-    names = list(dict.fromkeys(each.token_id for each in tokens))
+    names = list(dict.fromkeys(each.token_id for each in await _only_known(call.services, tokens)))
     found = await gather_in_parts(partial(one, call.services), names, 1)
     return dict(zip(names, found, strict=True))
+
+
+async def _only_known(services: Services, asked: list[BookParams]) -> list[BookParams]:
+    """Leave out the tokens without a market, so that they do not fail the answer for the others."""
+    markets: dict[str, int] = {}
+    for params in asked:
+        with suppress(Problem):
+            markets[params.token_id] = read_token(services.key, params.token_id).market
+    await services.markets.load_markets(set(markets.values()))
+    return [params for params in asked if markets.get(params.token_id) in services.markets.markets]
 
 
 async def _known(services: Services, token_id: str) -> tuple[Token, KnownMarket]:

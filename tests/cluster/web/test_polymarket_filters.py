@@ -88,6 +88,8 @@ def example(venue: Venue) -> Iterator[Example]:
     [
         ("", "Unopened Small Big"),
         ("closed=true", "Closed"),
+        ("closed=True", "Closed"),
+        ("closed=any&id={big.number}&id={closed.number}", "Closed Big"),
         ("active=true&archived=false&closed=false", "Small Big"),
         ("active=false", "Unopened"),
         ("condition_ids={closed.condition}", "Closed"),
@@ -257,6 +259,15 @@ def test_prices_of_several_tokens_can_be_named_in_the_query(example: Example) ->
     assert last == [{"token_id": yes, "price": "0.5", "side": "SELL"}]
     assert example.get("/neg-risk/{big.yes}") == {"neg_risk": False}
     assert example.get("/tick-size/{big.yes}") == example.get("/tick-size?token_id={big.yes}")
+
+
+@pytest.mark.parametrize("path", ["books", "midpoints", "prices", "spreads", "last-trades-prices"])
+def test_unknown_token_is_left_out_of_an_answer_for_several(example: Example, path: str) -> None:
+    without_market = str(int(example.big.yes) + 2_000)
+    body = [{"token_id": token} for token in ("7", example.big.yes, without_market)]
+    answer = example.alice.browser("POST", f"/polymarket/{path}", body)
+    assert (answer.status, len(answer.json)) == (200, 1)
+    assert example.big.yes in str(answer.json)
 
 
 def test_cancel_with_a_misplaced_filter_cancels_nothing(example: Example) -> None:
