@@ -1,6 +1,7 @@
 """Channels of the web API's WebSocket, which go on after a lost connection."""
 
 import asyncio
+import logging
 import random
 from collections.abc import AsyncGenerator
 from contextlib import aclosing
@@ -34,6 +35,11 @@ _KEY_ENDED: Final = 1008
 _MESSAGE_BYTES_MAX: Final = 64 << 20
 _PASSING: Final = ("unavailable", "too_many", "overloaded", "stopping", "login_required")
 """Errors have no status. A login can fail while the server cannot reach its database."""
+_EVENTS_MISSED: Final = (
+    "the exchange cannot send the account's events after sequence %s, so a snapshot follows. Get "
+    "the missed fills from `fills`"
+)
+_log = logging.getLogger("quorumbook")
 
 
 class Channel:
@@ -99,6 +105,8 @@ class Channel:
             if message["type"] == "update" and message["previous"] != self._sequence:
                 return None
             if message["type"] in {"snapshot", "update"}:
+                if message.get("events_missed"):
+                    _log.warning(_EVENTS_MISSED, self._sequence)
                 self._sequence = message["sequence"]
                 return message
 

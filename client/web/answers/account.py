@@ -105,6 +105,7 @@ class AccountSnapshot:
     positions: list[Position]
     orders: list[OpenOrder]
     waiting_orders: list[OpenOrder] | None = None
+    events_missed: bool | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

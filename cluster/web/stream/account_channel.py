@@ -24,7 +24,7 @@ from quorumbook.cluster.web.views.account_events import describe
 from quorumbook.cluster.web.views.order_views import open_order
 
 PAST_MAX: Final = 10_000
-"""Events; who has missed more gets the whole state."""
+"""Events in one update for a reader that has missed more."""
 _COST_PAUSES_SECONDS: Final = (2, 4, 8, 16, 32, 64)
 """Before each new attempt to read a cost that the history did not have. The last one repeats."""
 _MERGE_SECONDS: Final = 2.0
@@ -73,7 +73,7 @@ class AccountChannel:
             self._kept = None
             try:
                 if sequence is None or await self._is_unknown(feed, sequence):
-                    sequence = await self._send_state(feed)
+                    sequence = await self._send_state(feed, has_missed=sequence is not None)
                 while not feed.ended:
                     self._news.clear()
                     if feed.sequence > sequence:
@@ -110,7 +110,7 @@ class AccountChannel:
         record = await self._services.exchange.client.queries.account(self._account)
         return record is None or sequence > record.stream_sequence
 
-    async def _send_state(self, feed: AccountFeed) -> int:
+    async def _send_state(self, feed: AccountFeed, *, has_missed: bool) -> int:
         """Send all there is; events that it has in it already may follow, and change nothing."""
         sequence = feed.sequence
         queries = self._services.exchange.client.queries
@@ -120,7 +120,10 @@ class AccountChannel:
         shown = await map_in_parts(open_order, [one for one in orders if one.order_id not in ends])
         waiting = [open_order(one, ends[one.order_id]) for one in orders if one.order_id in ends]
         state = sequence, sequence, balances, positions, shown
-        self._reader.send(encode(AccountSnapshot(*state, waiting_orders=waiting or UNSET)))
+        snapshot = AccountSnapshot(
+            *state, waiting_orders=waiting or UNSET, events_missed=has_missed or UNSET
+        )
+        self._reader.send(encode(snapshot))
         return sequence
 
     async def _send_events(self, feed: AccountFeed, sequence: int) -> int:
@@ -129,7 +132,7 @@ class AccountChannel:
             await self._wait_for_result(feed.after(sequence))
         events = await self._behind(feed, sequence)
         if events is None:
-            return await self._send_state(feed)
+            return await self._send_state(feed, has_missed=True)
         kept, is_partial = self._kept, self._changes_only and self._kept is not None
         if kept is None:
             holdings = await self._read_all(feed)
@@ -149,15 +152,12 @@ class AccountChannel:
                     await self._news.wait()
 
     async def _behind(self, feed: AccountFeed, sequence: int) -> list[Event] | None:
-        """Return the events behind a sequence; None if they are too many, or kept no more."""
+        """Return the next events behind a sequence; None if no node gives them."""
         if feed.oldest_sequence <= sequence + 1:
             return feed.after(sequence)
-        if feed.sequence - sequence > PAST_MAX:
-            return None
+        upto = min(feed.sequence, sequence + PAST_MAX)
         try:
-            events = await past_executions(
-                self._services.exchange, self._account, sequence, feed.sequence
-            )
+            events = await past_executions(self._services.exchange, self._account, sequence, upto)
         except (ClientError, TimeoutError):
             return None
         is_whole = bool(events) and events[0].header.stream_sequence == sequence + 1

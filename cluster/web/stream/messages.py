@@ -113,7 +113,10 @@ class TradesMessage(msgspec.Struct, frozen=True):
 
 
 class AccountSnapshot(msgspec.Struct, frozen=True):
-    """All that an account has. `waiting_orders` are in a taker delay, if any are."""
+    """All that an account has. `waiting_orders` are in a taker delay, if any are.
+
+    With `events_missed`, it stands for events that cannot be sent: get the fills from the history.
+    """
 
     sequence: int
     previous: int
@@ -123,6 +126,7 @@ class AccountSnapshot(msgspec.Struct, frozen=True):
     type: Literal["snapshot"] = "snapshot"
     channel: Literal["account"] = "account"
     waiting_orders: list[OpenOrder] | msgspec.UnsetType = msgspec.UNSET
+    events_missed: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class AccountUpdate(msgspec.Struct, frozen=True):

@@ -1,17 +1,24 @@
 """WebSocket streams send a snapshot and then every update, also after a reconnect."""
 
+import asyncio
 import json
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from functools import partial
 from typing import Any
 
 import pytest
 from websockets.exceptions import InvalidStatus
 from websockets.sync.client import ClientConnection, connect
 
+from quorumbook.client import Client
+from quorumbook.cluster.web.stream.account_channel import PAST_MAX
+from quorumbook.node.domain.terms import Intent, TimeInForce
 from tests.cluster.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
+from tests.support.web.venue_kinds import on_trial
 
 pytestmark = pytest.mark.integration
 
@@ -117,6 +124,37 @@ def test_account_stream_resumes_with_exactly_the_missed_events(venue: Venue) -> 
         ("order_filled", "4"),
     ]
     assert update["positions"][0]["yes"] == "6"
+
+
+@on_trial
+def test_account_gets_more_missed_events_than_fit_into_one_update(venue: Venue) -> None:
+    alice, market = venue.trader(), venue.open_market("Busy")
+    account = alice("GET", "/v1/session").json["account"]
+
+    async def place_and_cancel() -> tuple[int, int]:
+        async with Client.local(venue.terminal.data) as operator:
+            before = await operator.queries.account(account)
+            for _ in range(PAST_MAX // 200 + 1):
+                order = partial(operator.orders.place, market, Intent.BUY_YES, "0.01", shares=1)
+                ioc = partial(order, time_in_force=TimeInForce.IOC, account=account)
+                await asyncio.gather(*(ioc() for _ in range(200)))
+            after = await operator.queries.account(account)
+        assert before is not None
+        assert after is not None
+        return before.stream_sequence, after.stream_sequence
+
+    with ThreadPoolExecutor(1) as thread:  # Playwright's event loop may run in this one.
+        sequence, newest = thread.submit(asyncio.run, place_and_cancel()).result()
+    assert newest - sequence > PAST_MAX
+    with stream(alice, max_size=None) as own:
+        own.send(op="subscribe", channel="account", after=sequence)
+        while sequence < newest:
+            update = own.next()
+            assert (update["type"], update["previous"]) == ("update", sequence)
+            sequence = update["sequence"]
+        # As after a restore, the exchange has not come so far.
+        own.send(op="subscribe", channel="account", after=newest + 1)
+        assert own.next()["events_missed"] is True
 
 
 def test_private_streams_need_a_login_from_the_same_origin(venue: Venue) -> None:

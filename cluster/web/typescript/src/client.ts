@@ -68,8 +68,15 @@ export class Client {
   }
 
   /** Opens a WebSocket for channels and orders. */
-  stream(options: StreamOptions = {}): Promise<Stream> {
-    return Stream.open(this.#url, this.#key, this.#timeoutMs, options);
+  async stream(options: StreamOptions = {}): Promise<Stream> {
+    for (let attempt = 0; ; attempt++) {
+      try {
+        return await Stream.open(this.#url, this.#key, this.#timeoutMs, options);
+      } catch (error) {
+        if (!(error instanceof ApiError) || error.status === 'rejected' || attempt >= this.#retries) throw error;
+        await pauseAfter(error, attempt);
+      }
+    }
   }
 
   #method<M extends Method>(method: M) {
@@ -93,7 +100,7 @@ export class Client {
           throw mayHaveRun ? new ApiError({ status: 'unknown', code, message }, name, error) : error;
         }
         mayHaveRun ||= name !== undefined && error.status === 'unknown';
-        await sleep(Math.max(error.retryAfterMs, PAUSE_MS * 2 ** Math.min(attempt, 4)) * (1 + Math.random() / 2));
+        await pauseAfter(error, attempt);
       }
     }
   }
@@ -117,6 +124,10 @@ export class Client {
     const message = `${url.origin} answered with HTTP status ${response.status}, but not as the exchange does`;
     throw new ApiError({ status, code: `http_${response.status}`, message }, name);
   }
+}
+
+function pauseAfter(error: ApiError, attempt: number): Promise<void> {
+  return sleep(Math.max(error.retryAfterMs, PAUSE_MS * 2 ** Math.min(attempt, 4)) * (1 + Math.random() / 2));
 }
 
 function addressOf(server: URL, template: string, { path, query }: Terms): URL {

@@ -589,7 +589,10 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** Get candles of a market. An interval without a trade has the last price before it */
+    /**
+     * Get candles of a market. An interval without a trade has the last price before it
+     * @description They end at the market's close. Without `from`, they are the last 500 before that.
+     */
     get: operations['get_candles'];
     put?: never;
     post?: never;
@@ -623,7 +626,7 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** Get up to 50 prices of each market, from its first trade or for the last 30 days */
+    /** Get up to 50 prices of each market, from its first trade or for its last 30 days */
     get: operations['list_sparklines'];
     put?: never;
     post?: never;
@@ -5102,6 +5105,8 @@ export interface components {
     /**
      * AccountSnapshot
      * @description All that an account has. `waiting_orders` are in a taker delay, if any are.
+     *
+     *     With `events_missed`, it stands for events that cannot be sent: get the fills from the history.
      */
     AccountSnapshot: {
       sequence: number;
@@ -5120,6 +5125,7 @@ export interface components {
        */
       channel: 'account';
       waiting_orders?: components['schemas']['OpenOrder'][];
+      events_missed?: boolean;
     };
     /**
      * AccountUpdate

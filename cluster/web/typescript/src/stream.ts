@@ -17,7 +17,7 @@ export interface StreamOptions {
 export type Topic =
   | { channel: 'book' | 'trades'; market: number }
   | { channel: 'tickers'; market?: number }
-  /** With `changes_only`, an update that has this field too names only the positions that changed. */
+  /** Updates have all positions. With `changes_only`, those that have this field name only the changed ones. */
   | { channel: 'account'; market?: never; changes_only?: boolean }
   | { channel: 'live_prices' | 'scores'; market?: never };
 
@@ -42,6 +42,10 @@ interface Subscription {
   sequence?: number;
   /** Whether updates are left out until a snapshot comes. */
   needsSnapshot?: boolean;
+  /** Whether updates are left out until the one after `sequence` comes. */
+  isResuming?: boolean;
+  /** Of the account, by market. The server sends only those that change. */
+  positions?: Map<number, Schemas['Position']>;
   /** When the server last reported an error of it. */
   failedAt?: number;
 }
@@ -153,7 +157,13 @@ export class Stream {
       clearTimeout(silence);
       if (this.#socket === socket) this.#disconnected(code);
     });
-    await new Promise((resolve, reject) => socket.on('open', resolve).on('error', (one) => reject(notConnected(one))));
+    await new Promise((resolve, reject) => {
+      socket.on('open', resolve).on('error', (cause) => reject(notConnected(cause)));
+      socket.on('unexpected-response', (_, { statusCode = 0 }) => {
+        reject(refusal(statusCode));
+        socket.terminate();
+      });
+    });
     silence = setTimeout(() => socket.terminate(), SILENCE_MS);
     const { cancelOnDisconnectMs } = this.#options;
     try {
@@ -197,7 +207,8 @@ export class Stream {
     // Only the account's channel can continue where it was.
     const after = topic.channel === 'account' ? sequence : undefined;
     subscription.needsSnapshot = after === undefined;
-    this.#send({ op: 'subscribe', ...topic, after });
+    subscription.isResuming = after !== undefined;
+    this.#send({ op: 'subscribe', ...topic, after, ...(topic.channel === 'account' && { changes_only: true }) });
   }
 
   #command<T>(op: string, fields: object): Promise<T> {
@@ -255,14 +266,35 @@ export class Stream {
     if (!subscription) return;
     if (message.type === 'update') {
       if (subscription.needsSnapshot) return;
-      if (message.previous !== subscription.sequence) {
-        subscription.sequence = undefined;
-        return this.#ask(subscription);
-      }
+      if (message.previous !== subscription.sequence)
+        return subscription.isResuming ? undefined : this.#ask(subscription);
     }
     subscription.waiter?.resolve(undefined as never);
-    Object.assign(subscription, { waiter: undefined, sequence: message.sequence, needsSnapshot: false });
-    subscription.receive(message as never);
+    Object.assign(subscription, {
+      waiter: undefined,
+      sequence: message.sequence,
+      needsSnapshot: false,
+      isResuming: false,
+    });
+    if (message.channel === 'account') this.#deliverAccount(subscription, message);
+    else subscription.receive(message as never);
+  }
+
+  #deliverAccount(subscription: Subscription, message: Channels['account']): void {
+    const { topic, receive } = subscription;
+    if (message.type === 'snapshot' && message.events_missed) this.#report(eventsMissed());
+    if (topic.channel === 'account' && topic.changes_only) return receive(message as never);
+    if (message.type === 'snapshot' || !message.changes_only) {
+      subscription.positions = new Map(message.positions.map((position) => [position.market, position]));
+      return receive(message as never);
+    }
+    const held = (subscription.positions ??= new Map());
+    for (const position of message.positions) {
+      if (Number(position.yes) || Number(position.no)) held.set(position.market, position);
+      else held.delete(position.market);
+    }
+    // An update without events only delivers an average price.
+    if (message.events.length) receive({ ...message, positions: [...held.values()], changes_only: undefined } as never);
   }
 
   #setLive(isLive: boolean): void {
@@ -278,6 +310,22 @@ export class Stream {
 
 /** The codes of the stream's errors after which a later attempt can work. They have no status. */
 const TEMPORARY = /unavailable|too_many|overloaded|stopping/;
+
+/** A proxy answers with any status from 500 on while the exchange is away. */
+function refusal(httpStatus: number): ApiError {
+  const message = `the stream answers HTTP ${httpStatus}`;
+  const isPassing = httpStatus >= 500 || httpStatus === 408 || httpStatus === 429;
+  return isPassing
+    ? new ApiError({ status: 'refused', code: 'not_connected', message })
+    : new ApiError({ status: 'rejected', code: 'stream_refused', message: `${message}: check address, key and clock` });
+}
+
+const eventsMissed = (): ApiError =>
+  new ApiError({
+    status: 'rejected',
+    code: 'events_missed',
+    message: "the exchange cannot send some of the account's events: get the missed fills from /v1/fills",
+  });
 
 const notConnected = (cause?: unknown): ApiError =>
   new ApiError({ status: 'refused', code: 'not_connected', message: 'the stream is not connected' }, undefined, cause);

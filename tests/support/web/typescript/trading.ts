@@ -43,16 +43,28 @@ const openOrders = async (): Promise<Schemas['OpenOrder'][]> => (await alice.get
 class Network {
   isDown = false;
   answersToLose = 0;
+  /** A proxy answers the next connections with these HTTP statuses. */
+  statuses: number[] = [];
+  /** The next message of the exchange with this text is lost, and the connection stays. */
+  textToLose = '';
+  partialUpdates = 0;
   readonly #sockets = new Set<net.Socket>();
   readonly server = net.createServer((near) => {
     if (this.isDown) return void near.destroy();
+    const status = this.statuses.shift();
+    if (status) return void near.on('error', () => undefined).resume().end(`HTTP/1.1 ${status} Away\r\nContent-Length: 0\r\n\r\n`);
     const far = net.connect(Number(new URL(url).port), '127.0.0.1');
     for (const one of [near, far]) {
       this.#sockets.add(one);
       one.on('error', () => undefined).on('close', () => (near.end(), far.end()));
     }
     near.pipe(far);
-    far.on('data', (data) => (this.answersToLose-- > 0 ? near.destroy() : near.write(data)));
+    far.on('data', (data) => {
+      if (data.includes('"changes_only":true')) this.partialUpdates++;
+      if (this.textToLose && data.includes(this.textToLose)) this.textToLose = '';
+      else if (this.answersToLose-- > 0) near.destroy();
+      else near.write(data);
+    });
   });
 
   async client(retries = 2): Promise<Client> {
@@ -139,6 +151,41 @@ async function streams(network: Network): Promise<void> {
   await until(async () => !(await openOrders()).length);
 }
 
+async function gaps(network: Network): Promise<void> {
+  network.statuses = [403];
+  await assert.rejects((await network.client()).stream(), { status: 'rejected', code: 'stream_refused' });
+  network.statuses = [521, 502];
+  const stream = await (await network.client()).stream();
+  const prices: string[] = [];
+  const held: string[] = [];
+  let snapshots = 0;
+  await stream.subscribe({ channel: 'account' }, (message) => {
+    held.push(message.positions.map(({ yes }) => yes).join());
+    if (message.type === 'snapshot') snapshots++;
+    else for (const event of message.events) if (event.kind === 'order_opened') prices.push(event.price);
+  });
+  const place = (price: string): Promise<unknown> => alice.post('/v1/orders', { body: { ...order, price } });
+  network.partialUpdates = 0;
+  await place('0.11');
+  await until(() => prices.length);
+  assert.ok(network.partialUpdates);
+
+  network.textToLose = 'order_opened';
+  await place('0.12');
+  await until(() => !network.textToLose);
+  await place('0.13');
+  await until(() => prices.includes('0.13'));
+  network.statuses = [530];
+  network.cut();
+  network.isDown = false;
+  await place('0.14');
+  await until(() => prices.includes('0.14'));
+  assert.deepEqual([prices, snapshots, network.statuses], [['0.11', '0.12', '0.13', '0.14'], 1, []]);
+  assert.deepEqual(new Set(held), new Set(['10'])); // Every message has the position that has not changed.
+  stream.close();
+  await alice.delete('/v1/orders');
+}
+
 async function revocation(): Promise<void> {
   const errors: ApiError[] = [];
   const stream = await alice.stream({ onError: (error) => errors.push(error) });
@@ -152,6 +199,7 @@ const network = new Network();
 await requests();
 await lostAnswers(network);
 await streams(network);
+await gaps(network);
 await revocation();
 network.cut();
 network.server.close();
