@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.history.database import Row, Transaction
-from quorumbook.client.history.markets import trading_periods
+from quorumbook.client.history.markets import closing_times_of, trading_periods
 from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.moved_months import (
     enter_moved_months,
@@ -144,9 +144,10 @@ def read_candles(
 def read_many_candles(
     transaction: Transaction, charts: Mapping[int, Chart]
 ) -> dict[int, list[Candle]]:
-    """Return the candles of each market from its first trade on, without gaps."""
+    """Return the candles of each market from its first trade until its close, without gaps."""
     transaction.use_indexes()
     known_ns, found = _known_until(transaction), {}
+    closed_ns = closing_times_of(transaction, [*charts])
     for market, traded in _traded(transaction, charts).items():
         width_ns, start = charts[market].width_ns, charts[market].first_ns
         candles: list[Candle] = []
@@ -158,7 +159,8 @@ def read_many_candles(
             price, start = candle.close, candle.start_ns + width_ns
         if price:
             # An interval is known when it has begun.
-            _fill_gap(candles, start, min(charts[market].until_ns, known_ns + 1), width_ns, price)
+            end_ns = min(charts[market].until_ns, closed_ns.get(market, known_ns) + 1)
+            _fill_gap(candles, start, end_ns, width_ns, price)
         found[market] = candles
     return found
 
@@ -215,7 +217,8 @@ def _few_rows(transaction: Transaction, market: int, chart: Chart, local_ns: int
 def _look_up_closes(transaction: Transaction, market: int, chart: Chart, most: int) -> Closes:
     """Return about `most` closes or fewer, of wider intervals if necessary."""
     source, since_ns = _source_of(chart.width_ns), chart.since_ns
-    until_ns = min(chart.until_ns, _known_until(transaction) + 1)
+    last_ns = closing_times_of(transaction, [market]).get(market) or _known_until(transaction)
+    until_ns = min(chart.until_ns, last_ns + 1)
     units = -(-(until_ns - since_ns) // (source.unit_ns * most))  # Rounds up.
     width_ns = max(chart.width_ns, units * source.unit_ns)
     starts = range(since_ns - since_ns % width_ns, until_ns, width_ns)

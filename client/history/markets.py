@@ -50,6 +50,16 @@ def read_closing_times(transaction: Transaction, market: int = 0) -> dict[int, i
     return {row[0]: row[1] for row in rows}
 
 
+def closing_times_of(transaction: Transaction, markets: Sequence[int]) -> dict[int, int]:
+    """Return when those of some markets were closed that were."""
+    query = "SELECT market, stamp_ns FROM history_market_states WHERE market IN ({}) AND state = ?"
+    return {
+        market: closed_ns
+        for places, some in in_lists(markets)
+        for market, closed_ns in transaction.rows(query.format(places), (*some, CLOSED))
+    }
+
+
 def trading_periods(transaction: Transaction, markets: Sequence[int]) -> dict[int, tuple[int, int]]:
     """Return from when and until before when each market can have orders and trades."""
     created: dict[int, int] = {}

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.history.markets import trading_periods
 from quorumbook.client.history.moments import FOREVER_NS, opened_ns
 from quorumbook.client.history.moved_months import (
@@ -67,6 +67,14 @@ def order_parts(
     if order.cursor and order.position()[-1] >= first:
         return [local]
     return [Part(_TABLE, where, sought, has_moved_months=True)]
+
+
+def read_resting(transaction: Transaction, account: int) -> list[Row]:
+    """Return market, intent, price and remaining lots of each open order of an account."""
+    ((condition, values),) = _open_orders(transaction, account)
+    source = local_orders(transaction)
+    query = f"SELECT market, intent, price, leaves FROM {source} WHERE {condition}"  # noqa: S608 - names of this program
+    return transaction.rows(query, values)
 
 
 def _open_orders(transaction: Transaction, account: int) -> Where:

@@ -6,13 +6,14 @@ many events, and a row of moments either reads on or begins again at a saved boo
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from struct import Struct
 from typing import Final
 
 from quorumbook.client.history.books import ALL_MARKETS, Levels, saved_levels
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.event_log import WHOLE_ENTRY, frames_after
+from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.moved_months import newest_row
 from quorumbook.node.domain.events import DEPTH
 from quorumbook.node.protocol.event_routes import select_events
@@ -27,6 +28,7 @@ _WORK_OF_A_ROW: Final = 1 << 10
 _OWN_FACTOR: Final = 4
 """The market's own events take so much longer than those that are only skipped."""
 _HEAD: Final = Struct("<ihxxq16xq")
+_HEAD_WITH_MARKET: Final = Struct("<ihxxq4xi8xq")
 _DEPTH: Final = Struct("<40xiiq")
 
 
@@ -82,6 +84,35 @@ def books_before(
         yield replay.levels
 
 
+def books_at(
+    transaction: Transaction, markets: Collection[int], moment: tuple[int, int]
+) -> dict[int, Levels]:
+    """Return several books at a time and a log index, with one pass over the events."""
+    if not markets:
+        return {}
+    at_ns, last_index = moment
+    if last_index < FOREVER_NS or at_ns == FOREVER_NS:
+        position = _saved_up_to(transaction, last_index)
+    else:
+        position = _last_saved(transaction, at_ns + 1)
+    books = {market: saved_levels(transaction, market, *position) for market in markets}
+    for frames in frames_after(transaction, MARKET_DATA, *position):
+        offset = 0
+        while offset < len(frames):
+            length, kind, log_index, market, stamp_ns = _HEAD_WITH_MARKET.unpack_from(
+                frames, offset
+            )
+            if log_index > last_index or stamp_ns > at_ns:
+                return books
+            if kind == DEPTH and market in books:
+                price, side, lots = _DEPTH.unpack_from(frames, offset)
+                books[market][side, price] = lots
+                if not lots:
+                    del books[market][side, price]
+            offset += length
+    return books
+
+
 def first_kept_ns(transaction: Transaction) -> int:
     """Return the time before which events were removed, so that books are unknown; else 0."""
     removed = transaction.row("SELECT before_ns FROM history_removed")
@@ -102,11 +133,16 @@ def _last_saved(transaction: Transaction, before_ns: int) -> tuple[int, int]:
         "ORDER BY stamp_ns DESC, log_index DESC, ordinal DESC LIMIT 1",
         (MARKET_DATA, before_ns),
     )
+    return _saved_up_to(transaction, row[0] if row else 0)
+
+
+def _saved_up_to(transaction: Transaction, log_index: int) -> tuple[int, int]:
+    """Return the position of the last saved books up to a log index."""
     # The books at the first kept event were saved when the earlier events were removed.
     removed = transaction.row("SELECT log_index FROM history_removed")
     saved = transaction.row(
         "SELECT log_index, ordinal FROM history_books WHERE market = ? AND log_index <= ? "
         "ORDER BY log_index DESC, ordinal DESC LIMIT 1",
-        (ALL_MARKETS, max(one[0] if one else 0 for one in (row, removed))),
+        (ALL_MARKETS, max(log_index, removed[0] if removed else 0)),
     )
     return (saved[0], saved[1]) if saved else (0, WHOLE_ENTRY)

@@ -5,18 +5,16 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from quorumbook.client.history.candles import last_price
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.markets import trading_periods
 from quorumbook.client.history.moments import FOREVER_NS, opened_ns, time_before
 from quorumbook.client.history.moved_months import enter_moved_months, local_since_ns
 from quorumbook.client.history.paging import array_text, in_lists
+from quorumbook.client.history.past_prices import NOW, read_prices
 from quorumbook.client.history.records import EntryType, PastPosition, PositionCost
-from quorumbook.node.domain.terms import FIRST_PARLAY, RESOLVED, VOIDED
+from quorumbook.client.valuation import Estimate, value_of
 from quorumbook.node.domain.units import PRICE_SCALE
 
-NOW: Final = (FOREVER_NS, FOREVER_NS)
-"""As a moment: after everything that is recorded."""
 PROFIT_BEFORE_FIRST: Final = (
     f"profit - CASE WHEN kind = {EntryType.FEE_RECEIVED:d} THEN amount ELSE 0 END"
 )
@@ -49,6 +47,19 @@ def read_positions(
     with_closed: bool = True,
 ) -> list[PastPosition]:
     """Return the answer of `History.positions` at a time and a log index."""
+    costs = read_costs_at(transaction, account, market, moment, with_closed=with_closed)
+    return with_prices(transaction, account, costs, moment)
+
+
+def read_costs_at(
+    transaction: Transaction,
+    account: int,
+    market: int,
+    moment: tuple[int, int],
+    *,
+    with_closed: bool = True,
+) -> list[PositionCost]:
+    """Return the same without prices."""
     transaction.use_indexes()
     chosen = f"p.account = {account:d}" + (f" AND p.market = {market:d}" if market else "")
     query = f"SELECT {_COLUMNS} FROM history_positions p WHERE {chosen}"  # noqa: S608 - numbers
@@ -57,8 +68,7 @@ def read_positions(
     found = {row[0]: PositionCost(*row) for row in transaction.rows(query)}
     if moment != NOW:
         found = _at_moment(transaction, account, chosen, found, moment)
-    wanted = sorted(one for one in found.values() if with_closed or one.yes + one.no)
-    return with_prices(transaction, account, wanted, moment)
+    return sorted(one for one in found.values() if with_closed or one.yes + one.no)
 
 
 def _at_moment(
@@ -104,32 +114,21 @@ def with_prices(
     positions: Sequence[PositionCost],
     moment: tuple[int, int] = NOW,
 ) -> list[PastPosition]:
-    """Return positions with the prices of their markets at a moment."""
-    prices = _prices(transaction, [one.market for one in positions], moment)
-    for market, yes, no, yes_cost, no_cost, _ in positions:
-        if market >= FIRST_PARLAY and prices[market] is None and yes + no:  # Its trade was removed.
-            prices[market] = yes_cost // yes if yes else PRICE_SCALE - no_cost // no
-    return [PastPosition(account, *one, prices[one.market]) for one in positions]
+    """Return positions with their prices and values at a moment."""
+    prices = read_prices(transaction, account, {held.market for held in positions}, moment)
+    found = []
+    for held in positions:
+        of_market = prices.of_markets.get(held.market) or _price_of_purchase(held)
+        value = value_of(held.yes, held.no, prices.of_account.get(held.market, of_market))
+        found.append(PastPosition(account, *held, of_market.price, value.total))
+    return found
 
 
-def _prices(
-    transaction: Transaction, markets: Sequence[int], moment: tuple[int, int]
-) -> dict[int, int | None]:
-    """Return the price of each market at a moment: the resolution's, or the last trade's."""
-    prices: dict[int, int | None] = {}
-    for places, some in in_lists(markets):
-        prices.update(
-            transaction.rows(
-                f"SELECT market, price FROM history_market_states WHERE market IN ({places}) "  # noqa: S608 - only placeholders
-                "AND state IN (?, ?) AND stamp_ns <= ? AND log_index <= ? "
-                "ORDER BY market, stamp_ns, log_index, ordinal",
-                (*some, RESOLVED, VOIDED, *moment),
-            )
-        )
-    for market in markets:
-        if market not in prices:
-            prices[market] = last_price(transaction, market, *moment)
-    return prices
+def _price_of_purchase(parlay: PositionCost) -> Estimate:
+    """Return the price of a parlay whose legs an older recorder has not kept."""
+    if parlay.yes:
+        return Estimate(parlay.yes_cost // parlay.yes)
+    return Estimate(PRICE_SCALE - parlay.no_cost // parlay.no if parlay.no else 0)
 
 
 def read_costs(

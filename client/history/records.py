@@ -173,21 +173,15 @@ class PastPosition(NamedTuple):
     no_cost: int
     profit: int
     """Realized, after fees, by average cost."""
-    price: int | None
-    """Of YES: that of the resolution, else of the last trade; None if there was none."""
+    price: int
+    """Of YES: the final or proposed result, else the last price kept between bid and offer."""
+    value: int
+    """What the shares are worth, as in the web API. In a subaccount, others' bids count."""
 
     @property
-    def value(self) -> int | None:
-        """What the shares are worth at that price."""
-        if self.price is None:
-            return 0 if not self.yes + self.no else None
-        return self.price * self.yes + (PRICE_SCALE - self.price) * self.no
-
-    @property
-    def unrealized(self) -> int | None:
+    def unrealized(self) -> int:
         """What the shares are worth, less their cost."""
-        value = self.value
-        return None if value is None else value - self.yes_cost - self.no_cost
+        return self.value - self.yes_cost - self.no_cost
 
 
 class PositionCost(NamedTuple):

@@ -99,9 +99,10 @@ class MarketData:
             found += await self._list("/v1/markets", answers.Market, len(some), query)
         return {one.id: one for one in found}
 
-    async def markets(self, search: str = "", *, state: str = "open") -> list[answers.Market]:
+    async def markets(self, search: str = "", *, state: str = "open") -> Listing[answers.Market]:
         """Return the markets of those events."""
-        return [one for event in await self.events(search, state=state) for one in event.markets]
+        events = await self.events(search, state=state)
+        return Listing.of(answers.Market, (market for event in events for market in event.markets))
 
     async def market(self, market: MarketName) -> answers.Market:
         """Return a market by its number or its title.
@@ -148,8 +149,11 @@ class MarketData:
         until: Moment | None = None,
         *,
         quotes: bool = True,
-    ) -> list[Candle]:
-        """Return the intervals with their trades and last quotes, by default the last 500."""
+    ) -> Listing[Candle]:
+        """Return the intervals with their trades and last quotes, by default the last 500.
+
+        They end at the market's close.
+        """
         if not (width := re.fullmatch(r"([1-9][0-9]?)([smhd])", interval)):
             raise ArgumentError("interval", interval, "such as 10s, 5m, 1h or 1d")
         step = int(width[1]) * _SECONDS[width[2]] * 1_000
@@ -157,7 +161,7 @@ class MarketData:
         since, until = or_none(since), or_none(until)
         end = now if until is None else min(now, milliseconds("until", until))
         start = max(0, end - 500 * step) if since is None else milliseconds("since", since)
-        candles: list[Candle] = []
+        candles = Listing.of(Candle, ())
         # Without `from`, the API leaves out the quotes that were removed, instead of refusing.
         first = None if since is None else str(start)
         with_quotes = "true" if quotes else None
@@ -166,17 +170,19 @@ class MarketData:
             query = {"interval": interval, "quotes": with_quotes, "from": first, "to": str(stop)}
             answer = await self._api.get(path, **query)
             candles += _merged(read(answer, answers.Candles))
+            if since is None and "next_from" not in answer:
+                break  # The server has chosen the period, which may have ended long ago.
             start = answer.get("next_from", stop)
             first = str(start)
         return candles
 
-    async def scores(self) -> list[answers.Score]:
+    async def scores(self) -> Listing[answers.Score]:
         """Return the scores of running matches. They lag, and decide no payout."""
-        return read((await self._api.get("/v1/scores"))["data"], list[answers.Score])
+        return Listing.of(answers.Score, (await self._api.get("/v1/scores"))["data"])
 
-    async def parlay_legs(self) -> list[answers.LegOnOffer]:
+    async def parlay_legs(self) -> Listing[answers.LegOnOffer]:
         """Return the markets that a parlay can have now, with the house's prices."""
-        return (await self.parlay_offer()).data
+        return Listing.of(answers.LegOnOffer, (await self.parlay_offer()).data)
 
     async def parlay_offer(self) -> answers.LegsOnOffer:
         """Return the same with the limits of one parlay."""
@@ -228,8 +234,8 @@ class MarketData:
     ) -> Listing[_Item]:
         most = None if limit is None else whole("limit", limit)
         found, next_cursor = await self._api.items(path, query, most, cursor)
-        items = Listing(read(one, form) for one in found)
-        items.next_cursor, items.form = next_cursor, form
+        items = Listing.of(form, found)
+        items.next_cursor = next_cursor
         return items
 
 

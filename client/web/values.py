@@ -1,7 +1,7 @@
 """Converts between the web API's JSON and Python's values, also those from a pandas table."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import fields
 from datetime import UTC, datetime, timedelta
@@ -60,6 +60,13 @@ class Listing(list[_Form]):
 
     next_cursor: str | None = None
     form: type[Any]
+
+    @classmethod
+    def of(cls, form: type[_Form], items: Iterable[object]) -> "Listing[_Form]":
+        """Return items, also those in JSON, as a list that knows their type. Raises ApiError."""
+        listing = cls(read(item, form) for item in items)
+        listing.form = form
+        return listing
 
     def columns(self) -> dict[str, list[Any]]:
         """Return the items by field, for `pandas.DataFrame`. An empty list keeps its columns."""

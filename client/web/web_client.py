@@ -94,9 +94,9 @@ class WebClient(MarketData):
         """Return the account's cash."""
         return read(await self._api.get("/v1/balances"), answers.Balances)
 
-    async def positions(self) -> list[answers.Position]:
+    async def positions(self) -> Listing[answers.Position]:
         """Return the shares that the account holds."""
-        return read((await self._api.get("/v1/positions"))["data"], list[answers.Position])
+        return Listing.of(answers.Position, (await self._api.get("/v1/positions"))["data"])
 
     async def portfolio(self) -> answers.Portfolio:
         """Return what the account has in all, its profit, and the most that it can win."""
@@ -181,6 +181,8 @@ class WebClient(MarketData):
         """Place a limit order. `price` is that of `outcome`. `spend` buys at once for that much.
 
         With `heartbeat`, the exchange cancels it within 12 seconds after this client has stopped.
+        During an outage the order is sent again for `retry_seconds`, even an IOC order. With an
+        `expires_at`, it cannot trade later than that.
         """
         shares, spend, expires_at = or_none(shares), or_none(spend), or_none(expires_at)
         usual = "ioc" if spend is not None else "gtc" if expires_at is None else "gtd"
@@ -285,8 +287,8 @@ class WebClient(MarketData):
     ) -> AsyncGenerator[answers.AccountSnapshot | answers.AccountUpdate]:
         """Yield a snapshot, and then the account's events once each, also across lost connections.
 
-        They wait for a slow program. Another snapshot comes only after an outage in which the
-        exchange has lost some, or over 10,000 were missed: read `fills` for them.
+        They wait for a slow program, however many it has missed. Only if the exchange cannot send
+        some, a warning is logged and a snapshot with `events_missed` comes: read `fills` then.
         """
         if self._api.key is None:
             raise ArgumentError("key", None, "an API key, for the account's stream")

@@ -13,7 +13,7 @@ from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.moved_months import enter_if_moved
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.past_books import created_ns
-from quorumbook.client.history.positions import read_positions
+from quorumbook.client.history.positions import read_costs_at
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.catalogue.play_tables import SCHEMA
@@ -139,7 +139,7 @@ def _result_at(transaction: Transaction, account: int, market: int, at: int) -> 
     if entries:
         return entries[-1][0], volume
     # The entries of a closed position may have been removed.
-    closed = read_positions(transaction, account, market, (at * 10**6 - 1, FOREVER_NS))
+    closed = read_costs_at(transaction, account, market, (at * 10**6 - 1, FOREVER_NS))
     return sum(one.profit for one in closed), 0
 
 

@@ -214,6 +214,7 @@ def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
             account, cash, events, fees, realized, unrealized = read_report(database, owner, limit)
             house = read_house(database, account)
     address = f"0x{owner.hex()}"
+    of_house = house.realized + house.unrealized if house else 0
     rows = (
         (one.name, usdc(one.realized), usdc(one.unrealized), "yes" if one.is_settled else "no")
         for one in events
@@ -233,7 +234,7 @@ def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
         f"cash: {money(cash)}",
         f"profit: {money(realized)} realized, {money(unrealized)} on shares that it holds",
         f"the exchange's fees: {money(fees)}; together with the maker's profit: "
-        f"{money(fees + realized + unrealized + (house.realized if house else 0))}",
+        f"{money(fees + realized + unrealized + of_house)}",
         *([Table(("event", "realized", "unrealized", "settled"), rows)] if events else []),
         *(_house_text(house) if house else []),
     )
@@ -244,7 +245,7 @@ def _house_text(house: "HouseReport") -> list[str | Table]:
     columns = ("market", "event", "side", "parlays", "payout")
     cash = (
         f"the house, account {house.account}: {money(house.cash)} of free cash, "
-        f"{money(house.realized)} of realized profit"
+        f"{money(house.realized)} of realized profit, {money(house.unrealized)} on open parlays"
     )
     risk = (
         f"open parlays: {house.open_parlays:,}. If all win, they pay {money(house.payout)}, and "

@@ -70,6 +70,7 @@ class EventRows:
         self.trades: list[tuple[int, ...]] = []
         self.candles: dict[tuple[int, int, int], Candle] = {}
         self.market_states: list[tuple[int, ...]] = []
+        self.proposals: list[tuple[int, ...]] = []
         self.new_accounts: dict[int, tuple[object, ...]] = {}
         self.new_markets: dict[int, tuple[object, ...]] = {}
         self.new_events: list[tuple[object, ...]] = []
@@ -294,6 +295,11 @@ class EventRows:
                 state, price = formats.MARKET_STATE.unpack_from(frames, start)
                 if market < FIRST_PARLAY or state == RESOLVED:
                     self.market_states.append((market, stamp_ns, log_index, ordinal, state, price))
+            elif kind == layout.RESOLUTION_PROPOSED:
+                price, *_ = formats.RESOLUTION_PROPOSED.unpack_from(frames, start)
+                self.proposals.append((market, stamp_ns, log_index, ordinal, 0, price))
+            elif kind == layout.RESOLUTION_DISPUTED:
+                self.proposals.append((market, stamp_ns, log_index, ordinal, 1, 0))
             elif kind == layout.MARKET_CREATED and market < FIRST_PARLAY:
                 event, _, _, _, name = formats.MARKET_CREATED.unpack_from(frames, start)
                 self.add_market(market, created := Market(event, stamp_ns, log_index))

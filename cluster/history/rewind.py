@@ -31,6 +31,7 @@ from quorumbook.client.history.log_marks import (
     read_mark,
 )
 from quorumbook.client.history.parlays import TABLES as PARLAYS
+from quorumbook.client.history.proposals import TABLE as PROPOSALS
 from quorumbook.client.history.revenue import TABLES as SUMS
 from quorumbook.client.history.schema import TABLES
 from quorumbook.client.history.source import read_source, update_source
@@ -48,7 +49,15 @@ if TYPE_CHECKING:
 
 CLAIM_WAIT_SECONDS: Final = 20.0
 """A recorder that finds a mismatch holds its claim for a moment each time it looks."""
-_TABLES: Final = (*TABLES, "history_removed", "history_removed_feeds", *SUMS, *TOTALS, *PARLAYS)
+_TABLES: Final = (
+    *TABLES,
+    "history_removed",
+    "history_removed_feeds",
+    *SUMS,
+    *TOTALS,
+    *PARLAYS,
+    PROPOSALS,
+)
 
 
 class Rewound(NamedTuple):

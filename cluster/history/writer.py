@@ -7,6 +7,7 @@ from itertools import islice
 from struct import Struct
 from typing import Any, Final, NamedTuple
 
+from quorumbook.client.history import proposals
 from quorumbook.client.history.books import ALL_MARKETS
 from quorumbook.client.history.database import Database, Transaction
 from quorumbook.client.history.event_log import pack_frames
@@ -226,6 +227,8 @@ class HistoryWriter:
             transaction.upsert("history_markets", _MARKET_COLUMNS, markets, key=("market",))
         if rows.market_states:
             transaction.insert("history_market_states", _STATE_COLUMNS, rows.market_states)
+        if rows.proposals:
+            transaction.insert(proposals.TABLE, proposals.COLUMNS, rows.proposals)
         if rows.trades:
             transaction.insert("history_trades", TRADE_COLUMNS, rows.trades)
         if rows.candles:
@@ -242,6 +245,7 @@ class HistoryWriter:
         rows.new_events.clear()
         rows.new_markets.clear()
         rows.market_states.clear()
+        rows.proposals.clear()
         rows.trades.clear()
         accounting.entries.clear()
 

@@ -162,8 +162,17 @@ async def test_untrusted_certificate_is_named_and_not_tried_again(
             assert (raised.value.status, raised.value.code) == ("rejected", "certificate_invalid")
 
 
-def test_empty_list_keeps_its_columns() -> None:
-    empty = Listing[answers.Market]()
-    empty.form = answers.Market
+@in_loop
+async def test_snapshot_in_place_of_events_is_logged(caplog: pytest.LogCaptureFixture) -> None:
+    async def handle(socket: ServerConnection) -> None:
+        for message in (BOOK | {"sequence": 7}, BOOK | {"sequence": 99, "events_missed": True}):
+            await socket.send(json.dumps(message))
+        await socket.wait_closed()
 
-    assert empty.columns()["id"] == []
+    async with site(handle) as client, aclosing(client.watch("account")) as messages:
+        assert [(await anext(messages))["sequence"] for _ in range(2)] == [7, 99]
+    assert "cannot send the account's events after sequence 7" in caplog.text
+
+
+def test_empty_list_keeps_its_columns() -> None:
+    assert Listing.of(answers.Market, ()).columns()["id"] == []

@@ -16,7 +16,8 @@ from quorumbook.client.history.moments import (
 from quorumbook.client.history.moved_months import (
     BRIEFLY,
 )
-from quorumbook.client.history.positions import NOW, read_costs, read_positions
+from quorumbook.client.history.past_prices import NOW
+from quorumbook.client.history.positions import read_costs, read_positions
 from quorumbook.client.history.profits import (
     read_daily_profits,
     read_leaders,

@@ -17,7 +17,7 @@ from quorumbook.client.history.candles import (
     read_price_moves,
     read_volumes,
 )
-from quorumbook.client.history.markets import read_closing_times, read_markets
+from quorumbook.client.history.markets import closing_times_of, read_closing_times, read_markets
 from quorumbook.client.history.moments import (
     FOREVER_NS,
     check_kept,
@@ -39,8 +39,8 @@ class MarketQueries(Reader):
         """Return the candles of a market, oldest first, from its first trade on.
 
         Intervals begin at multiples of `width_ns` since 1970. One without a trade has the last
-        price before it. They end now, or where the recorder has stopped. The last one has no trade
-        from `until_ns` on.
+        price before it. They end at the market's close, now, or where the recorder has stopped.
+        The last one has no trade from `until_ns` on.
         """
         return self.many_candles({market: Chart(width_ns, since_ns, until_ns)})[market]
 
@@ -112,6 +112,11 @@ class MarketQueries(Reader):
         """Return when one market, or (0) each, was closed, in nanoseconds, if it was."""
         with self._reading() as transaction:
             return read_closing_times(transaction, market)
+
+    def many_closing_times(self, markets: Sequence[int]) -> dict[int, int]:
+        """Return the same for several markets."""
+        with self._reading() as transaction:
+            return closing_times_of(transaction, markets)
 
     def book(self, market: int, log_index: int = 0) -> BookRecord:
         """Return a market's depth after a log entry, by default the last recorded one."""

@@ -10,7 +10,7 @@ import click
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.paging import full_page
-from quorumbook.client.history.records import Disposal, EntryType
+from quorumbook.client.history.records import Candle, Disposal, EntryType
 from quorumbook.cluster.commands.history.recorded_markets import MARKET, MARKET_OR_ALL
 from quorumbook.cluster.commands.options.data_folder import data_option
 from quorumbook.cluster.commands.options.durations import Duration
@@ -222,16 +222,19 @@ def candles(
 ) -> None:
     """Show open, high, low, close and volume of MARKET, in YES terms, the oldest first.
 
-    Intervals begin at multiples of --width in UTC. One without trades has the last price.
+    Intervals begin at multiples of --width in UTC. One without trades has the last price. They end
+    at the market's close.
 
     Example: quorumbook history candles 1 --width 5m
     """
     until = until_ns or time.time_ns()
-    since = until - _USUAL_LIMIT * width if since_ns is None else since_ns
-    found = _ask(
-        data,
-        lambda history: history.candles(market, width, since_ns=max(since, 0), until_ns=until),
-    )
+
+    def read(history: "History") -> list[Candle]:
+        end = min(until, history.closing_times(market).get(market, until))
+        since = end - _USUAL_LIMIT * width if since_ns is None else since_ns
+        return history.candles(market, width, since_ns=max(since, 0), until_ns=until)
+
+    found = _ask(data, read)
     views.say_items(found, views.CANDLES, json=as_json)
 
 
@@ -271,7 +274,7 @@ def positions(account: str, *, market: int, data: Path, as_json: bool, **when: i
 
 
 def _position(one: Any) -> dict[str, Any]:  # noqa: ANN401
-    return {**views.as_json(one), "value": one.value, "unrealized": one.unrealized}
+    return {**views.as_json(one), "unrealized": one.unrealized}
 
 
 @click.command("profit")

@@ -7,7 +7,8 @@ from quorumbook.client.history.database import Database, Transaction
 from quorumbook.client.history.markets import trading_periods
 from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.paging import in_lists
-from quorumbook.client.history.positions import NOW, read_costs, read_positions
+from quorumbook.client.history.past_prices import NOW
+from quorumbook.client.history.positions import read_costs, read_positions
 from quorumbook.client.history.profits import read_standings
 from quorumbook.client.history.revenue import read_net_fees
 from quorumbook.node.domain.terms import FIRST_PARLAY
@@ -23,7 +24,7 @@ class EventResult(NamedTuple):
     is_settled: bool
     realized: int
     unrealized: int
-    """Of the shares that it holds, at the last traded price."""
+    """Of the shares that it holds, valued like everybody's."""
 
 
 class Report(NamedTuple):
@@ -51,7 +52,7 @@ def read_report(database: Database, address: bytes, limit: int = FOREVER_NS) -> 
     with database.transaction(read_only=True) as transaction:
         realized = sum(one.profit for one in read_standings(transaction, [account]))
         held = read_positions(transaction, account, 0, NOW, with_closed=False)
-        unrealized = {one.market: one.unrealized or 0 for one in held}
+        unrealized = {one.market: one.unrealized for one in held}
         events = _newest_events(transaction, account, unrealized, limit)
     return Report(account, cash, events, fees, realized, sum(unrealized.values()))
 

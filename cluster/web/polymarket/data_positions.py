@@ -7,6 +7,7 @@ from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.history.own_trading import ClosedPosition
 from quorumbook.client.history.records import PositionCost
 from quorumbook.client.parlay_legs import is_parlay
+from quorumbook.client.valuation import lots_of, value_of
 from quorumbook.cluster.web.catalogue import Kind
 from quorumbook.cluster.web.fairness.long_work import next_turn
 from quorumbook.cluster.web.http.problems import Problem
@@ -37,11 +38,7 @@ class Holding(NamedTuple):
     realized: float | None
     """None while the history is behind."""
     is_mergeable: bool
-
-    @property
-    def value(self) -> float:
-        """Return what the shares are worth."""
-        return round(self.size * self.price, 6)
+    value: float = 0.0
 
     @property
     def average_price(self) -> float | None:
@@ -99,16 +96,18 @@ async def read_holdings(services: Services, account: int) -> list[Holding]:
     prices = await read_prices(services.markets, [record.market for record in records])
     for record in records:
         await next_turn()
-        lots = (record.yes_free + record.yes_locked, record.no_free + record.no_locked)
+        lots = lots_of(record)
+        values = value_of(*lots, prices[record.market])[:2]
         before = past.get(record.market)
         realized = before.profit / USDC if before else nothing
-        for is_yes, held in zip((True, False), lots, strict=True):
+        for is_yes, held, value in zip((True, False), lots, values, strict=True):
             if held:
                 token = Token(record.market, is_yes)
                 known = await known_market(services, record.market)
                 price = token.price(prices[record.market].price) / PRICE_SCALE
                 cost = _cost(before, token, held)
-                found.append(Holding(token, known, held / SHARE, price, cost, realized, all(lots)))
+                figures = price, cost, realized, all(lots), value / USDC
+                found.append(Holding(token, known, held / SHARE, *figures))
                 realized = nothing  # It is known for the market, and must count once.
     return found
 

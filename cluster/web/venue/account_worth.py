@@ -11,9 +11,7 @@ from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.parlay_records import ParlayRecord
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.web.venue.market_prices import read_prices
-from quorumbook.cluster.web.venue.markets import Markets
-from quorumbook.cluster.web.venue.valuation import (
+from quorumbook.client.valuation import (
     Bids,
     Prices,
     Result,
@@ -24,12 +22,11 @@ from quorumbook.cluster.web.venue.valuation import (
     proposed_result,
     value_of,
 )
+from quorumbook.cluster.web.venue.market_prices import read_prices
+from quorumbook.cluster.web.venue.markets import Markets
 from quorumbook.node.domain.terms import Intent, LegResult, MarketState, ParlayState
-from quorumbook.node.domain.units import PRICE_SCALE
 
 KEPT_SECONDS: Final = 1.0
-_BIDS_FOR_YES: Final = frozenset({Intent.BUY_YES, Intent.SELL_NO})
-_PRICED_IN_YES: Final = frozenset({Intent.BUY_YES, Intent.SELL_YES})
 Lots = Mapping[int, tuple[int, int]]
 """YES and NO, by market."""
 
@@ -159,11 +156,7 @@ class _Reading:
         own = {(one.order_id, one.price): one for one in (*await self._orders(family), *before)}
         for order in own.values():
             if isinstance(found := prices.get(order.market), Bids):
-                yes = order.price if order.intent in _PRICED_IN_YES else PRICE_SCALE - order.price
-                if order.intent in _BIDS_FOR_YES:
-                    found.yes[yes] -= order.leaves
-                else:
-                    found.no[PRICE_SCALE - yes] -= order.leaves
+                found.add(Intent(order.intent), order.price, -order.leaves)
         return prices
 
     async def _family(self, account: int) -> set[int]:

@@ -4,8 +4,7 @@ import asyncio
 from collections.abc import Collection, Mapping
 from typing import Final
 
-from quorumbook.cluster.web.venue.markets import Markets
-from quorumbook.cluster.web.venue.valuation import (
+from quorumbook.client.valuation import (
     Estimate,
     Prices,
     Question,
@@ -14,6 +13,7 @@ from quorumbook.cluster.web.venue.valuation import (
     has_winner,
     proposed_result,
 )
+from quorumbook.cluster.web.venue.markets import Markets
 from quorumbook.cluster.web.views.market_details import CLOSED_STATES
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE

@@ -101,11 +101,12 @@ def test_deleted_parlays_keep_their_legs_and_their_money(database: Database) -> 
         (HOUSE, -PROFIT * USDC),
     ]
     assert sum(one.gain for one in history.disposals(ALICE)) == PROFIT * USDC
-    assert [one.value for one in history.positions(ALICE)] == [0, 0, 0, 10 * USDC]
+    waiting = 20 * USDC  # One leg has won, one has dropped out at 0.80, and one is at 0.50.
+    assert [one.value for one in history.positions(ALICE)] == [0, 0, 0, waiting]
     assert [one.market for one in history.markets()] == [*sorted(history.closing_times()), 4]
     house = read_house(database, MAKER)
     assert house is not None
-    assert house[:-1] == (HOUSE, 435 * USDC, -PROFIT * USDC, 1, 50 * USDC, 40 * USDC)
+    assert house[:-1] == (HOUSE, 435 * USDC, -PROFIT * USDC, -10 * USDC, 1, 50 * USDC, 40 * USDC)
     assert [tuple(one) for one in house.legs] == [(4, "D", "yes", 1, 50 * USDC)]
 
 

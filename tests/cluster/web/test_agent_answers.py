@@ -13,8 +13,8 @@ from mcp_types import ElicitResult
 from quorumbook.client import Client, SyncClient
 from quorumbook.client.agent.answers import utc
 from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
+from quorumbook.client.valuation import lots_of, value_of
 from quorumbook.cluster.web.venue.account_worth import KEPT_SECONDS, KeptPrices
-from quorumbook.cluster.web.venue.valuation import lots_of, value_of
 from tests.cluster.web.conftest import Venue
 from tests.support.agents.conversation import Conversation, in_process
 from tests.support.waiting import wait_until

@@ -149,3 +149,28 @@ def test_key_from_a_wallet_stops_at_its_budget(venue: Venue) -> None:
             await bot.cancel_all()
 
     asyncio.run(trade())
+
+
+def test_every_empty_list_keeps_its_columns(venue: Venue) -> None:
+    market, key = venue.open_market("Unused"), ":".join(new_program(venue.trader()).key or ())
+    with SyncWebClient(venue.url, key) as client:
+        assert client.markets("nothing has this title").columns()["id"] == []
+        assert client.positions().columns()["market"] == []
+        assert client.candles(market, quotes=False).columns()["close"] == []
+
+
+def test_candles_of_a_closed_market_end_at_its_close(venue: Venue) -> None:
+    market, key = venue.open_market("Over"), ":".join(new_program(venue.trader()).key or ())
+    order = {"market": market, "side": "buy", "outcome": "no", "price": "0.6", "shares": "5"}
+    assert venue.trader()("POST", "/v1/orders", order).status == 200
+    with SyncWebClient(venue.url, key) as client:
+        client.place(market, "buy", "yes", "0.4", 5)
+        venue.terminal("market", "close", str(market))
+        closed_by = datetime.now(UTC)
+        wait_until(lambda: client.market(market).state == "closed")
+        wait_until(lambda: datetime.now(UTC) > closed_by + timedelta(seconds=2))
+
+        candles = client.candles(market, "1s")
+
+    assert candles[-1].time <= closed_by
+    assert sum(candle.shares or 0 for candle in candles) == 5

@@ -4,7 +4,7 @@ import asyncio
 import secrets
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, aclosing
+from contextlib import ExitStack, aclosing, closing
 from decimal import Decimal
 from itertools import product
 from random import Random
@@ -15,19 +15,24 @@ from websockets.sync.client import connect
 
 from quorumbook import Client, SyncClient, SyncWebClient, WebClient
 from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
+from quorumbook.client.history import History
+from quorumbook.client.history.database import open_database
+from quorumbook.client.history.location import history_address
 from quorumbook.client.parlay_legs import ParlayLeg, pack_legs, parlay_price
 from quorumbook.client.record_types.parlay_records import ParlayRecord
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.web.venue.valuation import (
+from quorumbook.client.valuation import (
     Estimate,
     Question,
     best_result,
     estimate,
     value_of,
 )
+from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.markets.maker.report import read_report
 from quorumbook.node.domain.terms import ParlayState
 from quorumbook.node.domain.units import PRICE_SCALE
 from tests.cluster.web.conftest import Venue
+from tests.cluster.web.test_polymarket_api import Program
 from tests.cluster.web.test_streams import Stream
 from tests.support.agents.conversation import in_process
 from tests.support.terminal import Terminal
@@ -140,6 +145,16 @@ class Table:
         self.possible = [[{market} for market in match] for match in self.matches]
         self.possible.append([{self.question}, set()])
         self.bets: list[Bet] = []
+        keys = Program(venue, wallet).credentials
+        self.login = {"POLY_API_KEY": keys["apiKey"], "POLY_PASSPHRASE": keys["passphrase"]}
+        self.address = bytes.fromhex(wallet.address[2:])
+        family = operator.queries.subaccounts(self.account)
+        (self.agent_account,) = (member.account for member in family if member.owner)
+        address = history_address(venue.terminal.data)
+        self.database = ending.enter_context(closing(open_database(address, create=False)))
+        self.history = History(self.database)
+        self.past: dict[int, int] = {}
+        """What the owner's shares and parlays were worth at the log index of each check."""
 
     def _open(self, *, exclusive: bool, answers: int) -> list[int]:
         admin = self.operator.admin
@@ -164,6 +179,14 @@ class Table:
                 "price": f"0.{price}",
                 "time_in_force": "gtc" if trader is self.other else "ioc",
             }
+            assert trader("POST", "/v1/orders", order).status < 500
+
+    def sell(self, random: Random) -> None:
+        """Let the owner or the agent sell a part of a position, or offer it if nobody bids."""
+        trader = random.choice([self.owner, self.agent])
+        for held in trader("GET", "/v1/portfolio").json["holdings"][:1]:
+            order = {"market": held["market"], "side": "sell", "outcome": held["outcome"]}
+            order |= {"shares": "3", "price": f"0.{random.randrange(10, 90)}"}
             assert trader("POST", "/v1/orders", order).status < 500
 
     def bet(self, random: Random) -> None:
@@ -194,6 +217,19 @@ class Table:
             rows = reader("GET", "/v1/positions").json["data"]
             return sum((Decimal(row["value"]) for row in rows), Decimal())
 
+        (at_polymarket,) = self.owner.send(
+            "GET", "/polymarket/data-api/value", b"", self.login
+        ).json
+
+        def in_history(account: int) -> Decimal:
+            held = self.history.positions(account)
+            return Decimal(sum(row.value for row in held if row.market in self.markets)) / USDC
+
+        command = self.venue.terminal("history", "positions", str(self.account))["positions"]
+        report = read_report(self.database, self.address)
+        of_agent = sum(
+            row.profit + row.unrealized for row in self.history.positions(self.agent_account)
+        )
         rows = sum(Decimal(holding["value"]) for holding in page["holdings"])
         found = {
             "shares": [
@@ -202,6 +238,12 @@ class Table:
                 listed(self.owner),
                 listed(self.bot),
                 streamed,
+                Decimal(str(at_polymarket["value"])),
+                in_history(self.account),
+            ],
+            "shares and parlays": [
+                python.positions_value + python.parlays_value,
+                Decimal(sum(row["value"] for row in command)) / USDC,
             ],
             "total": [page["total"], python.total, tool["total_usdc"]],
             "profit": [
@@ -209,14 +251,21 @@ class Table:
                 python.profit,
                 tool.get("profit_usdc"),
                 python.total - 1_000,
+                Decimal(report.realized + report.unrealized + of_agent) / USDC,
             ],
             "to win": [page["to_win"], python.to_win, tool["to_win_usdc"], Decimal(best) / USDC],
             "agent's shares": [
                 agent["positions_value"],
                 money["positions_value"],
                 listed(self.agent),
+                in_history(self.agent_account),
             ],
-            "agent's profit": [page["agents_profit"], agent["profit"], money["result"]],
+            "agent's profit": [
+                page["agents_profit"],
+                agent["profit"],
+                money["result"],
+                Decimal(of_agent) / USDC,
+            ],
         }
         if all(len(ends) == 1 for ends in self.possible):
             found["to win"].append(python.positions_value + python.parlays_value)
@@ -247,6 +296,23 @@ class Table:
             wait_until(agree)
         finally:
             print(differences[-1:])  # noqa: T201 - shown if the test fails
+        log_index = self.operator.queries.status().log_index
+        self.past[log_index] = sum(row.value for row in self.history.positions(self.account))
+
+    def check_leaderboard(self) -> None:
+        """Require the portfolio's realized profit. A ranking is kept for some seconds."""
+
+        def ranked() -> list[Decimal]:
+            leaders = self.owner("GET", "/v1/leaderboard").json["data"]
+            return [Decimal(leader["profit"]) for leader in leaders if leader["name"] == self.name]
+
+        wait_until(lambda: ranked() == [self.python.portfolio().realized])
+
+    def check_past(self) -> None:
+        """Require that nothing which came later has changed the worth at an earlier check."""
+        for log_index, worth in [*self.past.items()][:-1]:
+            then = self.history.positions(self.account, log_index=log_index)
+            assert sum(row.value for row in then) == worth
 
 
 class Casino(NamedTuple):
@@ -281,13 +347,15 @@ def table(casino: Casino) -> Iterator[Table]:
         yield Table(*casino, ending)
 
 
-def trade_and_close(table: Table, random: Random, challenge_seconds: int) -> None:
+def trade_and_close(
+    table: Table, random: Random, challenge_seconds: int, *, checks_each_step: bool
+) -> None:
     table.venue.terminal("config", "limit", "challenge_seconds", str(challenge_seconds))
     for _ in range(4):
-        for _ in range(6):
-            table.trade(random)
-        table.bet(random)
-        table.check()
+        for step in (*[table.trade] * 5, table.sell, table.bet):
+            step(random)
+            if checks_each_step or step == table.bet:
+                table.check()
     for market in table.markets:
         table.operator.admin.close_market(market)
     table.check()
@@ -302,7 +370,7 @@ def answers_for(leg: ParlayLeg, match: list[int]) -> tuple[int, int]:
 @pytest.mark.integration
 def test_all_interfaces_agree_through_trades_proposals_and_corrections(table: Table) -> None:
     admin = table.operator.admin
-    trade_and_close(table, Random(7), challenge_seconds=3_600)
+    trade_and_close(table, Random(7), challenge_seconds=3_600, checks_each_step=True)
 
     for place, match in enumerate(table.matches):
         for winner in answers_for(table.bets[0][1][place], match):
@@ -313,13 +381,21 @@ def test_all_interfaces_agree_through_trades_proposals_and_corrections(table: Ta
         admin.propose_resolution(table.question, price, EVIDENCE)
         table.possible[-1] = [winners]
         table.check()
+    table.operator.resolving.dispute(table.question, EVIDENCE)
+    table.possible[-1] = [{table.question}, set()]
+    table.check()
+    admin.decide_resolution(table.question, "1", EVIDENCE)
+    table.possible[-1] = [{table.question}]
+    table.check()
 
     assert table.python.portfolio().parlays_value
+    table.check_leaderboard()
+    table.check_past()
 
 
 @pytest.mark.integration
 def test_profit_after_resolution_is_the_change_in_cash(table: Table) -> None:
-    trade_and_close(table, Random(8), challenge_seconds=0)
+    trade_and_close(table, Random(8), challenge_seconds=0, checks_each_step=False)
 
     for place, match in enumerate(table.matches):
         _, winner = answers_for(table.bets[0][1][place], match)
@@ -335,12 +411,8 @@ def test_profit_after_resolution_is_the_change_in_cash(table: Table) -> None:
     cash, final = sum(Decimal(found["cash"]) for found in balances), table.python.portfolio()
     assert final.profit == final.realized == cash - 1_000 != 0
     assert final.agents_profit
-
-    def ranked() -> list[Decimal]:
-        leaders = table.owner("GET", "/v1/leaderboard").json["data"]
-        return [Decimal(leader["profit"]) for leader in leaders if leader["name"] == table.name]
-
-    wait_until(lambda: ranked() == [final.profit])
+    table.check_leaderboard()
+    table.check_past()
 
 
 @pytest.mark.integration

@@ -134,6 +134,7 @@ def questions(database: Database, past: MadeUpPast) -> dict[str, Question]:
         of("closes of all time", LASTING, MINUTE_NS, since_ns=past.begin_ns, until_ns=END_NS),
         of("closes of seconds", LASTING, 3_599 * 10**9, since_ns=past.begin_ns, until_ns=END_NS),
         of("closing_times of a market", old),
+        of("many_closing_times of some markets", markets),
         of("markets of an event", event=new),
         of("volumes of some markets", markets, day_ns),
         of("price_changes in a day", markets, day_ns),

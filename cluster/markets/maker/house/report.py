@@ -27,6 +27,7 @@ class HouseReport(NamedTuple):
     account: int
     cash: int
     realized: int
+    unrealized: int
     open_parlays: int
     payout: int
     """What the open parlays pay if all win."""
@@ -57,7 +58,9 @@ def read_house(database: Database, maker: int) -> HouseReport | None:
         history.balance(house).cash,
         sum(one.profit for one in history.standings([house])),
     )
-    return HouseReport(house, cash, realized, count, payout, payout - int(stakes or 0), legs)
+    unrealized = sum(held.unrealized for held in history.positions(house, with_closed=False))
+    at_risk = payout - int(stakes or 0)
+    return HouseReport(house, cash, realized, unrealized, count, payout, at_risk, legs)
 
 
 def _largest_legs(transaction: Transaction, house: int) -> list[LegExposure]:

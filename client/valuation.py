@@ -13,7 +13,7 @@ from quorumbook.client.parlay_legs import ParlayLeg
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.parlay_records import ParlayRecord
 from quorumbook.client.record_types.records import PositionRecord
-from quorumbook.node.domain.terms import LegResult, ParlayState, ResolutionStage
+from quorumbook.node.domain.terms import Intent, LegResult, ParlayState, ResolutionStage
 from quorumbook.node.domain.units import PRICE_SCALE
 
 COMBINATIONS_MOST: Final = 1_024
@@ -41,6 +41,12 @@ class Bids(NamedTuple):
 
     yes: Counter[int]
     no: Counter[int]
+
+    def add(self, intent: Intent, price: int, lots: int) -> None:
+        """Count an order, whose price is that of its own outcome. Negative lots leave it out."""
+        bids = self.yes if intent in {Intent.BUY_YES, Intent.SELL_NO} else self.no
+        is_purchase = intent in {Intent.BUY_YES, Intent.BUY_NO}
+        bids[price if is_purchase else PRICE_SCALE - price] += lots
 
 
 Prices = Result | Estimate | Bids
@@ -124,10 +130,15 @@ def _sale(lots: int, bids: Mapping[int, int]) -> tuple[int, int]:
 
 
 def parlay_prices(parlay: ParlayRecord, markets: Mapping[int, Prices]) -> Result | Estimate:
-    """Return what a lot of a parlay counts as: the product of what its legs count as."""
+    """Return what a lot of a parlay counts as."""
     if parlay.state != ParlayState.OPEN:
         return Result(parlay.final_price)
-    return Estimate(_product([_leg_price(leg, markets) for leg in parlay.legs]))
+    return price_of_legs(parlay.legs, markets)
+
+
+def price_of_legs(legs: Iterable[ParlayLeg], markets: Mapping[int, Prices]) -> Estimate:
+    """Return what a lot of an open parlay counts as: the product of what its legs count as."""
+    return Estimate(_product([_leg_price(leg, markets) for leg in legs]))
 
 
 def _leg_price(leg: ParlayLeg, markets: Mapping[int, Prices]) -> int:
