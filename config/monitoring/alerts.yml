@@ -613,12 +613,12 @@ groups:
           runbook_url: docs/exchange/market-maker.md#when-the-maker-fails
 
       - alert: QuorumbookOddsCreditsLow
-        expr: predict_linear(quorumbook_maker_odds_credits_left[6h], 2 * 86400) <= 0
+        expr: predict_linear(quorumbook_maker_odds_credits_left[360m], 2 * 86400) <= 0
         for: 2m
         labels: { severity: warning }
         annotations:
           summary: "The credits for the outside odds of {{ $labels.table }} last less than two days"
-          runbook_url: docs/exchange/outside-odds.md
+          runbook_url: docs/exchange/outside-odds.md#credits
 
       - alert: QuorumbookLeagueWithoutOdds
         expr: quorumbook_maker_league_without_odds == 1

@@ -58,3 +58,6 @@ def test_league_whose_odds_disappear_raises_an_alert(tmp_path: Path) -> None:
             alerts.await_firing({"QuorumbookLeagueWithoutOdds"})
             league.odds = league.games
             alerts.await_clear()
+
+            league.odds_headers = {"x-requests-remaining": "0"}
+            alerts.await_firing({"QuorumbookOddsCreditsLow"})

@@ -17,7 +17,7 @@ from tests.support.monitoring.alert_stack import alert_stack
 from tests.support.monitoring.caused_alerts import CausedAlerts, repeating
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.web.flood import flood
-from tests.support.web.web_process import OtherWeb, new_trader
+from tests.support.web.web_process import OtherWeb, new_trader, shift_clock
 
 pytestmark = [pytest.mark.integration, pytest.mark.soak]
 
@@ -62,6 +62,16 @@ def test_each_fault_of_a_web_process_raises_its_alert(cluster: Terminal, tmp_pat
             alerts.await_firing(WITHOUT_NODES)
             cluster("up", "--detach")
             alerts.await_clear()
+
+
+def test_wrong_clock_raises_its_alert(
+    cluster: Terminal, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    shift_clock(monkeypatch, tmp_path, 120)
+    web = OtherWeb(cluster.data, tmp_path / "web")
+    jobs = {"quorumbook-web": [f"127.0.0.1:{web.port}"]}
+    with web.running(), alert_stack(tmp_path, cluster.deployment, jobs) as stack:
+        CausedAlerts(stack).await_firing({"QuorumbookWebClockWrong"})
 
 
 def test_crowd_raises_the_alert_of_overload(cluster: Terminal, tmp_path: Path) -> None:

@@ -66,6 +66,7 @@ class League:
         """List these games, and no odds."""
         self.games = list(games)
         self.odds: list[dict[str, Any]] = []
+        self.odds_headers: dict[str, str] = {}
         self.fixed: dict[str, object] = {}
         """By path, a document or an HTTP status that replaces the answer."""
 
@@ -74,7 +75,7 @@ class League:
         if (fixed := self.fixed.get(request.path)) is not None:
             return web.Response(status=fixed) if isinstance(fixed, int) else fixed
         if request.path == "/odds":
-            return self.odds
+            return web.json_response(self.odds, headers=self.odds_headers)
         if request.path == "/some":
             return [one for one in self.games if str(one["id"]) in request.query["ids"].split(",")]
         return [one for one in self.games if one["start"].startswith(request.query["day"])]

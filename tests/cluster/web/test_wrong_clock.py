@@ -8,23 +8,16 @@ import pytest
 from tests.cluster.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
-from tests.support.web.web_process import OtherWeb, checks_of
+from tests.support.web.web_process import OtherWeb, checks_of, shift_clock
 
 pytestmark = pytest.mark.slow
-SHIFTED = """\
-import time
-right_ns = time.time_ns
-time.time_ns = lambda: right_ns() + {} * 10**9
-time.time = lambda: time.time_ns() / 1e9
-"""
 
 
 @pytest.mark.parametrize(("seconds", "direction"), [(120, "ahead of"), (-120, "behind")])
 def test_wrong_clock_shows_in_health_metrics_and_log(
     venue: Venue, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, seconds: int, direction: str
 ) -> None:
-    (tmp_path / "sitecustomize.py").write_text(SHIFTED.format(seconds))
-    monkeypatch.setenv("PYTHONPATH", str(tmp_path), prepend=":")
+    shift_clock(monkeypatch, tmp_path, seconds)
     other = OtherWeb(venue.terminal.data, tmp_path / "web")
     with other.running():
         wait_until(lambda: not checks_of(other.url)["clock"])

@@ -70,6 +70,17 @@ class OtherWeb:
                 process.kill()
 
 
+def shift_clock(monkeypatch: pytest.MonkeyPatch, folder: Path, seconds: int) -> None:
+    """Give the processes that start from now on a clock that is ahead by some seconds."""
+    (folder / "sitecustomize.py").write_text(
+        "import time\n"
+        "right_ns = time.time_ns\n"
+        f"time.time_ns = lambda: right_ns() + {seconds} * 10**9\n"
+        "time.time = lambda: time.time_ns() / 1e9\n"
+    )
+    monkeypatch.setenv("PYTHONPATH", str(folder), prepend=":")
+
+
 def is_ready(url: str) -> bool:
     """Return whether a web process reports that it accepts orders."""
     return status_of(Browser(url), "/readyz") == 200
