@@ -8,7 +8,6 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.client.history.records import PastParlay
-from quorumbook.client.parlay_legs import ParlayLeg
 from quorumbook.client.record_types.parlay_records import ParlayRecord
 from quorumbook.cluster.catalogue.parlay_legs import Offer, OfferedLeg
 from quorumbook.cluster.catalogue.parlay_prices import (
@@ -31,6 +30,7 @@ from quorumbook.cluster.web.views.amounts import (
     price_text,
 )
 from quorumbook.cluster.web.views.choices import one_of
+from quorumbook.cluster.web.views.held_legs import HeldLeg, held_leg
 from quorumbook.cluster.web.views.order_views import Number, Outcome, read_units
 from quorumbook.node.domain.terms import LegResult, ParlayState
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -130,15 +130,6 @@ class ParlayTrade(msgspec.Struct, frozen=True):
     status: str = "accepted"
 
 
-class HeldLeg(msgspec.Struct, frozen=True):
-    """A leg at the price that was paid. It is `dropped` if it has neither won nor lost."""
-
-    market: int
-    outcome: Outcome
-    price: str
-    state: Annotated[str, one_of(("open", "won", "lost", "dropped"))]
-
-
 class Parlay(msgspec.Struct, frozen=True):
     """A parlay of the account. `payout` is what it pays if all legs win that have not dropped out.
 
@@ -196,12 +187,6 @@ def past_parlay(one: PastParlay) -> Parlay:
     is_refund = all(leg.result == LegResult.DROPPED for leg in one.legs)
     state = "refunded" if is_refund else ParlayState(one.state).name.lower()
     return msgspec.structs.replace(shown, state=state, returned=money_text(one.returned))
-
-
-def held_leg(leg: ParlayLeg) -> HeldLeg:
-    """Return a leg of a parlay that was bought."""
-    outcome = Outcome.YES if leg.is_yes else Outcome.NO
-    return HeldLeg(leg.market, outcome, price_text(leg.price), LegResult(leg.result).name.lower())
 
 
 def _parlay(number: int, one: ParlayRecord | PastParlay) -> Parlay:
