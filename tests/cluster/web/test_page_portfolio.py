@@ -94,7 +94,7 @@ def test_taps_on_buy_bet_once_and_the_event_tells_holdings_and_results(phone: Vi
     inspect(page, "history")
 
 
-def test_limit_order_has_one_cost_and_its_fills_and_locked_shares_are_told(phone: Visitor) -> None:
+def test_limit_order_has_one_cost_and_its_fills_and_locked_shares_show(phone: Visitor) -> None:
     page, other = phone.page, phone.venue.trader()
     market, path = new_market(phone.venue, "Frost?", taker_fee_bps=400)
     offer(other, market, "yes", "0.3")
@@ -115,8 +115,8 @@ def test_limit_order_has_one_cost_and_its_fills_and_locked_shares_are_told(phone
     expect(page.get_by_role("row", name="Buy 122.07 YES")).to_contain_text("$50.00")
 
     offer(other, market, "no", "0.6", "47")
-    told = "Your order bought 47 YES at 40¢. The other 75.07 wait in the book."
-    expect(page.locator(".notices")).to_contain_text(told)
+    notice = "Your order bought 47 YES at 40¢. The other 75.07 wait in the book."
+    expect(page.locator(".notices")).to_contain_text(notice)
     page.get_by_text("47 filled, 75.07 left").scroll_into_view_if_needed()
     inspect(page, "partial-fill")
 
