@@ -55,7 +55,7 @@ class InvitationCode(msgspec.Struct, forbid_unknown_fields=True):
 
 @operations.put("/v1/moderation/joining")
 async def change_joining(call: Call, body: Joining) -> Joining:
-    """Change who may join. Only a founder may do this."""
+    """Change who may join. Needs a founder."""
     by = await require_founder(call)
 
     def change(transaction: Transaction) -> None:
@@ -89,7 +89,10 @@ async def create_invitation(call: Call, query: InvitationQuery) -> NewLink:
 
 @operations.get("/v1/moderation/invitations", Access.TRADE)
 async def list_invitations(call: Call, query: PageQuery) -> Page[InvitationView]:
-    """List the invitations that still work, the newest first. Only a founder sees all."""
+    """List the invitations that still work.
+
+    The newest is first. Only a founder sees those of others.
+    """
     by, offset = await require_moderator(call), min(query.cursor or 0, _OFFSET_MAX)
 
     def read(transaction: Transaction) -> list[Invitation]:
@@ -106,7 +109,10 @@ async def list_invitations(call: Call, query: PageQuery) -> Page[InvitationView]
 
 @operations.post("/v1/moderation/invitations/revoke")
 async def revoke_invitation(call: Call, body: InvitationCode) -> Ended:
-    """Revoke an invitation. Those who have used it stay. Only a founder revokes those of others."""
+    """Revoke an invitation.
+
+    Those who have used it stay. Only a founder revokes those of others.
+    """
     by = await require_moderator(call)
 
     def revoke(transaction: Transaction) -> None:

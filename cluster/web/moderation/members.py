@@ -140,7 +140,7 @@ async def take_gift_back(call: Call) -> ModerationRequest:
 
 @operations.post("/v1/moderation/members/{account:int}/recovery")
 async def create_recovery_link(call: Call) -> NewLink:
-    """Make a link for a member who has lost a device. Only a founder may do this.
+    """Make a link for a member who has lost a device. Needs a founder.
 
     It works once, within a day. Its use ends the member's other devices, logins and API keys.
     """
@@ -151,7 +151,7 @@ async def create_recovery_link(call: Call) -> NewLink:
 
 @operations.post("/v1/moderation/seasons")
 async def begin_season(call: Call, body: NewSeason) -> ModerationRequest:
-    """Begin a season of the leaderboard, and end the one before. Only a founder may do this."""
+    """Begin a leaderboard season, and end the last. Needs a founder."""
     by = await require_founder(call)
     try:
         request = await call.services.play.write(

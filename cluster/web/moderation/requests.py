@@ -94,7 +94,7 @@ class SubjectQuery(msgspec.Struct):
 
 @operations.get("/v1/moderation", Access.READ)
 async def get_own_role(call: Call) -> OwnRole:
-    """Get whether this login may moderate. Only on an exchange with play money."""
+    """Get whether this login may moderate. Needs play money."""
     await require_play_money(call.services)
     caller = call.caller
     if caller.access is Access.OPERATOR:

@@ -156,14 +156,14 @@ async def submit_approval(call: Call, body: SignedApproval) -> Approval:
 
 @operations.patch("/v1/approvals/{slot:int}")
 async def tighten_approval(call: Call, body: Tightening) -> Approval:
-    """Lower the limits of an approval. This needs no signature. Only a wallet's login may do it."""
+    """Lower the limits of an approval. This needs no signature. Needs a wallet's login."""
     require_wallet(call.caller)
     return await _tighten(call, call.path["slot"], body)
 
 
 @operations.delete("/v1/approvals/{slot:int}")
 async def end_approval(call: Call) -> Approval:
-    """End an approval. Only a wallet's login may do this.
+    """End an approval. Needs a wallet's login.
 
     Its orders are cancelled, and the cash of its subaccount returns, as do later payouts. Above
     slot 0, API keys that trade in the owner's own account are revoked.

@@ -102,7 +102,7 @@ class OwnRefunds(msgspec.Struct, frozen=True):
 
 @operations.get("/v1/play")
 async def get_play_terms(call: Call) -> PlayTerms:
-    """Get the currency, the grant and the seasons. Only on an exchange with play money."""
+    """Get the currency, the grant and the seasons. Needs play money."""
     currency = await require_play_money(call.services)
     settings = await call.services.play.read(read_settings)
     seasons = [] if settings.invitation_only else (await list_seasons(call)).data
@@ -111,7 +111,7 @@ async def get_play_terms(call: Call) -> PlayTerms:
 
 @operations.get("/v1/play/seasons")
 async def list_seasons(call: Call) -> Seasons:
-    """List the seasons of the leaderboard, the newest first."""
+    """List the leaderboard's seasons."""
     await require_play_money(call.services)
     return Seasons(
         [

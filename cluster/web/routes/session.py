@@ -272,7 +272,7 @@ async def list_keys(call: Call) -> Keys:
 
 @operations.post("/v1/api-keys")
 async def create_key(call: Call, body: KeyRequest) -> NewKey:
-    """Create an API key. Only a wallet's login may do this."""
+    """Create an API key. Needs a wallet's login."""
     require_wallet(call.caller)
     if not body.scopes:
         raise invalid("scopes", "a key needs a scope: read, or read and trade")

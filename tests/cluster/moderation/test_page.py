@@ -233,7 +233,7 @@ def test_moderator_keeps_a_draft_takes_a_gift_back_and_is_warned_of_a_colleague(
         check(phone, tmp_path, "meanwhile")
 
 
-def test_founder_decides_who_may_join_and_a_banned_member_is_told(
+def test_founder_decides_who_may_join_and_a_banned_member_sees_a_notice(
     exchange: PlayExchange, chromium: Chromium, tmp_path: Path
 ) -> None:
     founder, carl = Moderator(exchange, "founder").browser, exchange.user()

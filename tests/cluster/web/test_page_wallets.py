@@ -58,7 +58,7 @@ def test_network_is_added_and_switched_before_the_wallet_signs(visitor: Visitor)
     expect(page.get_by_text("holds 9,805")).to_be_visible()
 
 
-def test_wallet_that_fetches_from_the_page_is_told_what_to_do_and_sends_nothing(
+def test_wallet_that_fetches_from_the_page_gets_advice_and_sends_nothing(
     visitor: Visitor,
 ) -> None:
     wallet, page = StrictWallet(visitor.venue.url), visitor.page

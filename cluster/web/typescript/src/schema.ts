@@ -904,14 +904,14 @@ export interface paths {
     put?: never;
     post?: never;
     /**
-     * End an approval. Only a wallet's login may do this
+     * End an approval. Needs a wallet's login
      * @description Its orders are cancelled, and the cash of its subaccount returns, as do later payouts. Above
      *     slot 0, API keys that trade in the owner's own account are revoked.
      */
     delete: operations['end_approval'];
     options?: never;
     head?: never;
-    /** Lower the limits of an approval. This needs no signature. Only a wallet's login may do it */
+    /** Lower the limits of an approval. This needs no signature. Needs a wallet's login */
     patch: operations['tighten_approval'];
     trace?: never;
   };
@@ -1258,7 +1258,7 @@ export interface paths {
      */
     get: operations['list_keys'];
     put?: never;
-    /** Create an API key. Only a wallet's login may do this */
+    /** Create an API key. Needs a wallet's login */
     post: operations['create_key'];
     delete?: never;
     options?: never;
@@ -1405,7 +1405,7 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** Get the currency, the grant and the seasons. Only on an exchange with play money */
+    /** Get the currency, the grant and the seasons. Needs play money */
     get: operations['get_play_terms'];
     put?: never;
     post?: never;
@@ -1422,7 +1422,7 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** List the seasons of the leaderboard, the newest first */
+    /** List the leaderboard's seasons */
     get: operations['list_seasons'];
     put?: never;
     post?: never;
@@ -1721,7 +1721,7 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** Get whether this login may moderate. Only on an exchange with play money */
+    /** Get whether this login may moderate. Needs play money */
     get: operations['get_own_role'];
     put?: never;
     post?: never;
@@ -1966,7 +1966,7 @@ export interface paths {
     get?: never;
     put?: never;
     /**
-     * Make a link for a member who has lost a device. Only a founder may do this
+     * Make a link for a member who has lost a device. Needs a founder
      * @description It works once, within a day. Its use ends the member's other devices, logins and API keys.
      */
     post: operations['create_recovery_link'];
@@ -1985,7 +1985,7 @@ export interface paths {
     };
     get?: never;
     put?: never;
-    /** Begin a season of the leaderboard, and end the one before. Only a founder may do this */
+    /** Begin a leaderboard season, and end the last. Needs a founder */
     post: operations['begin_season'];
     delete?: never;
     options?: never;
@@ -2001,7 +2001,7 @@ export interface paths {
       cookie?: never;
     };
     get?: never;
-    /** Change who may join. Only a founder may do this */
+    /** Change who may join. Needs a founder */
     put: operations['change_joining'];
     post?: never;
     delete?: never;
@@ -2017,7 +2017,10 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** List the invitations that still work, the newest first. Only a founder sees all */
+    /**
+     * List the invitations that still work
+     * @description The newest is first. Only a founder sees those of others.
+     */
     get: operations['list_invitations'];
     put?: never;
     /** Make a link with which one person can join, within a week */
@@ -2037,7 +2040,10 @@ export interface paths {
     };
     get?: never;
     put?: never;
-    /** Revoke an invitation. Those who have used it stay. Only a founder revokes those of others */
+    /**
+     * Revoke an invitation
+     * @description Those who have used it stay. Only a founder revokes those of others.
+     */
     post: operations['revoke_invitation'];
     delete?: never;
     options?: never;
