@@ -1,10 +1,5 @@
 """The client of a Quorumbook cluster: `Client` for asyncio, `SyncClient` for everyone else."""
 
-if __name__ == "client":  # Imported from a checkout by its old name.
-    from quorumbook._old_names import answer_to
-
-    answer_to(__name__)
-
 from quorumbook.client.client import Client
 from quorumbook.client.commands.batch import NewOrder, QuoteLeg
 from quorumbook.client.errors import (

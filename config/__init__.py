@@ -3,11 +3,6 @@
 Nothing that replicas must agree on.
 """
 
-if __name__ == "config":  # Imported from a checkout by its old name.
-    from quorumbook._old_names import answer_to
-
-    answer_to(__name__)
-
 from quorumbook.config.loading import ConfigError, load_node, load_profile, profile_names
 from quorumbook.config.schema import Endpoint, Member, NodeConfig, Profile
 from quorumbook.config.settler import ChainConfig, SettlerConfig, load_settler

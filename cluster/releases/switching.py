@@ -24,13 +24,12 @@ _STEADY_SECONDS: Final = 10
 """A program that fails soon after each start looks ready for a moment."""
 _PARSE: Final = """
 import sys
-from quorumbook.cluster.machines.exchange_file import parse_exchange
+from quorumbook.cluster.public_file.exchange_file import parse_exchange
 try:
     parse_exchange(sys.stdin.buffer.read().decode(), "exchange.toml")
 except Exception as error:
     sys.exit(" ".join(str(error).split()))
 """
-"""Every release since 0.5.0 has the module under this name."""
 
 
 @dataclass(slots=True)

@@ -158,10 +158,8 @@ def _methods(part: type) -> str:
         methods = {part.__name__: inspect.getattr_static(part, "__init__"), **methods}
     rows = [
         (f"`{name}{_arguments(method)}`", _summary(method))
-        if method.__name__ in {name, "__init__"}
-        else (f"`{name}`", f"Another name of `{method.__name__}`.")
         for name, method in methods.items()
-        if callable(method)
+        if callable(method) and method.__name__ in {name, "__init__"}
     ]
     return _markdown_table(("method", "what it does"), rows)
 

@@ -14,9 +14,9 @@ from typing import Any, Final
 import orjson
 from blake3 import blake3
 
+from quorumbook.config.durable_files import open_to_append, sync_folder
 from quorumbook.node.telemetry.disk_reserve import room_for_others
 from quorumbook.node.telemetry.json_lines import json_line
-from quorumbook.node.telemetry.new_files import open_to_append, sync_folder
 
 NO_HASH: Final = bytes(32)
 """The previous hash of the very first line."""

@@ -14,9 +14,9 @@ from typing import Any, BinaryIO, Final, cast
 
 import structlog
 
+from quorumbook.config.durable_files import open_to_append, sync_folder
 from quorumbook.node.telemetry.disk_reserve import room_for_others
 from quorumbook.node.telemetry.json_lines import json_line
-from quorumbook.node.telemetry.new_files import open_to_append, sync_folder
 
 LOG_FILE: Final = "node.jsonl"
 _ROTATED: Final = "node.jsonl.1"

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from contracts.toolchain import FOLDER
+from quorumbook.contracts.toolchain import FOLDER
 
 ROOT = FOLDER.parent
 

@@ -17,6 +17,8 @@ from tests.released.release import Release, releases
 from tests.support.suites import is_expected_skip
 
 PARTS = ("names", "data", "web", "postgresql", "exchange", "kinds", "programs", "vault", "rolling")
+_OF_THE_NEWEST = ("names", "programs", "rolling")
+"""Data must open for ever. Programs and running clusters must only survive one upgrade."""
 
 
 def check(release: Release, parts: list[str], *, strict_skips: bool = False) -> bool:
@@ -26,7 +28,8 @@ def check(release: Release, parts: list[str], *, strict_skips: bool = False) -> 
         work = Path(scratch)
         checks = Checks(release, Installed(work / "installed"), work)
         for part in parts:
-            getattr(checks, part)()
+            if part not in _OF_THE_NEWEST or release.name == releases()[-1].name:
+                getattr(checks, part)()
     print(f"{release.name}: {checks.report}, in {time.monotonic() - began:.0f} s")
     unexpected = [one for one in checks.report.skips if strict_skips and not is_expected_skip(one)]
     for reason in unexpected:

@@ -4,7 +4,8 @@ Run it on the day of the release; it takes some minutes. Before that, add to `fi
 state can hold now, to `quorumbook.__all__` what users may import now, to the package `web` what
 is new in the web APIs, and to `exchange` what is new in markets files, tools and backups. It needs
 PostgreSQL, NATS and anvil. Later versions are checked with these files, which never change.
-Then name the release as the newest in `.ci/run`.
+Then name the release as the newest in `.ci/run`, and delete the three files of the release before
+that only the newest one needs.
 """
 
 import argparse
@@ -111,7 +112,7 @@ class Addition:
             surface["http"] = served(cluster.data)
         surface["contracts"] = contracts(self._installed.sources)
         (release.folder / "corrections.json").write_text("[]\n")
-        release.write("api", surface)  # Last: it makes the release complete.
+        release.write("api", surface)
 
     def _cluster(self) -> dict[str, Any]:
         """Fill a cluster of three, with a snapshot in the middle and another leader after it."""

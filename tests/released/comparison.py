@@ -5,14 +5,12 @@ Every function yields a sentence for each broken promise, and nothing for what w
 
 from __future__ import annotations
 
-import ast
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from itertools import zip_longest
 from typing import Any
 
 MISSING = object()
-_NAME = re.compile(r"'[^']*'|\w+(?:\.\w+)?")
 
 
 def state(expected: Any, found: Any, at: str = "") -> Iterator[str]:
@@ -36,26 +34,6 @@ def state(expected: Any, found: Any, at: str = "") -> Iterator[str]:
         yield f"{at} was {expected!r}, now {found!r}"
 
 
-def in_first_names(description: Any, names: dict[str, str]) -> Any:
-    """Return a description in which every alias is replaced by its canonical name."""
-    if isinstance(description, dict):
-        return {name: in_first_names(one, names) for name, one in description.items()}
-    if isinstance(description, list):
-        return [in_first_names(one, names) for one in description]
-    return (
-        _NAME.sub(lambda found: names.get(found[0], found[0]), description)
-        if isinstance(description, str)
-        else description
-    )
-
-
-def is_renamed(
-    old: str, new: str | None, before: Collection[str], aliases: Collection[str]
-) -> bool:
-    """Return whether a place only has a new name: the old one still works there."""
-    return new is not None and new not in before and old in aliases
-
-
 def change(finding: str) -> str:
     """Return a finding as corrections.json names it: for a number that has grown, `more`."""
     was, _, now = finding.rpartition(", now ")
@@ -65,13 +43,10 @@ def change(finding: str) -> str:
     )
 
 
-def module(old: dict[str, Any], new: dict[str, Any] | str, at: str) -> Iterator[str]:
-    """Compare what one module offers, or say why it offers nothing."""
-    if isinstance(new, str):
-        yield f"{at} cannot be imported: {new}"
-        return
-    for name, one in old.items():
-        yield from thing(one, new.get(name, MISSING), f"{at}.{name}")
+def names(old: dict[str, Any], new: dict[str, Any]) -> Iterator[str]:
+    """Compare the documented Python names."""
+    for name, description in old.items():
+        yield from thing(description, new.get(name, MISSING), name)
 
 
 def thing(old: Any, new: Any, at: str) -> Iterator[str]:
@@ -79,25 +54,12 @@ def thing(old: Any, new: Any, at: str) -> Iterator[str]:
     if new is MISSING:
         yield f"{at} is gone"
     elif isinstance(old, str) or isinstance(new, str):
-        if old not in {new, "an attribute"} and not has_grown(old, new, at):
+        if old not in {new, "an attribute"}:
             yield f"{at} was {brief(old)}, now {brief(new)}"
     elif "parameters" in old:
         yield from called(old, new, at)
     else:
         yield from kind(old, new, at)
-
-
-def has_grown(old: Any, new: Any, at: str) -> bool:
-    """Return whether a value has only grown: a longer list, a larger count, a later version."""
-    if not isinstance(old, str) or not isinstance(new, str):
-        return False
-    if old.startswith("("):
-        return new.startswith(old[:-1])
-    if at.endswith("CELLS"):  # The table of roles has empty cells for commands that are to come.
-        cells = zip_longest(ast.literal_eval(old), ast.literal_eval(new))
-        return all(was in {0, None, now} for was, now in cells)
-    counts = at.endswith(("_COUNT", "PROTOCOL_VERSION", "RULES_VERSION"))
-    return counts and old.isdecimal() and new.isdecimal() and int(new) > int(old)
 
 
 def kind(old: dict[str, Any], new: dict[str, Any], at: str) -> Iterator[str]:
@@ -112,10 +74,7 @@ def kind(old: dict[str, Any], new: dict[str, Any], at: str) -> Iterator[str]:
         if new.get("members", {}).get(name) != value:
             yield f"{at}.{name} was {value}, now {new.get('members', {}).get(name, 'gone')}"
     fields, fields_now = old.get("fields", []), new.get("fields", [])
-    places = zip_longest(fields, fields_now[: len(fields)])
-    if any(
-        one != now and not is_renamed(one, now, fields, new.get("has", ())) for one, now in places
-    ):
+    if fields != fields_now[: len(fields)]:
         yield f"{at} had the fields {', '.join(fields)}, in this order"
     if "made" in old:
         yield from called(old["made"], new.get("made", {}), at)
@@ -135,12 +94,11 @@ def called(old: dict[str, Any], new: dict[str, Any], at: str) -> Iterator[str]:
     by_name = {one[0]: one for one in now}
     open_end = {one[1] for one in now}
     known = {one[0] for one in before}
-    aliases = {one[0] for one in now if one[1] == "by name"}
     places, places_now = (
         [one[0] for one in row if one[1] in {"either", "by place"}] for row in (before, now)
     )
     for place, (one, other) in enumerate(zip_longest(places, places_now[: len(places)])):
-        if one != other and "*" not in open_end and not is_renamed(one, other, known, aliases):
+        if one != other and "*" not in open_end:
             yield f"{at}: argument {place + 1} was {one}"
     for name, way, *default in before:
         if name not in by_name:

@@ -1,18 +1,26 @@
-"""Describes modules as programs use them: names, arguments, defaults, fields and values."""
+"""Describes the documented Python names: their arguments, defaults, fields and values."""
 
 import ast
 import inspect
 import re
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterator
 from contextlib import suppress
 from enum import Enum
-from importlib import import_module
-from pathlib import Path
 from textwrap import dedent
 from typing import Any, Final
 
-_OURS: Final = {"client", "config", "node", "quorumbook"}
+from nacl.signing import SigningKey
+
+import quorumbook
+from quorumbook.client.history import History, all_items
+from quorumbook.client.inclusion import Inclusion
+
+_SDK: Final = "quorumbook.client."
+_PARTS: Final = (
+    *("orders", "order_groups", "accounts", "parlays", "market_data"),
+    *("queries", "admin", "resolving", "vault"),
+)
 _ATTRIBUTE: Final = "an attribute"
 _PLAIN: Final = (int, str, bytes, bool, float, type(None))
 _KIND: Final = {
@@ -24,62 +32,34 @@ _KIND: Final = {
 }
 
 
-def looked_up(module: str, names: Iterable[str]) -> dict[str, Any] | str:
-    """Return what a program gets by these names of a module, or why it gets nothing."""
-    try:
-        home = import_module(module)
-        return {name: getattr(home, name) for name in names if hasattr(home, name)}
-    except Exception as error:  # noqa: BLE001 - whatever ends the import ends the program
-        return f"{type(error).__name__}: {error}"
+def documented() -> dict[str, Any]:
+    """Describe what the manual shows, and the records that its methods return.
 
-
-def loaded_twice() -> list[str]:
-    """Return the modules that were loaded twice.
-
-    Exceptions that one copy raises are not caught by the other's classes.
+    They go by their own names, so that a class may move to another module.
     """
-    files: dict[Path, Any] = {}
-    found = []
-    for name, module in sorted(sys.modules.items()):
-        if name.partition(".")[0] in _OURS and getattr(module, "__file__", None):
-            first = files.setdefault(Path(str(module.__file__)).resolve(), module)
-            if first is not module:
-                found.append(f"{first.__name__} and {name} are two copies of one module")
-    return found
+    client = quorumbook.Client([("127.0.0.1", 1)], SigningKey(bytes(32)))  # It never connects.
+    found = {name: getattr(quorumbook, name) for name in quorumbook.__all__}
+    found |= {f"client.{part}": type(getattr(client, part)) for part in _PARTS}
+    found |= {"History": History, "all_items": all_items, "Inclusion": Inclusion}
+    descriptions = {name: described(value) for name, value in found.items()}
+    returned = set(re.findall(r"\w+", " ".join(_returns(descriptions))))
+    records = {name: kind for name, kind in _records() if name.partition(".")[2] in returned}
+    return descriptions | {name: described(kind) for name, kind in records.items()}
 
 
-def first_names(found: dict[str, Any]) -> dict[str, str]:
-    """Return the promised name for each other name that a class, type or member has.
-
-    Bases, annotations and defaults contain any of them.
-    """
-    first: dict[int, str] = {}
-    promised: dict[str, str] = {}
-    other: dict[str, str] = {}
-    for module, values in found.items():
-        for name, value in values.items() if isinstance(values, dict) else ():
-            if isinstance(value, _PLAIN) or inspect.isroutine(value):
-                continue
-            known = promised[name] = first.setdefault(id(value), name)
-            other.update(
-                (one, known) for one, same in vars(sys.modules[module]).items() if same is value
-            )
-            # The name of Annotated[int, ...] would be `int`.
-            other[value.__name__ if inspect.isclass(value) else name] = known
-            members = getattr(value, "__members__", {})
-            last = {member: one for one, member in members.items()}  # Aliases come last.
-            for one, member in members.items():
-                promised[f"{name}.{one}"] = other[f"{value.__name__}.{one}"] = (
-                    f"{known}.{last[member]}"
-                )
-    return {name: known for name, known in {**other, **promised}.items() if name != known}
+def _returns(description: Any) -> Iterator[str]:
+    for name, value in description.items() if isinstance(description, dict) else ():
+        if name == "returns":
+            yield value
+        yield from _returns(value)
 
 
-def described_all(values: dict[str, Any] | str) -> dict[str, Any] | str:
-    """Describe what was looked up in a module."""
-    if isinstance(values, str):
-        return values
-    return {name: described(one) for name, one in values.items()}
+def _records() -> Iterator[tuple[str, type]]:
+    for module_name, module in sorted(sys.modules.items()):
+        for name, value in vars(module).items() if module_name.startswith(_SDK) else ():
+            has_fields = hasattr(value, "_fields") or hasattr(value, "__struct_fields__")
+            if inspect.isclass(value) and value.__module__ == module_name and has_fields:
+                yield f"{module_name.removeprefix(_SDK).partition('.')[0]}.{name}", value
 
 
 def described(value: Any) -> Any:
@@ -106,7 +86,7 @@ def class_surface(kind: type) -> dict[str, Any]:
     with suppress(ValueError, TypeError):
         description["made"] = signature(kind)
     has: dict[str, Any] = {}
-    foreign = [set(dir(one)) for one in bases if one.__module__.partition(".")[0] not in _OURS]
+    foreign = [set(dir(one)) for one in bases if one.__module__.partition(".")[0] != "quorumbook"]
     for name in sorted(set(dir(kind)).difference(*foreign)):
         if name.startswith("_") or name in (fields or ()):
             continue

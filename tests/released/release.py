@@ -1,10 +1,7 @@
 """The files of one release: a folder beside this module, named after its commit.
 
-    api.json.xz          names that programs use: see `surface`
     expected.json.xz     what the data below contains
     corrections.json     promises that were mistakes, each with the reason for its change
-    programs.tar.xz      programs of users of this release, and its cookbook
-    client.tar.xz        its client package
     cluster-data.tar.xz  the folder of a cluster of three
     vault-data.tar.xz    the folder of a cluster with a vault and a chain
     web-data.tar.xz      the folder of a cluster with a web process, SQLite and a PostgreSQL dump
@@ -18,6 +15,12 @@
     launch.json.xz       its agreements and digests
     histories.tar.xz     whole logs
     backup.tar.xz        a backup of node 1
+
+Only the newest release also has what its manual promises to programs:
+
+    api.json.xz          the documented names, the protocol and the vaults' code: see `surface`
+    programs.tar.xz      programs of its users, and its cookbook
+    client.tar.xz        its client package
 
 All keys in them are test keys. Paths are relative.
 """
@@ -58,5 +61,5 @@ class Release:
 
 def releases() -> list[Release]:
     """Return all releases whose files are here, the oldest first."""
-    found = [Release(file.parent) for file in RELEASES.glob("*/api.json.xz")]
+    found = [Release(file.parent) for file in RELEASES.glob("*/cluster-data.tar.xz")]
     return sorted(found, key=lambda release: release.read("expected")["made_ns"])

@@ -15,15 +15,14 @@ import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from importlib.util import find_spec
 from io import BytesIO
 from pathlib import Path
 from typing import Any, Final
 
 from tests.released.installed import BrokenError, Cluster, Installed, await_end, replayed
+from tests.released.release import releases
 from tests.support.paths import ROOT
 
-FIRST_RELEASE: Final = "fc3a754"
 _TRADER: Final = Path(__file__).with_name("steady_orders.py")
 _MARKET: Final = 1
 _LOTS: Final = 100
@@ -49,9 +48,6 @@ def sources_of(commit: str, folder: Path) -> Path | None:
 
 def runnable_sources(commit: str, folder: Path) -> Path:
     """Put the sources of a release into a new folder, to run them. Raises UnavailableError."""
-    # Older Pythons get coincurve with the test packages, so there its absence must be a failure.
-    if sys.version_info >= (3, 14) and find_spec("coincurve") is None:
-        raise UnavailableError(f"{commit} needs coincurve, which needs Python 3.13 or older")
     if sources_of(commit, folder) is None:
         raise UnavailableError(f"this clone lacks the commit {commit}")
     return folder
@@ -154,7 +150,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory(prefix="rolling-") as scratch:
         work = Path(scratch)
         try:
-            sources = runnable_sources(FIRST_RELEASE, work / "sources")
+            sources = runnable_sources(releases()[-1].name, work / "sources")
         except UnavailableError as reason:
             print(json.dumps({"ok": True, "skipped": str(reason)}))
             return 0

@@ -1,8 +1,7 @@
 """Prints what programs can name in this version: `python -m tests.released.surface`.
 
-With a file from an older version, it looks up the names in that file, as an old program does:
-wherever things are now, and whatever they are called there. Run it with QUORUMBOOK_PURE=1, because
-compiled functions do not have their defaults.
+With the file of a release, it describes the commands in that file. Run it with QUORUMBOOK_PURE=1,
+because compiled functions do not have their defaults.
 """
 
 import json
@@ -11,16 +10,9 @@ import sys
 from pathlib import Path
 from typing import Any, Final
 
-import quorumbook
 from quorumbook.cluster.app import app
 from tests.released.command_names import commands, paths
-from tests.released.python_names import (
-    described_all,
-    first_names,
-    loaded_twice,
-    looked_up,
-)
-from tests.released.release import releases
+from tests.released.python_names import documented
 from tests.support.paths import ROOT
 
 _MESSAGE: Final = re.compile(r"^### ([\w ]+?)(?:: type (\d+),|:) (\d+) bytes(.*)$")
@@ -46,27 +38,14 @@ def layouts(page: Path) -> dict[str, Any]:
 
 
 def describe(promised: dict[str, Any] | None = None) -> dict[str, Any]:
-    """Describe everything public; or only what was promised, and which names mean the same."""
-    names = promised or {
-        # Released names stay. Of the new ones, only those in `__all__` are public.
-        "python": releases()[-1].read("api")["python"]
-        | {"quorumbook": {"quorumbook": quorumbook.__all__}},
-        "commands": dict.fromkeys(paths(app, "quorumbook"), ()),
-    }
-    modules = {name: one for package in names["python"].values() for name, one in package.items()}
-    found = {name: looked_up(name, one) for name, one in modules.items()}
+    """Describe everything that is public; of the commands, those that were promised."""
+    names = promised["commands"] if promised else dict.fromkeys(paths(app, "quorumbook"), ())
     pages = (ROOT / "docs" / "protocol-1.md", ROOT / "docs" / "protocol.md")
-    surface = {
-        "python": {
-            package: {name: described_all(found[name]) for name in inner}
-            for package, inner in names["python"].items()
-        },
-        "commands": commands(app, names["commands"]),
+    return {
+        "python": documented(),
+        "commands": commands(app, names),
         "protocol": {"layouts": layouts(next(page for page in pages if page.exists()))},
     }
-    if promised is None:
-        return surface
-    return {**surface, "names": first_names(found), "copies": loaded_twice()}
 
 
 if __name__ == "__main__":

@@ -32,9 +32,7 @@ def test_breaking_change_to_a_function_signature_is_detected(
 ) -> None:
     module = {"place": now} if now else {}
 
-    assert any(
-        finding in found for found in comparison.module({"place": FUNCTION}, module, "client")
-    )
+    assert any(finding in found for found in comparison.names({"place": FUNCTION}, module))
 
 
 @pytest.mark.parametrize(
@@ -67,7 +65,7 @@ def test_new_functions_options_and_fields_are_not_breaking_changes() -> None:
     option = {"takes": "nothing", "options": ["--quiet"]}
     module = {"place": longer, "cancel": FUNCTION}
 
-    assert list(comparison.module({"place": FUNCTION}, module, "client")) == []
+    assert list(comparison.names({"place": FUNCTION}, module)) == []
     assert list(comparison.command([OPTION], [option, OPTION], "quorumbook up")) == []
     assert list(comparison.state({"cash": 5}, {"cash": 5, "more": 1})) == []
     assert list(comparison.state({"cash": 5}, {"cash": 4})) == ["cash was 5, now 4"]
