@@ -62,9 +62,7 @@ def test_page_is_built_and_opened_in_a_browser() -> None:
 
 
 def test_test_in_another_folder_runs_if_it_imports_the_changed_module() -> None:
-    assert "tests/released/test_old_rate_limits.py" in chosen(
-        "test", "cluster/web/http/problems.py"
-    )
+    assert "tests/packaging/test_names.py" in chosen("test", "client/blocking.py")
 
 
 def test_changed_test_runs_although_make_test_leaves_it_out() -> None:
